@@ -3,8 +3,7 @@
 // differences as one change.
 
 import { errorMessage } from "./error-message.ts";
-import type { Feed, Heartbeat } from "./feed.ts";
-import { StoreReplaced } from "./feed.ts";
+import { type Feed, type Heartbeat, StoreReplaced } from "./feed.ts";
 import type { FollowedProjection } from "./followed-keys.ts";
 import {
   type KeyWrite,

@@ -1,7 +1,6 @@
 // Computes the credit that a user can spend at this box. Other boxes' allowances are never available; while
 // cut off, only this box's allowance is.
-import type { Account } from "../domain/account.ts";
-import { availableCredit } from "../domain/account.ts";
+import { type Account, availableCredit } from "../domain/account.ts";
 import type { Allowance } from "../domain/allowance.ts";
 import type { AccountId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";

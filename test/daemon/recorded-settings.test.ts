@@ -24,8 +24,8 @@ test("in a cluster a changed notification is written to what the boxes share, an
   const settings = await open();
   let shared: NoticeDefaults = { events: { printed: "confirm", refunded: "none" }, lowCredit: money(7) };
   const accounting = {
-    ask: () => shared,
-    propose: async ({ notices }: { notices: NoticeDefaults }) => {
+    query: () => shared,
+    execute: async ({ notices }: { notices: NoticeDefaults }) => {
       shared = notices;
       return { done: true };
     },

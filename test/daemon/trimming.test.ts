@@ -7,8 +7,14 @@ import { join } from "node:path";
 import { after, describe, test } from "node:test";
 import { Keeper } from "../../daemon/books/index.ts";
 import { packFacts, plainTicket } from "../../daemon/domain/document.ts";
-import type { BoxId, CommandId, JobId, PrinterName, QueueName } from "../../daemon/domain/ids.ts";
-import { userAccount } from "../../daemon/domain/ids.ts";
+import {
+  type BoxId,
+  type CommandId,
+  type JobId,
+  type PrinterName,
+  type QueueName,
+  userAccount,
+} from "../../daemon/domain/ids.ts";
 import type { Actor } from "../../daemon/domain/ledger.ts";
 import { money } from "../../daemon/domain/money.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";

@@ -1,7 +1,12 @@
 // Runs devices on a manual clock and records everything that they report.
 import { BlockList } from "node:net";
-import type { DeviceCondition, DeviceSettings, DropReason } from "../../devices/index.ts";
-import { planDevices, startDevices } from "../../devices/index.ts";
+import {
+  type DeviceCondition,
+  type DeviceSettings,
+  type DropReason,
+  planDevices,
+  startDevices,
+} from "../../devices/index.ts";
 import type { Transports } from "../../devices/locate.ts";
 import { openIoModule } from "../../devices/transport/io-module.ts";
 import { openNetwork } from "../../devices/transport/network.ts";

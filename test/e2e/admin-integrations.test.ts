@@ -8,8 +8,7 @@ import { money } from "../../daemon/domain/money.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import type { TestBox } from "./box-process.ts";
-import { printJob } from "./box-process.ts";
+import { printJob, type TestBox } from "./box-process.ts";
 import {
   openBrowser,
   openWindow,

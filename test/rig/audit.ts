@@ -1,9 +1,7 @@
 // Audits the healed boxes against the recorded requests and the printed paper, using its own sums instead of
 // the product's. Each violation states what was expected and what was found.
-import type { Leg, MoneyRow, Row } from "../../daemon/domain/ledger.ts";
-import { isMoneyRow } from "../../daemon/domain/ledger.ts";
-import type { BoxFacts, SiteFacts } from "./final-state.ts";
-import { rowsOf } from "./final-state.ts";
+import { isMoneyRow, type Leg, type MoneyRow, type Row } from "../../daemon/domain/ledger.ts";
+import { type BoxFacts, rowsOf, type SiteFacts } from "./final-state.ts";
 import type { History, Movement } from "./history.ts";
 import { orderViolations } from "./order.ts";
 import { printViolations } from "./prints.ts";

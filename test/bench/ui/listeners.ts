@@ -6,8 +6,7 @@ import { WebSocket } from "ws";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { BoxProcess } from "../../e2e/box-process.ts";
 import { params } from "../../e2e/console.ts";
-import type { Figure } from "../figure.ts";
-import { figureAtMost, median } from "../figure.ts";
+import { type Figure, figureAtMost, median } from "../figure.ts";
 
 const listeners = 500;
 /** Pages are opened in batches, because real ones do not all connect at the same instant. */

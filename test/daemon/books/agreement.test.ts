@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findAccountMismatch } from "../../../daemon/books/agreement.ts";
-import type { Account } from "../../../daemon/domain/account.ts";
-import { openAccount, postAmount } from "../../../daemon/domain/account.ts";
+import { type Account, openAccount, postAmount } from "../../../daemon/domain/account.ts";
 import { type UserId, userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, type Row } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";

@@ -59,8 +59,8 @@ async function setUp(t: TestContext, own: BoxId, role: "voter" | "observer") {
     });
   }
   const accounting = {
-    ask: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
-    propose: async (command: Command) => world.execute(command),
+    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+    execute: async (command: Command) => world.execute(command),
   } as unknown as Pick<Accounting, "query" | "execute">;
   const parts: RenewalParts = {
     data,

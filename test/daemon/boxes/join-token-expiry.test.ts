@@ -19,8 +19,8 @@ function setUp() {
   const world = new World();
   world.must({ name: "init-box", by, box, boxName: "hall", incarnation: "i", currency: "EUR" });
   const accounting = {
-    ask: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
-    propose: async (command: Command) => world.execute(command),
+    query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+    execute: async (command: Command) => world.execute(command),
   } as unknown as Pick<Accounting, "query" | "execute">;
   const clock = new ManualClock();
   const start = () => createJoinTokenExpiry({ box, accounting, clock, log: { warn: () => undefined } });

@@ -22,7 +22,7 @@ test("whoever is removed while the list is being written stands in it, too", asy
   const errors: unknown[] = [];
   let tell: Parameters<Accounting["follow"]>[0] = () => undefined;
   const accounting = {
-    ask: () => boxes,
+    query: () => boxes,
     follow: (listener: typeof tell) => {
       tell = listener;
       return () => undefined;

@@ -21,8 +21,8 @@ function setUp() {
   const look = createFeatureLevelCheck({
     box,
     accounting: {
-      ask: (query: Query) => answerQuery(query, world as never),
-      propose: async (command: Command) => world.execute(command),
+      query: (query: Query) => answerQuery(query, world as never),
+      execute: async (command: Command) => world.execute(command),
     } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => at.decides,
     clock: { monotonic: () => at.now },

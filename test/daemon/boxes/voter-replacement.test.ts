@@ -61,8 +61,8 @@ function setUpSite(seen: Record<string, NeighbourStatus> = {}) {
   const look = createVoterReplacement({
     box: hall,
     accounting: {
-      ask: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
-      propose: async (command: Command) => world.execute(command),
+      query: (query: Parameters<typeof answerQuery>[0]) => answerQuery(query, world as never),
+      execute: async (command: Command) => world.execute(command),
     } as unknown as Pick<Accounting, "query" | "execute">,
     decides: () => it.decides,
     seen: (box) => now[box],

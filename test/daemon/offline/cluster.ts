@@ -1,8 +1,7 @@
 // An in-memory executor for tests of `daemon/offline/`, with each box's replica of its keys.
 import { createExecutor, type RevisionChanges } from "../../../cluster/index.ts";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
-import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
-import { userAccount } from "../../../daemon/domain/ids.ts";
+import { type BoxId, type CommandId, userAccount } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";

@@ -5,8 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Clock } from "../../../daemon/runtime/clock.ts";
-import type { ClockWatch, MachineTime } from "../../../daemon/runtime/clock-watch.ts";
-import { watchClock } from "../../../daemon/runtime/clock-watch.ts";
+import { type ClockWatch, type MachineTime, watchClock } from "../../../daemon/runtime/clock-watch.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 

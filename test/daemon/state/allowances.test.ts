@@ -10,8 +10,7 @@ import {
   computeAllowanceIncrease,
   outstandingAllowance,
 } from "../../../daemon/domain/allowance.ts";
-import type { BoxId, JobId } from "../../../daemon/domain/ids.ts";
-import { userAccount } from "../../../daemon/domain/ids.ts";
+import { type BoxId, type JobId, userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";

@@ -1,8 +1,7 @@
 // Tests setting a credit limit on a user who is in debt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { CommandId } from "../../../daemon/domain/ids.ts";
-import { userAccount } from "../../../daemon/domain/ids.ts";
+import { type CommandId, userAccount } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { amelie, createSchool, operator } from "./school.ts";
 

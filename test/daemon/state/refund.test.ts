@@ -1,11 +1,12 @@
 // Tests refunds: never more than was charged, never twice, and with the charge's VAT.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { JobId, PriceName } from "../../../daemon/domain/ids.ts";
 import {
   type CommandId,
-  type ReservationId,
+  type JobId,
+  type PriceName,
   refundCommandId,
+  type ReservationId,
   type UserId,
 } from "../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../daemon/domain/ledger.ts";

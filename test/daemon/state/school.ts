@@ -1,7 +1,6 @@
 // A small school for tests: a printer, a queue, prices, and the user Amélie with five euros.
 import { defined } from "../../../daemon/domain/defined.ts";
-import type { DocumentFacts } from "../../../daemon/domain/document.ts";
-import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
+import { type DocumentFacts, packFacts, plainTicket } from "../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type {
   CommandId,

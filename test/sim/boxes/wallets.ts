@@ -1,15 +1,15 @@
 // The multi-box simulation's auditor: independent records of payments and paper at all boxes, and the
 // invariants of the cluster's state.
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
-import type {
-  CommandId,
-  PriceName,
-  PrinterName,
-  QueueName,
-  ReservationId,
-  UserId,
+import {
+  type CommandId,
+  type PriceName,
+  type PrinterName,
+  type QueueName,
+  type ReservationId,
+  userAccount,
+  type UserId,
 } from "../../../daemon/domain/ids.ts";
-import { userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, type Row } from "../../../daemon/domain/ledger.ts";
 import type { QuotaOwner } from "../../../daemon/domain/quota.ts";
 import { findViolations } from "../../../daemon/state/invariants.ts";

@@ -17,7 +17,7 @@ const journals = [{ box: "b-1" as BoxId, held: 7, safe: 5 }];
 const quiet = createLog({ level: "error", sink: { write: () => {} } });
 
 const recordingAccounting = (recorded: unknown[]) =>
-  ({ ask: () => [], propose: async (command: object) => recorded.push(command) }) as unknown as Parameters<
+  ({ query: () => [], execute: async (command: object) => recorded.push(command) }) as unknown as Parameters<
     typeof createBackups
   >[0]["accounting"];
 

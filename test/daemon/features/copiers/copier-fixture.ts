@@ -45,7 +45,7 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
     if (command.name === "set-copier") it.box.tell({ kind: "config", revision: world.revision });
     return outcome;
   };
-  Object.assign(deps.accounting, { propose: telling });
+  Object.assign(deps.accounting, { execute: telling });
   let number = 0;
   const copiers = new Copiers({
     data: it.data,

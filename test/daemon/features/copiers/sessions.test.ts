@@ -125,7 +125,7 @@ function startBoxRun(parts: {
     random: systemRandom,
     log: quietLog,
     by: { kind: "box", name: "box" },
-    accounting: { ask: () => terms, propose } as never,
+    accounting: { query: () => terms, execute: propose } as never,
     titleOf: () => "Copies",
     nextNumber: async () => ++number,
     isPrinting: () => false,

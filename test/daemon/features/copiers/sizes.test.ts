@@ -112,10 +112,10 @@ test("A3 that a rule refuses is charged and listed, and waits with its size whil
   await booked(1);
   const { accounting } = it.box.deps;
   const { execute: propose } = accounting;
-  Object.assign(accounting, { propose: () => Promise.reject(new Error("cut off")) });
+  Object.assign(accounting, { execute: () => Promise.reject(new Error("cut off")) });
   await machine.press({ "copy-a3": 2 });
   await passUntil("a try to book", () => record()?.unbooked[0]?.job !== undefined);
-  Object.assign(accounting, { propose });
+  Object.assign(accounting, { execute: propose });
   assert.deepEqual(await booked(2), [
     ["copy", 1, "ann", 500, undefined],
     ["copy", 2, "ann", 2_000, "copied-without-right"],

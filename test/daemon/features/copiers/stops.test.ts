@@ -57,7 +57,7 @@ test("a copier that a killed box left open is closed at its next start, and by e
     random: systemRandom,
     log,
     by: { kind: "box", name: box },
-    accounting: { ask: () => terms } as never,
+    accounting: { query: () => terms } as never,
     titleOf: () => "Copies",
     nextNumber: async () => 1,
     isPrinting: () => false,
@@ -102,12 +102,12 @@ test("pages that are being booked while somebody changes the copier are booked o
       return number.promise;
     },
     accounting: {
-      ask: ({ name: query }: { name: string }) => (query === "copiers" ? [copier] : terms),
+      query: ({ name: query }: { name: string }) => (query === "copiers" ? [copier] : terms),
       follow: (tell: (fact: object) => void) => {
         changed = () => tell({ kind: "config" });
         return () => undefined;
       },
-      propose: async ({ job, sides }: Command<"book-copies">) => {
+      execute: async ({ job, sides }: Command<"book-copies">) => {
         booked.set(
           job,
           sides.reduce((sum, { count }) => sum + count, 0),

@@ -164,7 +164,7 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
     if (args[0].name === "ask-approval") await carryOutApprovedActs(deps);
     return propose(...args);
   };
-  Object.assign(deps.accounting, { propose: asking });
+  Object.assign(deps.accounting, { execute: asking });
   assert.equal((await requestApi(boss, "POST", "/api/v1/imports", list)).json.code, "approval-needed");
   const files = await readdir(join(it.data, "approvals"));
   assert.equal(files.length, 1);

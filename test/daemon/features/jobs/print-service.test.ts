@@ -51,7 +51,7 @@ function setUp(
       fresh: () => undefined,
       freshJobs: () => [],
       furtherDocuments: () => [],
-      whenSettled: async () => true,
+      whenRecorded: async () => true,
       submit: async () => refusal,
     } as unknown as PrintServiceParts["intake"],
     releases: { running, release: () => assert.fail("nothing is released here") },

@@ -35,7 +35,7 @@ const buildState = (of: Partial<CertificateState>): CertificateState => ({
 test("one name for all boxes is answered to, and stands where people are told an address", async () => {
   await using it = await startTestApi((box) => {
     Object.assign(box.deps.certificates, {
-      knows: (host: string) => coversHost([name], host),
+      isOwnName: (host: string) => coversHost([name], host),
       publicName: name,
     });
     box.status = { https: `https://${name}:8443` };
@@ -57,8 +57,8 @@ test("one name for all boxes is answered to, and stands where people are told an
 test("a browser is told to come over TLS only where somebody else vouches for the box, at the usual port, and never over HTTP", async () => {
   const box = fakeBox();
   Object.assign(box.deps.certificates, {
-    knows: (host: string) => host === name,
-    isVouched: (host: string) => host === name,
+    isOwnName: (host: string) => host === name,
+    hasExternalCertificate: (host: string) => host === name,
   });
   const { key, chain: cert } = await makeAuthority("x", { clock: systemClock, random: systemRandom });
   await using it = await startTestApi(() => undefined, box);

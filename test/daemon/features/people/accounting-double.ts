@@ -92,6 +92,6 @@ export class AccountingDouble {
           throw new Error(`not played here: ${query.name}`);
       }
     };
-    return { propose, ask } as unknown as Pick<Accounting, "execute" | "query">;
+    return { execute: propose, query: ask } as unknown as Pick<Accounting, "execute" | "query">;
   }
 }

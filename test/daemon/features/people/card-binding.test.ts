@@ -19,7 +19,7 @@ function setUp(outcome: object = { id: ann }) {
     proposed.push(command);
     return outcome;
   };
-  const accounting = { propose } as never;
+  const accounting = { execute: propose } as never;
   const binding = new CardBinding({
     accounting,
     secrets: { cardIndex: (number) => `1.${number}` },

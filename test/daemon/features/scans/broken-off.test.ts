@@ -60,7 +60,7 @@ test("a document that the disk refuses at its end gives its room back", async ()
     keepDays: () => 14,
     store: { begin: async () => arriving, list: () => [] },
     visits: { lately: () => [], follow: () => () => undefined },
-    accounting: { ask: ({ name }: { name: string }) => (name === "scanning" ? noScanning : []) },
+    accounting: { query: ({ name }: { name: string }) => (name === "scanning" ? noScanning : []) },
   } as unknown as ScansParts);
   const document = async function* (): AsyncGenerator<Uint8Array> {
     yield Buffer.from("%PDF-1.4\n%%EOF");
@@ -110,8 +110,8 @@ test("a scan that the state cannot book now is booked later, also when its owner
     title: () => "Scan",
     scans: { follow: () => () => undefined },
     accounting: {
-      ask: () => [],
-      propose: async ({ job }: { job: string }) => {
+      query: () => [],
+      execute: async ({ job }: { job: string }) => {
         booked.push(job);
         return booked.length <= 2 ? refuse("upgrade-under-way") : { impressions: 2, charged: 0 };
       },

@@ -65,7 +65,7 @@ function setUpBoxes(session: object) {
     return new PersonalScans({
       scans,
       box,
-      accounting: { ask },
+      accounting: { query: ask },
       others,
       clock,
       log: createLog({ level: "error" }),

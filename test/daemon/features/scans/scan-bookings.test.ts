@@ -28,8 +28,8 @@ async function commandsForScan(
     },
     scans: { follow: () => () => undefined },
     accounting: {
-      ask: () => [{ name: "library", address: "192.0.2.30", ...copier }],
-      propose: async (command: Command<"book-copies">) => {
+      query: () => [{ name: "library", address: "192.0.2.30", ...copier }],
+      execute: async (command: Command<"book-copies">) => {
         proposed.push(command);
         return { impressions: 5, charged: 0 };
       },

@@ -88,7 +88,7 @@ export async function createScanFixture(
       zone: "Europe/Paris",
       language: () => "en",
       keepDays: () => 14,
-      accounting: { ask } as unknown as ScansParts["accounting"],
+      accounting: { query: ask } as unknown as ScansParts["accounting"],
       secrets: { unseal: (text) => text },
       mailer: { isSetUp: true, attempt: async (mail) => made.mailFails ?? void made.mails.push(mail) },
       inspect: async (format, _open, _bytes, signal) => {

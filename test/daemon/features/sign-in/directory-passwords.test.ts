@@ -145,7 +145,7 @@ test("a directory that does not answer is not asked again for half a minute", as
     clock,
     log: createLog({ level: "error" }),
     secrets: { unseal: (text) => text },
-    accounting: { ask: () => ({ kind: "directory", options }) } as unknown as Parameters<
+    accounting: { query: () => ({ kind: "directory", options }) } as unknown as Parameters<
       typeof createPasswordDirectories
     >[0]["accounting"],
   });

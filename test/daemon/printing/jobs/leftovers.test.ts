@@ -41,7 +41,7 @@ test("a document that only boxes out of reach could tell of is nobody's to destr
     log: discardingLog,
     voters: () => ["box-2"],
     accounting: {
-      ask: ({ name }: { name: string }) => (name === "reservations" ? [] : undefined),
+      query: ({ name }: { name: string }) => (name === "reservations" ? [] : undefined),
       rows: () => [],
     } as never,
     books: { findJob: () => undefined, highestNumber: () => 0 },
@@ -63,7 +63,7 @@ test("a job number in the outbox counts for the box that gave it, whichever box 
   ];
   const parts = {
     box: "box-1",
-    accounting: { ask: () => [], rows: () => rows },
+    accounting: { query: () => [], rows: () => rows },
     books: { highestNumber: () => 3 },
   };
   assert.equal(findHighestJobNumber(parts as never), 7);

@@ -51,8 +51,8 @@ class DispenserTerminal {
     const secrets = { ...seals, codeIndexes: (code: string) => [seals.codeIndex(code)] };
     const shared = {
       accounting: {
-        ask: accounting.query.bind(accounting),
-        propose: (command: never) => around(() => accounting.execute(command)),
+        query: accounting.query.bind(accounting),
+        execute: (command: never) => around(() => accounting.execute(command)),
       } as never,
       secrets,
       clock: this.clock,
@@ -195,7 +195,7 @@ test("a card that was read as the box was cut off is its buyer's once the box is
     if (isCut && args[0].name === "sell-card") throw new Error("cut off");
     return propose(...args);
   };
-  Object.assign(accounting, { propose: propose2 });
+  Object.assign(accounting, { execute: propose2 });
   await assert.rejects(sales.sell(user), /cut off/);
   isCut = false;
   await terminal.pass();

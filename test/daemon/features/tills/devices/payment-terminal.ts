@@ -61,7 +61,7 @@ export class PaymentTerminal {
       step(() => (this.isCutOff ? Promise.reject(new Error("cut off")) : accounting.execute(command)));
     return {
       file: file as never,
-      accounting: { ask: accounting.query.bind(accounting), propose } as never,
+      accounting: { query: accounting.query.bind(accounting), execute: propose } as never,
       by: { kind: "box", name: "box-1" },
       till,
       title: "Hall",

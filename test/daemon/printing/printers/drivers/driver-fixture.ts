@@ -1,7 +1,6 @@
 // Shared helpers of the printer driver tests: a print order as a release builds it, and a sped-up clock that
 // turns timeouts of minutes into seconds.
-import type { Ticket } from "../../../../../daemon/domain/document.ts";
-import { plainTicket } from "../../../../../daemon/domain/document.ts";
+import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
 import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 import type {
   JobWatcher,
