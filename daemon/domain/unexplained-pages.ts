@@ -149,11 +149,11 @@ function predictCounter(way: CountingWay, papers: readonly ExplainedPaper[], box
     Math.max(computeCounterIncrement(way, paper), paper.measured) +
     (paper.coverSheetAt === undefined || paper.coverSheetAt === box ? 0 : 1);
   const color = (paper: ExplainedPaper): number => paper.color + (way.large - 1) * paper.largeColor;
-  const sumsOf = (valueOf: (paper: ExplainedPaper) => number): Sums => {
+  const sumsOf = (pagesOf: (paper: ExplainedPaper) => number): Sums => {
     const sum = (time: ExplainedPaper["booked"]): Sum =>
       buildRangeSum(
         papers.filter(({ booked }) => booked === time),
-        valueOf,
+        pagesOf,
       );
     return { "on-time": sum("on-time"), late: sum("late"), early: sum("early") };
   };

@@ -25,18 +25,7 @@ export function messageSentence(
   );
   switch (event) {
     case "printed":
-      if (facts["order"] !== undefined) {
-        const { order, answer } = facts;
-        if (order === "refused")
-          return say(language, `message.order.refused${answer ? ".why" : ""}`, {
-            title,
-            answer: String(answer),
-          });
-        return say(language, order === "quoted" ? "message.order.quoted" : "message.order.printed", {
-          title,
-          amount: amount ?? "",
-        });
-      }
+      if (facts["order"] !== undefined) return orderSentence(language, facts, title, amount ?? "");
       if (message.printer !== undefined)
         return (
           say(language, "message.printed-at", { title, printer: message.printer, n, amount: amount ?? "" }) +
@@ -116,4 +105,23 @@ function lostOptionsText(language: Language, { lost }: NonNullable<Message["fact
     names.map((option) => say(language, `driver.option.${option}`)),
   );
   return names.length === 0 ? "" : ` ${say(language, "message.converted", { options })}`;
+}
+
+/** The sentence about an order of the print room that was quoted, refused or printed. */
+function orderSentence(
+  language: Language,
+  facts: NonNullable<Message["facts"]>,
+  title: string,
+  amount: string,
+): string {
+  const { order, answer } = facts;
+  if (order === "refused")
+    return say(language, `message.order.refused${answer ? ".why" : ""}`, {
+      title,
+      answer: String(answer),
+    });
+  return say(language, order === "quoted" ? "message.order.quoted" : "message.order.printed", {
+    title,
+    amount,
+  });
 }

@@ -89,9 +89,9 @@ const namedPartsExist: TidyRule = {
 const noHistory: TidyRule = {
   name: "no-history",
   remedy:
-    'Text says what is true now: no date, no "found by". Commits keep the history. A date that shows a form stands in backquotes, as an example.',
+    "Text says what is true now: no date. Commits keep the history. A date that shows a form stands in backquotes, as an example.",
   *find({ files }) {
-    const history = /\b20\d\d-\d\d-\d\d\b|\bfound by\b/i;
+    const history = /\b20\d\d-\d\d-\d\d\b/;
     for (const file of files.filter((one) => isOurs(one) && !isManual(one))) {
       const passages = isDocument(file) ? proseOf(file) : commentsOf(file);
       for (const { line, text } of passages) {

@@ -109,11 +109,8 @@ function bookCopies(
 ): CopiesAnswer | Refusal {
   const { job, service, sides, by } = command;
   const count = sides.reduce((sum, each) => sum + each.count, 0);
-  if (
-    !sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0) ||
-    count === 0 ||
-    count > maxCopiedPages
-  )
+  const areCounts = sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0);
+  if (!areCounts || count === 0 || count > maxCopiedPages)
     return refuse("bad-input", { field: "pages", detail: "too-many", n: maxCopiedPages });
   // This is a retry after a lost response.
   if (hasJobEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };

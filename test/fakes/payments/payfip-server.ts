@@ -1,12 +1,12 @@
 // Simulated PayFiP web service for a régie (SOAP 1.1). It follows its clients, not the DGFiP's WSDL, which
 // was not at hand:
 // - eopayment (Entr'ouvert), `payfip_ws.py` and its tests: operations, results, the faults P1, P5, R3 and A2,
-// the nightly purge;
+//   the nightly purge;
 // - Horanet/payment_payfip and iwan-o/SyliusPayfipPlugin: envelopes, namespaces, the four kinds of fault, the
-// notification;
+//   notification;
 // - HugoLaurent/PAYFIP_BACKEND_V3.3, tried against the service: `idop` in lower case is answered with P1;
 // - limits of fields and the other codes as public clients quote them from the DGFiP's guide "Régies de
-// recettes, Web service".
+//   recettes, Web service".
 import { randomUUID } from "node:crypto";
 import {
   type ProviderPayment,

@@ -2,9 +2,9 @@
 // - docs.lyra.com: Charge/CreatePaymentOrder, Charge/PaymentOrder/Get and Cancel, "Transaction lifecycle";
 // - lyra/rest-php-sdk: `kr-hash`;
 // - lyra/plugin-magento and lyra/plugin-woocommerce: Order/Get, detailed statuses, currencies, the signature
-// of `vads_*` fields;
+//   of `vads_*` fields;
 // - PayFanout's PayZen adapter, whose authors checked it against the test gateway: HTTP 200 for errors, their
-// codes, refunds.
+//   codes, refunds.
 import { createHmac, randomBytes } from "node:crypto";
 import {
   type ProviderPayment,

@@ -133,16 +133,8 @@ const describeDecision = (
 function DecisionForm({ request, done }: { readonly request: RefundRequestView; readonly done: () => void }) {
   const words = useWords();
   const { say, money } = words;
-  const {
-    reservation,
-    job,
-    title,
-    pages: requestedPages,
-    printed,
-    amount: price,
-    reason: requestReason,
-    decision,
-  } = request;
+  const { reservation, job, title, printed, decision } = request;
+  const { pages: requestedPages, amount: price, reason: requestReason } = request;
   const [pages, setPages] = useState<number | string>(requestedPages);
   const [reason, setReason] = useState("");
   const { mutate, error, isPending } = useAction(

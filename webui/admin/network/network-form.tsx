@@ -88,6 +88,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
   const [timeServers, setTimeServers] = useState(plan?.timeServers.join(" ") ?? "");
   const [proxy, setProxy] = useState(network.proxy ?? "");
   const [vlan, setVlan] = useState(plan?.vlan);
+  const serversHint = say("network.servers.hint");
   const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }) };
   const link = { ...(isFixed && { fixed }), ...(vlan !== undefined && { vlan }) };
   const { mutate, data, error, isPending } = useAction(async () => {
@@ -135,18 +136,8 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
           value={vlan}
           set={setVlan}
         />
-        {renderAddressField(
-          say("network.name-servers"),
-          nameServers,
-          setNameServers,
-          say("network.servers.hint"),
-        )}
-        {renderAddressField(
-          say("network.time-servers"),
-          timeServers,
-          setTimeServers,
-          say("network.servers.hint"),
-        )}
+        {renderAddressField(say("network.name-servers"), nameServers, setNameServers, serversHint)}
+        {renderAddressField(say("network.time-servers"), timeServers, setTimeServers, serversHint)}
         {renderAddressField(say("network.proxy"), proxy, setProxy, say("network.proxy.form"))}
         <ProblemNotice error={error} />
         {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}
