@@ -132,12 +132,12 @@ test("three starts that came to no end are given up, and so is what somebody too
 for (const { story, act, first } of [
   {
     story: "put in place",
-    act: "await room.decide(data, decision); await room.carryOn(data)",
+    act: "await room.beginRestore(data, decision); await room.resumeRestore(data)",
     first: async () => undefined,
   },
   {
     story: "put back",
-    act: "await room.giveUp(data, 'why')",
+    act: "await room.abortRestore(data, 'why')",
     first: async (data: string) => {
       await beginRestore(data, decision);
       await resumeRestore(data);
