@@ -432,7 +432,7 @@ function buildDelivery(
       withCopyRounds(monitor.deviceFor(name, uri), () =>
         accounting.query({ name: "printer", printer: name }),
       ),
-    heard: (printer, progress) => monitor.heard(printer, progress),
+    onProgress: (printer, progress) => monitor.recordProgress(printer, progress),
     record: {
       sending: (job, record) => spool.markSending(job, { ...record, at: clock.now() }),
       handle: (job, handle) => spool.addHandle(job, handle),

@@ -46,7 +46,7 @@ function handleKey(turn: Transition, state: StateNamed<"copy-activity">, key: Te
   }
   const activity = turn.now < since + readingMs ? undefined : found[Number(key) - 1]?.name;
   if (activity === undefined) return state;
-  turn.tell({ name: "copy-for", activity });
+  turn.emit({ name: "copy-for", activity });
   return toListState(withoutQuestion(visit));
 }
 

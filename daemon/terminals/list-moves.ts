@@ -255,5 +255,5 @@ function recordRefusal(
 ): void {
   const printer = offerOf(row)?.printer;
   if (refusal && printer !== undefined)
-    turn.tell({ name: "refused", job: row.job.id, printer, refusal, person });
+    turn.emit({ name: "refused", job: row.job.id, printer, refusal, person });
 }

@@ -37,7 +37,7 @@ export const payingMoves: TransitionTable<"paying"> = {
     failed: (turn, state, { id, problem }) =>
       id === state.id ? turn.fetch({ name: "notice", visit: state.visit, problem }) : state,
     key: (turn, state, { key }) => {
-      if (key === "back") turn.tell({ name: "cancel-card" });
+      if (key === "back") turn.emit({ name: "cancel-card" });
       return state;
     },
     tick: (turn, state) => (turn.now >= state.since + cardPayMs ? turn.leave(state) : state),

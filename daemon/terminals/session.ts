@@ -282,7 +282,7 @@ function finishStep(
 ): ReturnType<typeof stepSession> {
   const wakeAt = deadlineOf(state, turn.now);
   if (wakeAt !== turn.session.wakeAt)
-    turn.tell(wakeAt === undefined ? { name: "wake" } : { name: "wake", at: wakeAt });
+    turn.emit(wakeAt === undefined ? { name: "wake" } : { name: "wake", at: wakeAt });
   const { terminal, printers } = turn.session;
   return {
     session: {

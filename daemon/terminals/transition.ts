@@ -52,7 +52,7 @@ export class Transition {
     return this.#next;
   }
 
-  tell(effect: Effect): void {
+  emit(effect: Effect): void {
     this.effects.push(effect);
   }
 
@@ -78,7 +78,7 @@ export class Transition {
 
   /** Starts a user's session after a successful sign-in, and fetches their jobs. */
   open(person: Person): State {
-    this.tell({ name: "signed-in", user: person.id });
+    this.emit({ name: "signed-in", user: person.id });
     return this.fetch({
       name: "opening",
       visit: newUserSession(person, this.now),
@@ -89,7 +89,7 @@ export class Transition {
 
   /** Starts the session of a card's buyer, who has no jobs to list. */
   openSale(person: Person, price: Money, paid: Money): State {
-    this.tell({ name: "signed-in", user: person.id });
+    this.emit({ name: "signed-in", user: person.id });
     const visit = newUserSession(person, this.now);
     const coins = paid > 0 ? { coins: { amount: paid, returnable: false } } : {};
     return { name: "card-sale", visit: { ...visit, ...coins }, price, since: this.now };
@@ -125,14 +125,14 @@ export class Transition {
     const { current } = run;
     const skipped = run.left.map((order) => ({ order, kept: true as const }));
     if (!current || current.stopping) return { ...run, left: [], ended: [...run.ended, ...skipped] };
-    this.tell({ name: "stop", release: current.id });
+    this.emit({ name: "stop", release: current.id });
     return { ...run, left: [], current: { ...current, stopping: true }, ended: [...run.ended, ...skipped] };
   }
 
   /** Signs the user out. Running prints continue; a print at a stopped printer is cancelled and refunded. */
   leave(state: SignedInState): State {
-    this.tell({ name: "signed-out", user: state.visit.person.id });
-    if (state.name === "paying") this.tell({ name: "cancel-card" });
+    this.emit({ name: "signed-out", user: state.visit.person.id });
+    if (state.name === "paying") this.emit({ name: "cancel-card" });
     if (state.name === "stopped") this.keep(this.stop(state.run));
     if (state.name === "releasing") this.keep(state.run);
     // The user did not accept the new price or answer the question, so that job stays held and the others are
@@ -147,7 +147,7 @@ export class Transition {
 
   /** Tells delivery that the user has left, so that it waits less long for a stopped printer. */
   unwatched<R extends PrintRun>(run: R): R {
-    if (run.current && !run.current.stopping) this.tell({ name: "leave", release: run.current.id });
+    if (run.current && !run.current.stopping) this.emit({ name: "leave", release: run.current.id });
     return run;
   }
 }

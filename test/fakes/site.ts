@@ -32,7 +32,7 @@ export const stubSiteServices = (
   discovery: {
     pluggedIn: async () => [],
     announced: async () => [],
-    around: async () => [],
+    searchNetwork: async () => [],
     at: async () => [],
   },
   network: {

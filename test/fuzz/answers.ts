@@ -139,8 +139,8 @@ const introduction = wrapInSnmpV3(buildUsmReport(4), 1, {});
 /** Parses an SNMPv3 response in a session that has already discovered the agent's engine. */
 function parseSecureAnswer(bytes: Uint8Array): SnmpResponse | undefined {
   const session = new SnmpSession(snmpReader, { clock: systemClock, random: systemRandom });
-  session.hear(introduction, 1);
-  const response = session.hear(bytes, 1);
+  session.parseResponse(introduction, 1);
+  const response = session.parseResponse(bytes, 1);
   // The session must still be able to build the next request.
   session.buildRequest(2, ["1.3.6.1"]);
   return typeof response === "string" ? { requestId: 1, error: 0, bindings: [] } : response;

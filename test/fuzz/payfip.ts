@@ -68,7 +68,7 @@ export function fuzzPayfipNotifications(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const [query, body] = chance.once(2) ? [`idop=${reference}`, ""] : ["", `idop=${reference}`];
   const given = { query: mutateText(query, chance, 4), body: mutateText(body, chance, 4), signature: "" };
-  const parsed = payfip.hear({ now: () => 0 }, account, given);
+  const parsed = payfip.parseNotification({ now: () => 0 }, account, given);
   if (typeof parsed === "string") return false;
   if (!("reference" in parsed)) throw new Error(`believed ${JSON.stringify(parsed)}`);
   const plain = `${given.query}&${given.body}`.replaceAll(/%([\da-f]{2})/gi, (_, code: string) =>

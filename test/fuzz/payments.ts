@@ -159,7 +159,7 @@ export function fuzzNotifications(seed: number, index: number): boolean {
   const [provider, notify] = chance.pick([[stripe, stripeEvent] as const, [payzen, payzenForm] as const]);
   const [signature, body] = notify(`QN${String(index).padStart(26, "0")}`, 1 + chance.below(9_999));
   const hear = (given: string, text: string) =>
-    provider.hear({ now: () => now }, { endpoint, password }, { query: "", signature: given, body: text });
+    provider.parseNotification({ now: () => now }, { endpoint, password }, { query: "", signature: given, body: text });
   const change = (text: string): string => Buffer.from(mutateBytes(Buffer.from(text), chance, 2)).toString();
   const result = hear(change(signature), change(body));
   if (typeof result === "string") return false;

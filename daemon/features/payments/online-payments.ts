@@ -424,7 +424,7 @@ export class OnlinePayments {
       const openContract = this.#openContract(contract);
       return isRefusal(openContract)
         ? "forged"
-        : openContract.provider.hear({ now: () => at }, openContract.account, notification);
+        : openContract.provider.parseNotification({ now: () => at }, openContract.account, notification);
     },
     fetchSubject: (contract, subject) =>
       this.#call(contract, async ({ provider, account }) =>

@@ -128,7 +128,7 @@ export interface PaymentProvider {
    * Verifies and parses a notification, always with this contract's secret, whatever the message claims about
    * itself.
    */
-  hear(
+  parseNotification(
     tools: Pick<ProviderTools, "now">,
     credentials: ProviderCredentials,
     notification: PaymentNotification,

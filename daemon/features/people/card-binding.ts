@@ -86,7 +86,7 @@ export class CardBinding {
     const index = this.#parts.secrets.cardIndex(card.number);
     const ends = card.number.slice(-2).toUpperCase();
     const outcome = await this.#parts.accounting.execute({ name: "add-card", by, user, index, ends });
-    this.#parts.claims.heard(outcome, { user, index, ends });
+    this.#parts.claims.recordOutcome(outcome, { user, index, ends });
     return outcome;
   }
 }

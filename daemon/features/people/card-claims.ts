@@ -27,7 +27,7 @@ export class CardClaims {
   }
 
   /** Records a claim if an add-card command was refused because the card is taken. */
-  heard(outcome: unknown, claim: CardClaim): void {
+  recordOutcome(outcome: unknown, claim: CardClaim): void {
     if (!isRefusal(outcome) || outcome.refused !== "card-taken") return;
     this.#log.warn("a card is claimed that belongs to another person", {
       user: claim.user,

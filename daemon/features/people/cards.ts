@@ -17,7 +17,7 @@ export async function addCard(
   const card = toStoredCard(context, number);
   const end = endsAt === undefined ? {} : { endsAt };
   const outcome = await context.accounting.execute({ name: "add-card", by, user, ...card, ...end });
-  context.cardClaims.heard(outcome, { user, ...card });
+  context.cardClaims.recordOutcome(outcome, { user, ...card });
   return outcome;
 }
 

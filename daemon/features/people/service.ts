@@ -15,7 +15,7 @@ export interface PeopleService
   /** Lets a user bind a card by showing it to a reader. */
   readonly cardReading: Pick<CardReading, "begin" | "of" | "end">;
   /** Recent attempts to bind a card that belongs to another user. */
-  readonly cardClaims: Pick<CardClaims, "heard" | "recent">;
+  readonly cardClaims: Pick<CardClaims, "recordOutcome" | "recent">;
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
   /** English texts for printing without an account. */
   readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf">;

@@ -48,7 +48,7 @@ export async function probeAddress(
 export const searchPrinters = (
   discovery: PrintersContext["discovery"],
   scope: { readonly pluggedIn?: boolean; readonly announced?: boolean },
-) => (scope.pluggedIn ? discovery.pluggedIn() : scope.announced ? discovery.announced() : discovery.around());
+) => (scope.pluggedIn ? discovery.pluggedIn() : scope.announced ? discovery.announced() : discovery.searchNetwork());
 
 /** A discovered printer, before a name is suggested for it. */
 type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;

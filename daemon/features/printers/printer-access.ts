@@ -47,7 +47,7 @@ export interface Discovery {
   /** Lists the printers attached by cable and those that announce themselves on the network. */
   announced(): Promise<readonly AnsweringPrinterView[]>;
   /** Like `announced`, but also finds printers that answer only SNMP. */
-  around(): Promise<readonly AnsweringPrinterView[]>;
+  searchNetwork(): Promise<readonly AnsweringPrinterView[]>;
   /** Probes an address that a person typed. Resolves to undefined if the text is not an address. */
   at(address: string): Promise<
     | readonly {

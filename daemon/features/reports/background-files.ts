@@ -55,7 +55,7 @@ export class BackgroundFiles {
     this.#deleteExpired();
     this.#files.set(id, started);
     for (const oldest of [...this.#files.keys()].slice(0, -maxFiles)) this.#files.delete(oldest);
-    generateReportFile(order, { more, tell: (part) => update({ part }) }).then(
+    generateReportFile(order, { more, onProgress: (part) => update({ part }) }).then(
       (body) => update({ part: 1, isReady: true, file: { name, type: reportMediaTypes[order.as], body } }),
       (error: unknown) => {
         log.error("the file of a report was not made", { error });

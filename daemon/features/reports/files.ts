@@ -37,7 +37,7 @@ export const streamReportFile = (request: ReportFileRequest, moreRows?: MoreRows
 interface FileSources {
   readonly more?: MoreRows | undefined;
   /** Called with the progress, from 0 to 1. */
-  readonly tell?: (part: number) => void;
+  readonly onProgress?: (part: number) => void;
 }
 
 /** Generates a report file in a worker thread and returns its bytes. */
@@ -45,4 +45,4 @@ export const generateReportFile = (
   request: ReportFileRequest,
   sources: FileSources = {},
 ): Promise<Uint8Array> =>
-  makeFileInThread(script, request, { batches: sources.more, onProgress: sources.tell });
+  makeFileInThread(script, request, { batches: sources.more, onProgress: sources.onProgress });

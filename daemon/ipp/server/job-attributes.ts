@@ -52,16 +52,16 @@ const endedAt = ({ view, state }: JobSubject): number | undefined =>
 
 /** Attributes that any caller may see. */
 const publicAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
-  { name: "job-id", kind: "job-description", tell: ({ view }) => integer("job-id", view.job.number) },
+  { name: "job-id", kind: "job-description", build: ({ view }) => integer("job-id", view.job.number) },
   {
     name: "job-uri",
     kind: "job-description",
-    tell: ({ view, base }) => uri("job-uri", base + jobPath(view.job.number)),
+    build: ({ view, base }) => uri("job-uri", base + jobPath(view.job.number)),
   },
   {
     name: "job-state",
     kind: "job-description",
-    tell: ({ state }) => enumeration("job-state", jobStates[state.state]),
+    build: ({ state }) => enumeration("job-state", jobStates[state.state]),
   },
 ];
 
@@ -69,107 +69,107 @@ const privateAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "job-state-reasons",
     kind: "job-description",
-    tell: ({ state }) => setOf("job-state-reasons", tags.keyword, state.reasons),
+    build: ({ state }) => setOf("job-state-reasons", tags.keyword, state.reasons),
   },
   {
     name: "job-printer-uri",
     kind: "job-description",
-    tell: ({ view, base }) => uri("job-printer-uri", base + queuePath(view.job.queue)),
+    build: ({ view, base }) => uri("job-printer-uri", base + queuePath(view.job.queue)),
   },
   {
     name: "job-name",
     kind: "job-description",
-    tell: ({ view }) => nameValue("job-name", truncateUtf8(view.job.title, 255)),
+    build: ({ view }) => nameValue("job-name", truncateUtf8(view.job.title, 255)),
   },
   {
     name: "job-originating-user-name",
     kind: "job-description",
-    tell: ({ view, login }) =>
+    build: ({ view, login }) =>
       nameValue("job-originating-user-name", login ?? (view.job.sender.named || "anonymous")),
   },
   {
     name: "job-uuid",
     kind: "job-description",
-    tell: ({ view }) => uri("job-uuid", `urn:uuid:${view.job.id}`),
+    build: ({ view }) => uri("job-uuid", `urn:uuid:${view.job.id}`),
   },
   {
     name: "output-device-assigned",
     kind: "job-description",
-    tell: ({ view }) => view.job.printer && nameValue("output-device-assigned", view.job.printer),
+    build: ({ view }) => view.job.printer && nameValue("output-device-assigned", view.job.printer),
   },
   {
     name: "job-printer-up-time",
     kind: "job-description",
-    tell: ({ now }) => integer("job-printer-up-time", now),
+    build: ({ now }) => integer("job-printer-up-time", now),
   },
   {
     name: "time-at-creation",
     kind: "job-description",
-    tell: ({ view }) => integer("time-at-creation", toSeconds(view.job.createdAt)),
+    build: ({ view }) => integer("time-at-creation", toSeconds(view.job.createdAt)),
   },
   {
     name: "time-at-processing",
     kind: "job-description",
-    tell: (subject) => timeAttribute("time-at-processing", endedAt(subject)),
+    build: (subject) => timeAttribute("time-at-processing", endedAt(subject)),
   },
   {
     name: "time-at-completed",
     kind: "job-description",
-    tell: (subject) => timeAttribute("time-at-completed", endedAt(subject)),
+    build: (subject) => timeAttribute("time-at-completed", endedAt(subject)),
   },
   {
     name: "date-time-at-creation",
     kind: "job-description",
-    tell: ({ view }) => dateTime("date-time-at-creation", view.job.createdAt),
+    build: ({ view }) => dateTime("date-time-at-creation", view.job.createdAt),
   },
   {
     name: "date-time-at-processing",
     kind: "job-description",
-    tell: (subject) => dateTimeAttribute("date-time-at-processing", endedAt(subject)),
+    build: (subject) => dateTimeAttribute("date-time-at-processing", endedAt(subject)),
   },
   {
     name: "date-time-at-completed",
     kind: "job-description",
-    tell: (subject) => dateTimeAttribute("date-time-at-completed", endedAt(subject)),
+    build: (subject) => dateTimeAttribute("date-time-at-completed", endedAt(subject)),
   },
   {
     name: "number-of-documents",
     kind: "job-description",
-    tell: ({ view }) => integer("number-of-documents", view.job.document ? 1 : 0),
+    build: ({ view }) => integer("number-of-documents", view.job.document ? 1 : 0),
   },
   {
     name: "document-format",
     kind: "job-description",
-    tell: ({ view }) => view.job.document && mime("document-format", view.job.document.format),
+    build: ({ view }) => view.job.document && mime("document-format", view.job.document.format),
   },
   {
     name: "job-k-octets",
     kind: "job-description",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       view.job.document && integer("job-k-octets", Math.ceil(view.job.document.bytes / 1024)),
   },
-  { name: "job-impressions", kind: "job-description", tell: jobImpressions },
+  { name: "job-impressions", kind: "job-description", build: jobImpressions },
   {
     name: "job-impressions-completed",
     kind: "job-description",
-    tell: ({ view }) => integer("job-impressions-completed", view.impressions ?? 0),
+    build: ({ view }) => integer("job-impressions-completed", view.impressions ?? 0),
   },
-  { name: "copies", kind: "job-template", tell: ({ view }) => integer("copies", view.job.ticket.copies) },
-  { name: "sides", kind: "job-template", tell: ({ view }) => keyword("sides", view.job.ticket.sides) },
+  { name: "copies", kind: "job-template", build: ({ view }) => integer("copies", view.job.ticket.copies) },
+  { name: "sides", kind: "job-template", build: ({ view }) => keyword("sides", view.job.ticket.sides) },
   {
     name: "print-color-mode",
     kind: "job-template",
-    tell: ({ view }) => keyword("print-color-mode", view.job.ticket.color),
+    build: ({ view }) => keyword("print-color-mode", view.job.ticket.color),
   },
   {
     name: "number-up",
     kind: "job-template",
-    tell: ({ view }) => integer("number-up", view.job.ticket.numberUp),
+    build: ({ view }) => integer("number-up", view.job.ticket.numberUp),
   },
   {
     name: "page-ranges",
     kind: "job-template",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       setOf(
         "page-ranges",
         tags.rangeOfInteger,
@@ -179,18 +179,18 @@ const privateAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "media",
     kind: "job-template",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       view.job.ticket.media === undefined ? undefined : keyword("media", view.job.ticket.media),
   },
   {
     name: "job-hold-until",
     kind: "job-template",
-    tell: ({ view }) => keyword("job-hold-until", holdKeywordOf(view.job)),
+    build: ({ view }) => keyword("job-hold-until", holdKeywordOf(view.job)),
   },
   {
     name: "print-quality",
     kind: "job-template",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       view.job.ticket.quality === undefined
         ? undefined
         : enumeration("print-quality", view.job.ticket.quality),
@@ -198,13 +198,13 @@ const privateAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "finishings",
     kind: "job-template",
-    tell: ({ view }) => enumeration("finishings", ...finishingNumbers(finishesOf(view.job.ticket))),
+    build: ({ view }) => enumeration("finishings", ...finishingNumbers(finishesOf(view.job.ticket))),
   },
-  { name: "media-col", kind: "job-template", tell: ({ view }) => jobMediaCol(view.job.ticket) },
+  { name: "media-col", kind: "job-template", build: ({ view }) => jobMediaCol(view.job.ticket) },
   {
     name: "output-bin",
     kind: "job-template",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       view.job.ticket.outputBin === undefined
         ? undefined
         : keywordOrName("output-bin", view.job.ticket.outputBin),
@@ -212,31 +212,31 @@ const privateAttributes: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "orientation-requested",
     kind: "job-template",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       view.job.ticket.orientation &&
       enumeration("orientation-requested", orientationNumber(view.job.ticket.orientation)),
   },
   {
     name: "print-scaling",
     kind: "job-template",
-    tell: ({ view }) => view.job.ticket.scaling && keyword("print-scaling", view.job.ticket.scaling),
+    build: ({ view }) => view.job.ticket.scaling && keyword("print-scaling", view.job.ticket.scaling),
   },
   {
     name: "multiple-document-handling",
     kind: "job-template",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       view.job.ticket.uncollated && keyword("multiple-document-handling", collationKeywords.uncollated),
   },
   {
     name: "job-account-id",
     kind: "job-template",
-    tell: ({ view }) =>
+    build: ({ view }) =>
       view.job.activity === undefined ? undefined : nameValue("job-account-id", view.job.activity),
   },
   {
     name: "job-sheets",
     kind: "job-template",
-    tell: ({ view }) => keyword("job-sheets", view.job.coverSheet ? "standard" : "none"),
+    build: ({ view }) => keyword("job-sheets", view.job.coverSheet ? "standard" : "none"),
   },
 ];
 

@@ -10,7 +10,7 @@ import type { Attribute, Group } from "../../ipp-protocol/message.ts";
 export interface AttributeDeclaration<Subject, Kind extends string> {
   readonly name: string;
   readonly kind: Kind;
-  readonly tell: (subject: Subject) => Attribute | undefined;
+  readonly build: (subject: Subject) => Attribute | undefined;
 }
 
 /**
@@ -31,6 +31,6 @@ export function selectAttributes<Subject, Kind extends string>(
   const wantsAll = names.has("all");
   return declarations
     .filter(({ name, kind }) => names.has(name) || (kind !== "explicit" && (wantsAll || names.has(kind))))
-    .map(({ tell }) => tell(subject))
+    .map(({ build: tell }) => tell(subject))
     .filter((attribute) => attribute !== undefined);
 }

@@ -35,7 +35,7 @@ export interface DeliveryDeps {
     handle(job: JobId, handle: string): Promise<void>;
   };
   /** Called with a printer's progress on its current job, and with undefined when that job ends. */
-  readonly heard?: (printer: PrinterName, progress: Progress | undefined) => void;
+  readonly onProgress?: (printer: PrinterName, progress: Progress | undefined) => void;
   readonly cover?: CoverSheets;
   readonly limits?: DeliveryLimits;
 }
@@ -100,7 +100,7 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
   const standstills = createStoppedPrinters();
   const noteProgress = (printer: PrinterName, progress: Progress | undefined): void => {
     standstills.note(printer, progress);
-    deps.heard?.(printer, progress);
+    deps.onProgress?.(printer, progress);
   };
 
   return {

@@ -252,7 +252,7 @@ export class PrinterMonitor {
    * Updates a printer's condition from a job's progress, which is fresher than the next poll. When the job
    * ends, polls the printer.
    */
-  heard(name: PrinterName, progress: Progress | undefined): void {
+  recordProgress(name: PrinterName, progress: Progress | undefined): void {
     if (progress === undefined) void this.pollNow(name);
     else if (progress.state === "stopped")
       this.#setCondition({ name, state: "stopped", reasons: progress.reasons ?? [] });

@@ -34,7 +34,7 @@ const abortedFault = (): Fault =>
 interface QueueEntry {
   readonly who: string | undefined;
   ahead: number;
-  readonly tell: (ahead: number) => void;
+  readonly onPosition: (ahead: number) => void;
   readonly begin: () => void;
 }
 
@@ -45,7 +45,7 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
 
   const notifyPositions = (queue: readonly QueueEntry[]): void => {
     for (const [ahead, each] of queue.entries())
-      if (ahead > 0 && ahead !== each.ahead) each.tell((each.ahead = ahead));
+      if (ahead > 0 && ahead !== each.ahead) each.onPosition((each.ahead = ahead));
   };
 
   const leave = (name: Name, entry: QueueEntry): void => {
@@ -94,7 +94,7 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
         resolve();
       };
     });
-    const entry: QueueEntry = { who: jobId, ahead: queue.length, tell: onWaiting, begin: () => begin() };
+    const entry: QueueEntry = { who: jobId, ahead: queue.length, onPosition: onWaiting, begin: () => begin() };
     queue.push(entry);
     if (entry.ahead === 0) entry.begin();
     else onWaiting(entry.ahead);

@@ -155,7 +155,7 @@ export class CashMachine {
   }
 
   /** Receives bytes, and returns what then appears on the line: their echo and any reply. */
-  hear(bytes: Uint8Array): Uint8Array {
+  receive(bytes: Uint8Array): Uint8Array {
     const out = [...bytes];
     // Discard a partial frame that was followed by a pause: it was noise or an unplugged cable.
     if (this.#now() - this.#receivedAt > pauseMs) this.#received = [];

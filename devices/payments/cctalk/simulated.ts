@@ -17,7 +17,7 @@ export const simulatedCoins = defineDriver({
     const options = cctalkOptions.parse({ validator: 40, hoppers: [3] });
     const line = {
       open: async (_settings: unknown, onData: (bytes: Uint8Array) => void) => ({
-        write: async (bytes: Uint8Array) => void timers.after(1, () => onData(machine.hear(bytes))),
+        write: async (bytes: Uint8Array) => void timers.after(1, () => onData(machine.receive(bytes))),
         close: async () => undefined,
       }),
     };

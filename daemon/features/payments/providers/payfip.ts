@@ -200,7 +200,7 @@ export const payfip: PaymentProvider = {
     }
   },
 
-  hear: (_tools, _account, { query, body }) => {
+  parseNotification: (_tools, _account, { query, body }) => {
     const idParameter = [...new URLSearchParams(query), ...new URLSearchParams(body)].find(
       ([name]) => name.toLowerCase() === "idop",
     );

@@ -175,7 +175,7 @@ export const payzen: PaymentProvider = {
     return { ...refetched, state: "canceled" };
   },
 
-  hear: (_tools, credentials, { query, body }): NotificationResult => {
+  parseNotification: (_tools, credentials, { query, body }): NotificationResult => {
     const form = new URLSearchParams(body === "" ? query : body);
     const answer = form.get("kr-answer");
     if (answer === null) return readFormNotification(form, credentials);

@@ -293,7 +293,7 @@ export const stripe: PaymentProvider = {
       : report;
   },
 
-  hear: ({ now }, { endpoint = "" }, { body, signature }): NotificationResult => {
+  parseNotification: ({ now }, { endpoint = "" }, { body, signature }): NotificationResult => {
     const parts = signature.split(",").map((part) => part.trim().split("=", 2) as [string, string?]);
     const time = parts.find(([name]) => name === "t")?.[1] ?? "";
     const isFresh = /^\d{1,12}$/.test(time) && Math.abs(now() - Number(time) * 1000) <= toleranceMs;

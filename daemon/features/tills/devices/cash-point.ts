@@ -36,7 +36,7 @@ export interface CashSession {
 
 interface CashCustomer {
   readonly user: UserId;
-  readonly heard: (amount: Money) => void;
+  readonly onCoin: (amount: Money) => void;
   readonly backAsked: () => void;
 }
 
@@ -174,7 +174,7 @@ export class CashPoint {
       };
     });
     const customer = this.#customer;
-    if (customer && customer.user === owner) for (const cents of amounts) customer.heard(centsToMoney(cents));
+    if (customer && customer.user === owner) for (const cents of amounts) customer.onCoin(centsToMoney(cents));
     this.#book();
   }
 

@@ -38,7 +38,7 @@ export interface QueueEventsDeps {
   readonly service: Pick<PrintService, "query" | "conditions" | "find" | "follow" | "list" | "reads">;
   readonly clock: Pick<Clock, "now">;
   readonly jobsOf: (queue: QueueName) => QueueCount;
-  readonly tell: (queueEvent: QueueEvent) => void;
+  readonly onEvent: (queueEvent: QueueEvent) => void;
 }
 
 interface KnownQueue {
@@ -95,7 +95,7 @@ export class QueueEvents {
 
   /** Tells subscribers from before the restart that they may have missed events. */
   announceRestart(): void {
-    const { service, clock, tell } = this.#deps;
+    const { service, clock, onEvent: tell } = this.#deps;
     for (const queue of service.query({ name: "queues" })) {
       this.#checkQueue(queue);
       const known = this.#queues.get(queue.name);
@@ -115,7 +115,7 @@ export class QueueEvents {
   }
 
   #checkQueue(queue: Queue): void {
-    const { service, clock, jobsOf, tell } = this.#deps;
+    const { service, clock, jobsOf, onEvent: tell } = this.#deps;
     const offer = getQueueOffer(queue, service);
     const printerState = computeQueueState(queue, service.conditions(queue), jobsOf(queue.name).processing);
     const before = this.#queues.get(queue.name);
@@ -156,7 +156,7 @@ export class QueueEvents {
       this.#deps.service.conditions(queue),
       job.state === "processing",
     );
-    this.#deps.tell({ at: this.#deps.clock.now(), queue: queue.name, events: jobEvents, printerState, job });
+    this.#deps.onEvent({ at: this.#deps.clock.now(), queue: queue.name, events: jobEvents, printerState, job });
   }
 }
 

@@ -27,7 +27,7 @@ export function openNotify(service: PrintService, clock: Clock, storage?: Subscr
     service,
     clock,
     jobsOf,
-    tell: (queueEvent) => subscriptions.tell(queueEvent),
+    onEvent: (queueEvent) => subscriptions.publish(queueEvent),
   });
   if (subscriptions.any) {
     queueEvents.listen(true);

@@ -149,7 +149,7 @@ export class Subscriptions {
   }
 
   /** Queues the event for every subscriber who asked for it and may access the job concerned. */
-  tell(queueEvent: QueueEvent): void {
+  publish(queueEvent: QueueEvent): void {
     const { queue, job, events } = queueEvent;
     this.#removeExpired();
     for (const subscription of this.#subscriptions.values()) {

@@ -48,7 +48,7 @@ interface DocumentSubject {
 
 const declareAttribute = (
   name: string,
-  compute: AttributeDeclaration<DocumentSubject, "document-description">["tell"],
+  compute: AttributeDeclaration<DocumentSubject, "document-description">["build"],
 ) => ({ name, kind: "document-description", tell: compute }) as const;
 
 /** A job has exactly one document, so its number is always 1. */

@@ -104,15 +104,15 @@ type SubscriptionAttribute = AttributeDeclaration<
   SubscriptionSubject,
   "subscription-template" | "subscription-description"
 >;
-const declareTemplate = (name: string, compute: SubscriptionAttribute["tell"]): SubscriptionAttribute => ({
+const declareTemplate = (name: string, compute: SubscriptionAttribute["build"]): SubscriptionAttribute => ({
   name,
   kind: "subscription-template",
-  tell: compute,
+  build: compute,
 });
-const declareDescription = (name: string, compute: SubscriptionAttribute["tell"]): SubscriptionAttribute => ({
+const declareDescription = (name: string, compute: SubscriptionAttribute["build"]): SubscriptionAttribute => ({
   name,
   kind: "subscription-description",
-  tell: compute,
+  build: compute,
 });
 
 const subscriptionAttributes: readonly SubscriptionAttribute[] = [

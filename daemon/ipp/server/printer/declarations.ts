@@ -37,23 +37,23 @@ type Kind = "job-template" | "printer-description";
 export type PrinterAttribute = AttributeDeclaration<PrinterSubject, Kind | "explicit">;
 
 /** Declares an attribute of the group `job-template`, with the function that computes it. */
-export const declareTemplate = (name: string, compute: PrinterAttribute["tell"]): PrinterAttribute => ({
+export const declareTemplate = (name: string, compute: PrinterAttribute["build"]): PrinterAttribute => ({
   name,
   kind: "job-template",
-  tell: compute,
+  build: compute,
 });
 /** Declares an attribute of the group `printer-description`, with the function that computes it. */
-export const declareDescription = (name: string, compute: PrinterAttribute["tell"]): PrinterAttribute => ({
+export const declareDescription = (name: string, compute: PrinterAttribute["build"]): PrinterAttribute => ({
   name,
   kind: "printer-description",
-  tell: compute,
+  build: compute,
 });
 /** Declares the `-default` and `-supported` attributes of one job option. */
 export const declareChoice = (
   name: string,
   compute: (suffixed: string) => {
-    readonly default: PrinterAttribute["tell"];
-    readonly supported: PrinterAttribute["tell"];
+    readonly default: PrinterAttribute["build"];
+    readonly supported: PrinterAttribute["build"];
   },
 ): readonly PrinterAttribute[] => [
   declareTemplate(`${name}-default`, compute(`${name}-default`).default),

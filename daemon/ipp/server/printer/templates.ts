@@ -207,7 +207,7 @@ const mediaAttributes: readonly PrinterAttribute[] = [
   {
     name: "media-col-database",
     kind: "explicit",
-    tell: (subject) =>
+    build: (subject) =>
       setOf("media-col-database", tags.begCollection, listMediaCols(subject, subject.offer.media)),
   },
   declareTemplate("media-size-supported", ({ offer }) =>

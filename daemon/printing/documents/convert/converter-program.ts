@@ -11,7 +11,7 @@ export interface ConverterLimits {
   readonly cpuSeconds: number;
   readonly addressBytes?: number;
   /** Called with the end of the program's stderr, if the program succeeded. */
-  readonly hear?: (stderrTail: string) => void;
+  readonly onStderr?: (stderrTail: string) => void;
 }
 
 const maxStderrChars = 4_096;
@@ -32,7 +32,7 @@ export async function runConverter(
   program: string,
   args: readonly string[],
   document: HeldDocument,
-  { mostBytes, cpuSeconds, addressBytes = defaultAddressBytes, hear }: ConverterLimits,
+  { mostBytes, cpuSeconds, addressBytes = defaultAddressBytes, onStderr: hear }: ConverterLimits,
   codes: Readonly<Record<number, RefusalCode>> = {},
 ): Promise<HeldDocument | Refusal> {
   const child = startConfined(sandbox, program, args, {

@@ -28,7 +28,7 @@ import { convertTextToPdf } from "./text-pdf.ts";
 import { convertTiffToPdf } from "./tiff-pdf.ts";
 import { compressStream } from "./write-pdf.ts";
 
-export type PdfLimits = Omit<ConverterLimits, "hear"> & {
+export type PdfLimits = Omit<ConverterLimits, "onStderr"> & {
   readonly mostPages: number;
   /** Called with the print settings that the document itself requests and that the PDF does not carry. */
   readonly asks?: (settings: FileSettings) => void;
@@ -88,7 +88,7 @@ const convertPostScript: Converter = async (document, gs, sandbox, limits) => {
       gs,
       [...paper, ...ghostscriptArguments(args)],
       document,
-      { ...limits, hear: onStderr },
+      { ...limits, onStderr: onStderr },
       { [emptyExitCode]: "document-empty" },
     );
   const output = await run("-f", inputPath);

@@ -19,7 +19,7 @@ export interface Discovery {
    * Lists the USB and announced printers, plus those that respond only to SNMP. Takes a few seconds;
    * concurrent callers share one search.
    */
-  around(): Promise<readonly AnnouncedPrinter[]>;
+  searchNetwork(): Promise<readonly AnnouncedPrinter[]>;
   /** Probes an address that a person typed; undefined if it is not a valid address. */
   at(typed: string): Promise<readonly ProbedAddress[] | undefined>;
 }
@@ -58,7 +58,7 @@ export function createDiscovery({
   return {
     pluggedIn: () => searchOn(loopbackInterfaces),
     announced,
-    around: () => (runningSearch ??= searchAll().finally(() => (runningSearch = undefined))),
+    searchNetwork: () => (runningSearch ??= searchAll().finally(() => (runningSearch = undefined))),
     at: async (typed) => {
       const rounds = listCandidateUris(typed);
       return rounds && probeAddress(rounds, snmp);

@@ -174,7 +174,7 @@ export class SnmpConnection {
     return (
       (await this.#exchange(
         session.buildRequest(id, []),
-        (bytes) => session.hear(bytes, id),
+        (bytes) => session.parseResponse(bytes, id),
         v3ProbeTimeoutMs,
       )) === "again"
     );
@@ -186,7 +186,7 @@ export class SnmpConnection {
       const id = this.#newId();
       const result = await this.#exchange(
         session.buildRequest(id, oids),
-        (bytes) => session.hear(bytes, id),
+        (bytes) => session.parseResponse(bytes, id),
         attemptTimeoutsMs[silences] ?? 0,
       );
       if (result === undefined) silences++;

@@ -113,7 +113,7 @@ export class SnmpSession {
    * Verifies and decodes a response. Returns undefined if it does not match request `id` or lacks the
    * required protection.
    */
-  hear(bytes: Uint8Array, id: number): SecureAnswer | undefined {
+  parseResponse(bytes: Uint8Array, id: number): SecureAnswer | undefined {
     const packet = decodePacket(bytes);
     if (packet?.id !== id) return undefined;
     const engine = this.#engineWithId(packet.engine);

@@ -66,7 +66,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
   const report = ({ order, reference }: ProviderPayment) =>
     provider.fetchStatus(tools, account, { id: order as PaymentId, reference });
   const hear = ({ query = "", body = "", headers }: SentNotification) =>
-    provider.hear(tools, account, { query, body, signature: headers["stripe-signature"] ?? "" });
+    provider.parseNotification(tools, account, { query, body, signature: headers["stripe-signature"] ?? "" });
   return {
     report,
     hear,

@@ -29,7 +29,7 @@ test("Stripe: an event signed by its own library is believed for five minutes, a
     change: { body?: string; signature?: string; endpoint?: string; at?: number } = {},
   ): NotificationResult => {
     const { at = 1_700_000_100_000, endpoint = "whsec_vector_of_the_library", ...sent } = change;
-    return stripe.hear({ now: () => at }, { endpoint }, { query: "", body, signature, ...sent });
+    return stripe.parseNotification({ now: () => at }, { endpoint }, { query: "", body, signature, ...sent });
   };
   assert.deepEqual(reportIn(hear()), report);
   assert.deepEqual(
@@ -51,7 +51,7 @@ test("PayZen: a notification is signed with the REST password, whatever key it n
     const body = String(
       new URLSearchParams({ "kr-hash": given, "kr-hash-key": "sha256_hmac", "kr-answer": text }),
     );
-    return payzen.hear(
+    return payzen.parseNotification(
       { now: () => 0 },
       { password: "prodpassword_of0the0example" },
       { query: "", body, signature: "" },
@@ -69,7 +69,7 @@ test("PayZen: a notification is signed with the REST password, whatever key it n
 
 test("PayFiP: a notification only names a payment, in any spelling", () => {
   const hear = (query: string, body = ""): NotificationResult =>
-    payfip.hear({ now: () => 0 }, {}, { query, body, signature: "" });
+    payfip.parseNotification({ now: () => 0 }, {}, { query, body, signature: "" });
   const reference = "8c28ab3f-8f2a-4b3a-a6a1-000000000001";
   for (const result of [hear(`idop=${reference}`), hear(`IDOP=${reference}`), hear("", `idOp=${reference}`)])
     assert.deepEqual(result, { reference });
@@ -104,7 +104,7 @@ test("whatever is sent to a provider's address is refused or ignored, and nothin
   for (const provider of Object.values(paymentProviders))
     for (const body of texts)
       for (const signature of ["", "t=1,v1=", "t=,v1=zz", `t=1,v1=${"0".repeat(64)}`]) {
-        const result = provider.hear(
+        const result = provider.parseNotification(
           { now: () => 1_000 },
           { password: "p", endpoint: "e" },
           { query: body, body, signature },

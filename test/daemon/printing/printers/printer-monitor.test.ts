@@ -279,7 +279,7 @@ test("what a printer says of its toner is known after a look, and stays so while
   assert.deepEqual([monitor.condition(hall).supplies, changes], [black, 1]);
   await monitor.pollNow(hall);
   assert.equal(changes, 1, "the same again is no news");
-  monitor.heard(hall, { state: "printing" });
+  monitor.recordProgress(hall, { state: "printing" });
   assert.deepEqual([monitor.condition(hall).state, monitor.condition(hall).supplies], ["processing", black]);
 });
 

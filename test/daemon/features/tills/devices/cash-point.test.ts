@@ -24,7 +24,7 @@ test("a hopper that falls silent amid a payout is no longer offered, and what it
   };
   const controls = { admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers: [hopper] };
   point.reports.ready(controls);
-  const visit = point.visit({ user, heard: () => undefined, backAsked: () => undefined });
+  const visit = point.visit({ user, onCoin: () => undefined, backAsked: () => undefined });
   const insert = async (cents: number): Promise<void> => {
     await hall.pass(50);
     await point.reports.taken({ position: {}, amounts: [cents] });

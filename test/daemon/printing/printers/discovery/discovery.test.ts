@@ -38,7 +38,7 @@ test("a printer that announces itself is found with its model, and its address p
   const printer = await startIppeveprinter();
   t.after(printer.close);
   const { port } = new URL(printer.uri.replace("ipp:", "http:"));
-  const found = (await discovery.around()).find(({ uri }) => uri.includes(`:${port}/`));
+  const found = (await discovery.searchNetwork()).find(({ uri }) => uri.includes(`:${port}/`));
   assert.ok(found, "found");
   assert.equal(found.name, `Quoin test ${port}`);
   assert.equal(found.model, "Example Printer");
@@ -53,7 +53,7 @@ test("a printer on a cable of this box is found beside those of the network", as
   await mkdir(usb.devices);
   await writeFile(join(usb.devices, "lp3"), "");
   await writeDeviceId(usb, "lp3", "MFG:Example;MDL:Desk 2;CMD:PJL,PDF;");
-  const found = await createDiscovery({ ...parts(161), usb }).around();
+  const found = await createDiscovery({ ...parts(161), usb }).searchNetwork();
   assert.deepEqual(found[0], { name: "Example Desk 2", uri: "usb:/dev/usb/lp3", model: "Example Desk 2" });
 });
 
@@ -140,7 +140,7 @@ test("a printer that announces itself nowhere is found by its SNMP agent, once, 
     "127.0.0.1",
   );
   await once(raw, "listening");
-  const silent = (await discoveryBy(agent.port).around()).filter(({ place }) => place === "Room 12");
+  const silent = (await discoveryBy(agent.port).searchNetwork()).filter(({ place }) => place === "Room 12");
   assert.deepEqual(silent, [
     {
       name: "Heidelberg Tiegel 400",
@@ -153,7 +153,7 @@ test("a printer that announces itself nowhere is found by its SNMP agent, once, 
   await once(raw, "close");
   const printer = await startFakePrinter({ port: 631 });
   t.after(() => printer.close());
-  const found = (await discoveryBy(agent.port).around()).filter(({ place }) => place === "Room 12");
+  const found = (await discoveryBy(agent.port).searchNetwork()).filter(({ place }) => place === "Room 12");
   assert.deepEqual(
     found.map(({ uri, model }) => ({ uri, model })),
     [{ uri: "ipp://127.0.0.1/ipp/print", model: "Quoin Fake Printer" }],
@@ -178,7 +178,7 @@ test("one that speaks SNMP version 3 alone is found as a user whom another print
   t.after(() => raw.close());
   await once(raw, "listening");
   const around = async (readers: readonly SnmpUser[]) => {
-    const found = await createDiscovery({ ...parts(agent.port), readers: () => readers }).around();
+    const found = await createDiscovery({ ...parts(agent.port), readers: () => readers }).searchNetwork();
     return found.filter(({ place }) => place === "Room 13").map(({ uri, model }) => [uri, model]);
   };
   assert.deepEqual(await around([]), []);

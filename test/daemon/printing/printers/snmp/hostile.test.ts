@@ -100,7 +100,7 @@ const response = pduOf(Uint8Array.of(7), [berElement(0x30, berElement(6, [0x2b, 
 
 test("by version 3 only what is signed and encrypted with the user's passwords is an answer", () => {
   const session = new SnmpSession(user, { clock: systemClock, random: systemRandom });
-  const hear = (pdu: Uint8Array, by: SnmpKeys, id = 7) => session.hear(wrapInSnmpV3(pdu, id, by), 7);
+  const hear = (pdu: Uint8Array, by: SnmpKeys, id = 7) => session.parseResponse(wrapInSnmpV3(pdu, id, by), 7);
   assert.equal(hear(response, {}), undefined, "before it said who it is");
   assert.equal(hear(buildUsmReport(4), {}), "again");
   const others = localizeKeys(
@@ -117,7 +117,7 @@ test("by version 3 only what is signed and encrypted with the user's passwords i
   assert.equal(hear(response, keys, 8), undefined, "to another question");
   const altered = wrapInSnmpV3(response, 7, keys);
   altered[altered.length - 1] = (altered.at(-1) ?? 0) ^ 1;
-  assert.equal(session.hear(altered, 7), undefined, "changed on the way");
+  assert.equal(session.parseResponse(altered, 7), undefined, "changed on the way");
   assert.deepEqual(hear(response, keys), {
     requestId: 7,
     error: 0,
@@ -132,12 +132,12 @@ test("only who knows the password sets the clock by which questions are signed",
     const { boots, time } = decodePacket(session.buildRequest(7, ["1.3"])) ?? {};
     return [boots, time];
   };
-  session.hear(wrapInSnmpV3(buildUsmReport(4), 7, {}, { boots: 9, time: 9 }), 7);
+  session.parseResponse(wrapInSnmpV3(buildUsmReport(4), 7, {}, { boots: 9, time: 9 }), 7);
   assert.deepEqual(timeAsked(), [0, 0]);
-  assert.equal(session.hear(wrapInSnmpV3(buildUsmReport(2), 7, {}), 7), undefined);
+  assert.equal(session.parseResponse(wrapInSnmpV3(buildUsmReport(2), 7, {}), 7), undefined);
   assert.deepEqual(timeAsked(), [0, 0]);
   assert.equal(
-    session.hear(wrapInSnmpV3(buildUsmReport(2), 7, { signs: keys.signs } as SnmpKeys), 7),
+    session.parseResponse(wrapInSnmpV3(buildUsmReport(2), 7, { signs: keys.signs } as SnmpKeys), 7),
     "again",
   );
   assert.deepEqual(timeAsked(), [3, 700]);
