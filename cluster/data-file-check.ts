@@ -77,7 +77,7 @@ const scanTimeoutMs = 120_000;
  */
 const damageSignals = new Set<NodeJS.Signals | null>(["SIGSEGV", "SIGBUS"]);
 
-/** Contents of a sound file, or the damage, or the reason why neither is known. */
+/** Scans a data file in a child process. Returns its contents, the damage found, or why the scan failed. */
 function runScan(file: string, witness: string): Promise<StoreContents | ScanProblem> {
   return new Promise((resolve) => {
     const cache = getCompileCacheDir();

@@ -70,8 +70,8 @@ export function storeFeed(
       for await (const { revision, changes } of store.watch("", after.revision + 1, signal)) {
         const meta = changes.find(({ key }) => key === metaKey);
         if (meta && incarnationOf(meta.value) !== after.incarnation) throw new StoreReplaced();
-        const shown = changes.filter(({ key }) => isShared(key));
-        yield shown.length > 0 ? { revision, changes: shown } : { beat: revision };
+        const shared = changes.filter(({ key }) => isShared(key));
+        yield shared.length > 0 ? { revision, changes: shared } : { beat: revision };
       }
     },
   };
@@ -88,8 +88,8 @@ async function* readItemsAt(
       limit: snapshotPageSize,
       ...(after === undefined ? {} : { after }),
     });
-    const shown = items.filter(({ key }) => isShared(key));
-    if (shown.length > 0) yield shown;
+    const shared = items.filter(({ key }) => isShared(key));
+    if (shared.length > 0) yield shared;
     after = items.at(-1)?.key;
     if (items.length < snapshotPageSize) return;
   }

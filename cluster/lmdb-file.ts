@@ -156,7 +156,9 @@ export class LmdbFile {
     await this.#database.close();
   }
 
-  /** LMDB would be handed a transaction that it has freed. */
+  /**
+   * Refuses access after `close`, because LMDB would then be given a transaction that it has already freed.
+   */
   #checkOpen(): void {
     if (this.#isClosed) throw new StoreUnavailable("the store is closed");
   }

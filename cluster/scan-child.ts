@@ -1,13 +1,13 @@
-// Checks a data file as a process of its own before it is opened: argv = the file, the witness file. One
-// message says what it found. Its memory is given back when it ends, and a file bad enough to crash a reader
-// does not take the box with it.
+// A child process that checks a data file before it is opened. Its arguments are the data file and the
+// witness file, and it sends its result as one message. A separate process frees its memory when it exits,
+// and a file that crashes the reader does not crash the box.
 
 import { BadPage, walkPages } from "./lmdb-pages.ts";
 import { isIntact, storedChecksumOf } from "./record-checksum.ts";
 import { decodeSummary, emptySummary, type Summary, summaryName } from "./records.ts";
 import { readWitness } from "./witness.ts";
 
-/** Contents of a sound store. */
+/** Summary of a data file that passed the check. */
 export interface StoreContents {
   readonly revision: number;
   readonly keys: number;

@@ -39,7 +39,7 @@ import {
   type RestoreState,
   recordRestore,
   repeatErasuresAfterRestore,
-  restoreBox as restoreInto,
+  restoreBox as restoreWithEngine,
   runPendingRestore,
   startFeatures,
 } from "./features.ts";
@@ -189,7 +189,7 @@ async function startOnce(
   const shutdown = createShutdown({ clock, log });
   shutdown.add("syslog", forwarding.stop);
   try {
-    const box = await build(options, { settings, money, kept: logFiles, restored }, log, shutdown, before);
+    const box = await build(options, { settings, money, logFiles, restored }, log, shutdown, before);
     if (restored.is === "proving") await completeRestore(options.data);
     log.info("ready", box.ready);
     return box;
@@ -200,15 +200,19 @@ async function startOnce(
 }
 
 /** Restores a backup into the data directory of a stopped box. */
-export const restoreBox = (file: string, data: string, input: RestoreInput): ReturnType<typeof restoreInto> =>
-  restoreInto(file, data, { engine: restoreEngine, newId }, input).catch((error: unknown) =>
+export const restoreBox = (
+  file: string,
+  data: string,
+  input: RestoreInput,
+): ReturnType<typeof restoreWithEngine> =>
+  restoreWithEngine(file, data, { engine: restoreEngine, newId }, input).catch((error: unknown) =>
     Promise.reject(toStartupFault(error)),
   );
 
 type StartParts = {
   readonly settings: BoxSettings;
   readonly money: MoneyMovement;
-  readonly kept: LogFiles;
+  readonly logFiles: LogFiles;
   readonly restored: RestoreState;
 };
 
@@ -219,7 +223,7 @@ async function build(
   shutdown: Shutdown,
   before?: RestartState,
 ): Promise<Box> {
-  const { settings, money, kept: logFiles, restored } = parts;
+  const { settings, money, logFiles, restored } = parts;
   const { data } = options;
   const next = createRestartControl(clock);
   const {

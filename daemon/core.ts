@@ -23,11 +23,11 @@ import type { BoxSettings } from "./settings.ts";
 export interface Core {
   readonly box: BoxId;
   readonly version: string;
-  /** When this run of the box began, in ms since 1970. */
+  /** When this box was last started, in ms since 1970. */
   readonly startedAt: number;
   /** The data directory. */
   readonly data: string;
-  /** The settings in force. Settings that apply without a restart change in this object. */
+  /** The current settings. A setting that needs no restart is updated in this object when it changes. */
   readonly config: Config;
   readonly settings: Pick<BoxSettings, "config" | "list" | "revision" | "waits" | "undone" | "change">;
   readonly currency: string;
@@ -67,7 +67,7 @@ export interface Core {
   readonly mailer: Pick<Mailer, "isSetUp" | "servers" | "pending" | "attempt" | "retry" | "send">;
 }
 
-/** The core as a feature's `start` gets it: with all keys and settings, and the list of things to stop. */
+/** The core as passed to a feature's `start`. It adds all keys and settings, and the shutdown list. */
 export interface StartupCore extends Core {
   readonly role: BoxRole;
   readonly accounting: BoxAccounting;
@@ -78,6 +78,6 @@ export interface StartupCore extends Core {
   /** Decides which addresses the box may connect to. */
   readonly guard: Guard;
   readonly newId: () => string;
-  /** A feature adds each timer and listener that it starts. They are stopped in reverse order. */
+  /** Features register their timers and listeners here, to be stopped in reverse order at shutdown. */
   readonly shutdown: Shutdown;
 }

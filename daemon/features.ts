@@ -62,7 +62,7 @@ export interface Services {
   readonly system: system.SystemService;
 }
 
-/** The parts of a box below the features that only a few of them need. */
+/** Low-level parts of a box that are not in the core, because only a few features need them. */
 export interface Platform {
   readonly engine: Engine;
   readonly offline: EngineAccess["offline"];
@@ -178,7 +178,7 @@ async function startDocumentFeatures(
     ...shared,
     ...scansService,
     visits,
-    present: base.signIn.present,
+    signedInPeople: base.signIn.signedInPeople,
     identify,
     listen,
     listening,
@@ -191,13 +191,13 @@ async function startDocumentFeatures(
   };
 }
 
-/** Starts all features; last those that watch and administer the others. */
+/** Starts all features. Those that monitor or administer other features start last. */
 async function startServices(core: StartupCore, platform: Platform, listening: Addresses) {
-  const { engine, ledger, cluster, logFiles: kept } = platform;
+  const { engine, ledger, cluster, logFiles } = platform;
   const base = await startBaseFeatures(core, platform, listening);
   const documents = await startDocumentFeatures(core, platform, listening, base);
   const { certificates, addresses } = base.network;
-  const { away, deletions, upload } = documents.jobs;
+  const { unreachableBox, deletions, upload } = documents.jobs;
   const printerAccess = base.printers.printers;
   notifications.start(core, { certificates, addresses, printers: printerAccess, cluster });
   const backupService = backup.start(core, {
@@ -209,14 +209,14 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
   return {
     ...base,
     ...documents,
-    reports: reports.start(core, { away, deletions, printers: printerAccess, cluster }),
+    reports: reports.start(core, { unreachableBox, deletions, printers: printerAccess, cluster }),
     integrations: integrations.start(core),
     privacy: privacy.start(core, {
       certificates,
       addresses,
       ledger,
       engine,
-      kept,
+      logFiles,
       offline: platform.offline,
       isClockRight: platform.isClockRight,
       scans: documents.scans.scans,
@@ -236,7 +236,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
       cluster,
       ledger,
       engine,
-      kept,
+      logFiles,
       printing: platform.printing,
       restart: platform.restart,
       moneyMoved: platform.moneyMoved,
@@ -245,7 +245,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
   };
 }
 
-/** A route of the contract without a handler does not compile. */
+/** Joins the handlers of all features. The build fails if a route of the contract has no handler. */
 export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(network.handlers, services.network),
   ...withService(signIn.handlers, services.signIn),
@@ -294,7 +294,7 @@ export function createWebApp(core: Core, services: Services): WebApp {
   };
 }
 
-// For `daemon/box.ts`, which needs these before any feature starts.
+// Re-exported for `daemon/box.ts`, which needs these before any feature starts.
 export {
   abortRestore,
   completeRestore,

@@ -66,8 +66,8 @@ async function main([stepName, ...filters]: readonly string[]): Promise<number> 
 }
 
 /**
- * All steps, even after a failure: one run tells everything. Then the tests that ran into a deadline, once
- * more.
+ * Runs all steps even after a failure, so that one run shows every problem. Then retries the tests that ran
+ * into a deadline.
  */
 async function runAllSteps(): Promise<Step[]> {
   const endAt = start + totalTimeoutMs;

@@ -61,7 +61,9 @@ export function findCatalogueKeys(source: string): string[] {
   return [...literalKeys, ...templateKeys];
 }
 
-/** An import or re-export of one of our files, on one line or several, unless it is of types only. */
+/**
+ * Matches an import or re-export of one of our files, on one line or several, unless it imports only types.
+ */
 const staticImport = /^(?:import|export) (?!type\b)(?:[^;"]*\bfrom )?"(\.[^"]+\.tsx?)"/gm;
 const dynamicImport = /\bimport\(\s*"(\.[^"]+\.tsx?)"/g;
 
@@ -71,7 +73,7 @@ const findPaths = (source: string, pattern: RegExp): string[] =>
 /** Finds the files that a browser loads together with this source. */
 export const findStaticImports = (source: string): string[] => findPaths(source, staticImport);
 
-/** Finds those files, and the ones that the source loads later. */
+/** Finds all files that a source imports, including those that it loads lazily. */
 export const findAllImports = (source: string): string[] => [
   ...findStaticImports(source),
   ...findPaths(source, dynamicImport),

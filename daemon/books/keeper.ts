@@ -111,8 +111,8 @@ export class Keeper {
 
   /** Resolves when every row committed before this call is in the ledger, or copying has failed. */
   caughtUp(): Promise<void> {
-    // After a fault the retry timer decides when to write again: otherwise every request would try, and log
-    // an error.
+    // After a failure, only the retry timer starts the next write. Otherwise every request would try again
+    // and log an error.
     if (this.#closed || this.behind === 0 || this.#problem !== undefined) return Promise.resolve();
     const { promise, resolve } = Promise.withResolvers<void>();
     // Wait for the next scan, because one already running may have missed the newest rows.

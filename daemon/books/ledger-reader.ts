@@ -17,7 +17,7 @@ import {
   type Books,
   type Keeper,
   type LedgerSearches,
-  type LedgerReader as Reading,
+  type LedgerReader as ThreadedReader,
   type Verifier,
 } from "./index.ts";
 
@@ -80,7 +80,7 @@ export interface OpenLedger {
   readonly keeper: Keeper;
   readonly verifier: Verifier;
   /** The worker thread that serves lists. */
-  readonly reading: Reading;
+  readonly reading: ThreadedReader;
 }
 
 interface LedgerParts extends OpenLedger {
@@ -89,7 +89,7 @@ interface LedgerParts extends OpenLedger {
   /**
    * The thread for reports: the first report of a large ledger takes a while, and lists must not wait for it.
    */
-  readonly reporting: Reading;
+  readonly reporting: ThreadedReader;
 }
 
 export function createLedgerReader({

@@ -262,13 +262,13 @@ async function becomeVoter(
   });
 }
 
-/** A voter declines for a moment while its copy does not show the promotion yet, and during an election. */
+/** A voter may decline briefly, during an election or while its replica does not show the promotion yet. */
 const requestVoteForMs = 15_000;
 const requestVoteEveryMs = 500;
 
 /**
- * Asks the voters in turn, repeatedly, to add this box to etcd. The request can be repeated; undefined: none
- * granted it in time.
+ * Asks each voter in turn, with retries, to add this box to etcd. The request is idempotent. Returns
+ * undefined if no voter granted it in time.
  */
 async function requestVote(
   { clock, log }: MembershipChangesParts,

@@ -1,4 +1,4 @@
-// Makes an unused name for addresses from a text that people wrote.
+// Derives an unused, URL-safe name from a text that a person typed.
 
 const maxNameLength = 32;
 

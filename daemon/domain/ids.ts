@@ -58,7 +58,7 @@ export const userAccount = (user: UserId): AccountId => `user.${user}` as Accoun
 /** Owner of a user's account. Meaningless for a contra account. */
 export const ownerOf = (account: AccountId): UserId => account.slice("user.".length) as UserId;
 
-/** Account of what was charged. Those of the other movements are named in `movement.ts`. */
+/** The account that charges are paid into. The accounts of other movements are named in `movement.ts`. */
 export const revenueAccount = "revenue" as AccountId;
 /** Contra account for the accountant, who provides the tills' float and receives their takings. */
 export const accountantAccount = "accountant" as AccountId;

@@ -292,7 +292,7 @@ const moneyKinds: ReadonlySet<Row["kind"]> = new Set<MoneyRow["kind"]>([
 /** Says whether a row is of a kind that moves credit. */
 export const isMoneyRow = (row: Row): row is MoneyRow => moneyKinds.has(row.kind);
 
-/** Names the movement of a row. undefined: the row is of no kind that this version books. */
+/** Returns the movement that a row records, or undefined if this version does not know that kind of row. */
 export const movementOfRow = ({ kind, legs }: Pick<MoneyRow, "kind" | "legs">): MovementName | undefined =>
   findMovement(kind, legs[1]?.account ?? "");
 

@@ -12,13 +12,20 @@ interface MovementEntry {
   /** `top-up` for money that comes in, which may bear VAT. A new kind is otherwise an `adjustment`. */
   readonly kind: MoneyRowKind;
   /**
-   * The account on the other side, or `till` for that of a till. Together with `kind` it must be unique,
-   * because the two identify the movement in a stored row. Reports show the word `report.account.ACCOUNT`.
+   * The contra account, or `till` for the account of the till involved. The pair of `kind` and this account
+   * must be unique, because it identifies the movement in a stored row. Reports label it with the text
+   * `report.account.ACCOUNT`.
    */
   readonly account: string;
-  /** Stored in the row. Statements show the word `money.MEANS`, or without one `money.KIND`. */
+  /**
+   * The means of payment, stored in the row. Statements label the row with the text `money.MEANS`, or with
+   * `money.KIND` if there is none.
+   */
   readonly means: string | undefined;
-  /** An operator books it with only an amount and a reason. It then needs a command in the command line. */
+  /**
+   * Set if an operator books this movement with only an amount and a reason. Such a movement also needs a CLI
+   * command.
+   */
   readonly manual: boolean;
 }
 
@@ -64,7 +71,10 @@ export type MovementChoice =
 export const contraAccountOf = (choice: MovementChoice): AccountId =>
   "till" in choice ? tillAccount(choice.till) : (movements[choice.movement].account as AccountId);
 
-/** Identifies a movement by a row's kind and the account of its second leg. undefined: no entry has both. */
+/**
+ * Identifies a movement by a row's kind and the account of its second leg. Returns undefined if no movement
+ * matches both.
+ */
 export function findMovement(kind: string, contraAccount: string): MovementName | undefined {
   // A charge that credit does not cover has `suspense` as its second leg.
   if (kind === "charge" || kind === "refund") return kind;

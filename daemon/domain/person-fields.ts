@@ -1,7 +1,7 @@
 // The fields of a person's profile. The record, the API, the command line, imports, directories and forms
 // follow this table. PURE.
 
-/** Kinds of directory whose usual attributes are known. */
+/** Kinds of directory for which default attributes are known. */
 export const directoryPresets = ["active-directory", "openldap", "supann"] as const;
 export type DirectoryPreset = (typeof directoryPresets)[number];
 
@@ -25,18 +25,19 @@ type FieldKind = keyof ValueOfKind;
 interface FieldRules {
   /** The feature level from which the field may be written (`daemon/state/levels.ts`). */
   readonly level: number;
-  /** `person`: people may also change it themselves, in the portal. That is for texts only. */
+  /** `person` lets people also change the field themselves, in the portal. Only text fields support this. */
   readonly changedBy: "operator" | "person";
   /** The option of `quoin user add` and `quoin user change`. */
   readonly flag: string;
   /**
-   * Column heads that mean this field in a list: in lower case without accents or signs, with spaces between
-   * the heads.
+   * Column headings that select this field in an imported list, separated by spaces. Each is in lower case,
+   * without accents or punctuation.
    */
   readonly heads: string;
   /**
-   * The attributes that each kind of directory is asked for by default, with commas between; empty: none;
-   * `dn:ou`: the entry's organisational unit. `never`: directories cannot give the field.
+   * The default attributes to read from each kind of directory, separated by commas. An empty string reads
+   * none, and `dn:ou` reads the entry's organisational unit. `never` means that directories cannot supply the
+   * field.
    */
   readonly attributes: Readonly<Record<DirectoryPreset, string>> | "never";
 }
@@ -48,8 +49,8 @@ export type PersonField = FieldRules &
   );
 
 /**
- * In the order of the command line's options. The login, name, cards, secrets, roles, credit limit and end
- * date have rules of their own and are declared in `User`.
+ * The profile fields, in the order of the command line's options. The login, name, cards, secrets, roles,
+ * credit limit and end date have their own rules and are declared in `User`.
  */
 export const personFields = {
   department: {
@@ -65,7 +66,7 @@ export const personFields = {
       supann: "supannEntiteAffectationPrincipale",
     },
   },
-  /** Student, staff, visitor: prices depend on these. */
+  /** A category such as student, staff or visitor. Prices can depend on it. */
   groups: {
     kind: "units",
     level: 1,
@@ -74,7 +75,7 @@ export const personFields = {
     heads: "groupe groupes group groups profil statut categorie",
     attributes: { "active-directory": "memberOf", openldap: "member", supann: "eduPersonPrimaryAffiliation" },
   },
-  /** The person is also known by this address, if nobody else has it. */
+  /** The address also identifies the person, if nobody else has the same one. */
   email: {
     kind: "email",
     maxLength: 254,
@@ -102,7 +103,7 @@ export const personFields = {
     heads: "dossierpersonnel repertoirepersonnel homefolder homedirectory homedir",
     attributes: { "active-directory": "homeDirectory", openldap: "homeDirectory", supann: "homeDirectory" },
   },
-  /** Activities, projects or cost centres that the person may print for; `*`: all of them. */
+  /** Activities, projects or cost centres that the person may print for. `*` allows all of them. */
   activities: {
     kind: "units",
     level: 2,
@@ -146,7 +147,7 @@ export const personFieldNames = Object.keys(personFields) as readonly PersonFiel
 
 export const isPersonField = (name: string): name is PersonFieldName => Object.hasOwn(personFields, name);
 
-/** Lists the fields of the first kind, then those of the second, and so on. */
+/** Lists the names of the fields of the given kinds, grouped by kind in the order given. */
 export const fieldsOfKind = <Kind extends FieldKind>(
   ...kinds: readonly Kind[]
 ): readonly FieldWith<{ kind: Kind }>[] =>
@@ -158,8 +159,8 @@ export const fieldsOfKind = <Kind extends FieldKind>(
 export const freeTextFields = fieldsOfKind("line", "paragraph");
 
 /**
- * Fields that hold one text. A source's hash of a person depends on their order: in another, every person is
- * written once more.
+ * Fields that hold a single text. Their order affects a source's hash of a person, so changing it makes the
+ * next sync rewrite every person.
  */
 export const textFields = fieldsOfKind("email", "unit", "line", "paragraph");
 
@@ -176,7 +177,7 @@ export const mapFields = <Name extends string, Value>(
 ): Record<Name, Value> =>
   Object.fromEntries(names.map((name) => [name, toValue(name)])) as Record<Name, Value>;
 
-/** Copies those of the named fields that a record or a command has. */
+/** Copies the named fields from a record or a command, skipping those that it lacks. */
 export const pickFields = <Name extends PersonFieldName>(
   profile: PersonProfile,
   names: readonly Name[],

@@ -83,7 +83,7 @@ export interface User extends PersonProfile {
   readonly visit?: string;
   /** Alternative logins of this user. */
   readonly logins?: readonly string[];
-  /** The activity that they chose last, which is offered first. */
+  /** The activity that the user chose last, which is offered first. */
   readonly lastActivity?: string;
   readonly sources?: readonly PersonSource[];
   /** When the user's access expires, in ms since 1970. */

@@ -1,4 +1,4 @@
-// Applies one act to many things, and reports for which of them it was refused.
+// Applies one action to many items, and reports the items for which it was refused.
 
 import type { Core } from "../core.ts";
 import type { CommandId } from "../domain/ids.ts";
@@ -8,7 +8,7 @@ import type { Language } from "../words/index.ts";
 import { refusalSentence } from "../words/refusals.ts";
 import type { BulkResultView } from "./schemas/acts.ts";
 
-/** Who asks for a bulk act, and the idempotency key of the whole request. */
+/** The caller of a bulk action, and the idempotency key of the whole request. */
 export interface ActRequest {
   readonly by: Actor;
   readonly id: CommandId;

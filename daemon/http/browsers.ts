@@ -46,7 +46,7 @@ export interface SessionChecks {
   /** True if the settings require a second factor of people with a role. */
   readonly asksSecondFactor: boolean;
   /** Records that a session was used from a network address. */
-  readonly present: { seen(address: string, session: BrowserSession): void };
+  readonly signedInPeople: { seen(address: string, session: BrowserSession): void };
   /** Tells whether the user of a session typed their password in the last minutes. */
   readonly proofs: { isRecent(session: BrowserSession): boolean };
 }
@@ -96,7 +96,7 @@ export function identifyByCookie(
   const user = needsSecondFactor(context, storedUser) ? { ...storedUser, roles: [] } : storedUser;
   if (Math.abs(context.clock.now() - session.seenAt) >= sessionTouchIntervalMs)
     touchSession(context, session.id);
-  context.present.seen(addressOf(request), session);
+  context.signedInPeople.seen(addressOf(request), session);
   return { kind: "person", user, session };
 }
 

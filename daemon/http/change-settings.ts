@@ -1,4 +1,4 @@
-// Changes settings for a request, and words a refusal in the caller's language.
+// Changes settings for a request, and translates a refusal into the caller's language.
 import { formatSettingValue, type Setting } from "../../config/index.ts";
 import type { Core } from "../core.ts";
 import type { Refusal } from "../domain/refusal.ts";

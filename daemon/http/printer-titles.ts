@@ -1,4 +1,4 @@
-// The titles under which people know the printers.
+// Looks up the display names of printers.
 
 import type { Core } from "../core.ts";
 import type { PrinterName } from "../domain/ids.ts";

@@ -10,7 +10,7 @@ import type { OperatorScope } from "../state/queries/query-table.ts";
 import { answerInScope } from "../state/queries.ts";
 
 /**
- * Returns `deps` restricted to the sites and departments where the user has this permission, or unchanged if
+ * Returns `core` restricted to the sites and departments where the user has this permission, or unchanged if
  * they have it everywhere.
  */
 export function restrictToScope(core: Core, user: User, permission: Permission): Core {
@@ -47,14 +47,14 @@ const scopeAccounting = (accounting: Accounting, scope: OperatorScope): Accounti
 function scopeBooks({ accounting, books }: Core, { reach, includesUser }: OperatorScope): Core["books"] {
   const isRowVisible = (row: { readonly user?: UserId }): boolean => includesUser(row.user);
   const users = (): readonly UserId[] => accounting.query({ name: "people-within", reach });
-  // Alerts are visible for all boxes, but only for printers in scope. Reports (`reportScope` below) go by the
-  // department at the time of printing, so a department keeps the pages of people who left it.
+  // Alerts are visible for all boxes, but only for printers in scope.
   const isDeviceVisible = ({ device: { kind, name } }: { readonly device: AlertDevice }): boolean => {
     const printer =
       kind === "printer" ? accounting.query({ name: "printer", printer: name as PrinterName }) : undefined;
     return kind === "box" || (printer !== undefined && maySeePrinter(reach, printer));
   };
   const { sites, departments } = reach;
+  // Reports use the department at the time of printing, so a department keeps the pages of people who left.
   const reportScope = () => ({
     users: accounting.query({ name: "people-within", reach: { sites, departments: [] } }),
     departments,

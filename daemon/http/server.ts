@@ -191,19 +191,19 @@ function mountRoute(
         ? { document: streamDocument(context, request), declared: request.headers["content-type"] }
         : {};
       const passphrase = route.sealed ? readPassphrase(request) : {};
-      const callerDeps = method === "GET" ? context : withCallerToken(context, principal, request);
+      const callerContext = method === "GET" ? context : withCallerToken(context, principal, request);
       const permission = permissionOf(request);
-      const scopedDeps =
+      const scopedContext =
         principal.kind === "person" && permission !== undefined
-          ? restrictToScope(callerDeps, principal.user, permission)
-          : callerDeps;
+          ? restrictToScope(callerContext, principal.user, permission)
+          : callerContext;
       const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       await context.catchUp();
-      const admitted = await holdIfApprovalNeeded(scopedDeps, name, endpoint, fullCall);
+      const admitted = await holdIfApprovalNeeded(scopedContext, name, endpoint, fullCall);
       const answer = isRefusal(admitted)
         ? admitted
-        : ((await refuseWithoutProof(scopedDeps, web.sessions, endpoint, admitted)) ??
-          (await endpoint.handle(scopedDeps, admitted)));
+        : ((await refuseWithoutProof(scopedContext, web.sessions, endpoint, admitted)) ??
+          (await endpoint.handle(scopedContext, admitted)));
       if (isRefusal(answer)) return sendProblem(reply, refusalProblem(language, answer, context));
       if (route.file) return sendFile(reply, answer as FileAnswer);
       if (route.lines) return sendLines(reply, answer as Iterable<string>, disconnect.signal);

@@ -27,7 +27,8 @@ export interface ReceiptRequest {
 }
 
 /**
- * Commands with a `till` and with `after`, the number of the last receipt that their box gave or reserved.
+ * Commands that have a `till` and an `after` field. `after` is the last receipt number that the sending box
+ * issued or reserved.
  */
 type ReceiptCommand = {
   [N in CommandName]: "after" | "till" extends keyof Command<N> ? N : never;

@@ -109,7 +109,7 @@ export interface Printing {
   readonly reprints: () => boolean;
   readonly printed: (job: JobId) => AsyncIterable<Uint8Array> | undefined;
   /** Returns the box that holds a job's document, if that box cannot be reached now. */
-  readonly away: (job: Pick<Job, "spoolBox" | "copy">) => AwayBox | undefined;
+  readonly unreachableBox: (job: Pick<Job, "spoolBox" | "copy">) => AwayBox | undefined;
   /**
    * Calls `changed` whenever the printers' condition or the documents' availability may have changed. Returns
    * a function that unsubscribes.
@@ -175,14 +175,14 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     stops,
     reprints: () => config.spool.keepPrintedHours > 0,
     printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),
-    away: (job) => documents?.away(job),
+    unreachableBox: (job) => documents?.away(job),
     follow: followBoth(monitor, parts.others?.neighbours),
     selfTest: () => runDocumentSelfTest(inspection, conversion),
     giveWay: () => pauseForUpload(inspection, clock),
   };
 }
 
-/** Starts what talks to printers: their monitor, their page counts, conversion and delivery. */
+/** Starts the parts that talk to printers: monitoring, page counts, conversion and delivery. */
 async function startPrinters(
   parts: PrintingParts,
   spool: Spool,
@@ -225,7 +225,7 @@ function startIntake(parts: PrintingParts, services: ArrivalServices): Pick<Prin
   return { intake, arrivals };
 }
 
-/** Takes up the jobs that the last run left, then starts the periodic work. */
+/** Resumes the jobs that were unfinished when the box last stopped, then starts the periodic work. */
 async function resumeJobs(
   parts: PrintingParts,
   services: Pick<Printing, "spool" | "intake" | "arrivals" | "releases" | "monitor" | "delivery">,

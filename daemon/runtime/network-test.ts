@@ -1,4 +1,4 @@
-// What the tests of the site's servers share: their result, and how they read an address.
+// Shared by the connection tests for the site's servers: the result type, and the parsing of an address.
 import { isIP } from "node:net";
 
 /**

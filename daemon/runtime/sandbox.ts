@@ -289,9 +289,9 @@ export function buildConfinedCommand(
   const mounts = scratchBytes !== undefined && sandbox.scratch !== undefined && sandbox.setpriv !== undefined;
   if (!options.nested && !usesBubblewrap)
     line.push(...(mounts ? [...sandbox.scratch, String(scratchBytes)] : (sandbox.network ?? [])));
-  // After unshare: a new user namespace clears the parent-death signal (prctl(2), PR_SET_PDEATHSIG).
-  // Bubblewrap sets that signal itself, later: killed while it creates its namespaces, it leaves a child that
-  // waits for it for ever.
+  // This must come after unshare, because a new user namespace clears the parent-death signal (prctl(2),
+  // PR_SET_PDEATHSIG). Bubblewrap sets that signal too, but later: if it is killed while creating its
+  // namespaces, it leaves a child that waits for ever.
   if (sandbox.setpriv)
     line.push(sandbox.setpriv, ...(usesBubblewrap ? [] : ["--pdeathsig", "KILL"]), "--no-new-privs");
   // drop the capabilities that mounting needed

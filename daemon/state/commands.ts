@@ -1,5 +1,5 @@
-// Commands as the rest of Quoin sees them: their types and their rules, but not their decisions. Every change
-// of the replicated state is a command, which carries facts and identities and never a decision.
+// The public types and rules of commands, without the code that decides them. Every change to the replicated
+// state is a command, which carries facts and ids but never a decision.
 import type { Refusal } from "../domain/refusal.ts";
 import { type AllCommands, findCommandEntry } from "./decide/command-list.ts";
 import type { CommandOf, OfflineRule } from "./decide/command-table.ts";

@@ -14,7 +14,7 @@ import type { SignInProviderCommands } from "./decide/sign-in-providers.ts";
 import type { TillCountCommands } from "./decide/till-counts.ts";
 import type { TillCommands } from "./decide/tills.ts";
 
-/** The tables that have commands which a box can decide alone. */
+/** The command tables that contain commands which a box can decide while cut off. */
 type OfflineCommands = CreditCommands &
   JobCommands &
   NotificationCommands &

@@ -3,9 +3,9 @@
 import type { Meta } from "./keys.ts";
 
 /**
- * Feature level of this code. A release that adds a kind of command, or a field that others must maintain,
- * raises it by one and gives the new command's entry that level. Later code still understands what a released
- * level decided, and each journal entry of its boxes.
+ * Feature level of this code. A release that adds a command, or a field that other boxes must maintain,
+ * raises it by one and gives the new command's entry that level. Later code must still understand the
+ * decisions and journal entries of every released level.
  */
 export const ownFeatureLevel = 3;
 

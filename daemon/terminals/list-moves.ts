@@ -131,14 +131,16 @@ export const toSecretState = (visit: UserSession, job: JobId, now: number): Stat
  * waits for # or a second tap of the card.
  */
 function askBeforePrinting(turn: Transition, visit: UserSession): State {
-  const shown: UserSession = { ...selectAutomaticJobs(visit), asked: turn.now };
+  const preselected: UserSession = { ...selectAutomaticJobs(visit), asked: turn.now };
   const { yes } = turn.session;
-  const isConfirmed = yes?.person === visit.person.id && yes.to === summarizeSelection(shown);
+  const isConfirmed = yes?.person === visit.person.id && yes.to === summarizeSelection(preselected);
   if (isConfirmed)
-    return acceptSelection(turn, { name: "basket", visit: shown }, chosenRows(shown), { byCard: true });
+    return acceptSelection(turn, { name: "basket", visit: preselected }, chosenRows(preselected), {
+      byCard: true,
+    });
   // With several jobs show the basket, where digits still select jobs; on a job's own page they would change
   // its options.
-  return shown.rows.length === 1 ? toReviewState(shown) : { name: "basket", visit: shown };
+  return preselected.rows.length === 1 ? toReviewState(preselected) : { name: "basket", visit: preselected };
 }
 
 /** Selects the jobs that a card tap would print automatically, at the printers where they would go. */

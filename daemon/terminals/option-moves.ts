@@ -3,7 +3,7 @@
 import {
   type OptionChoice,
   type OptionName,
-  listOptionChoices as optionChoices,
+  listOptionChoices as listChoicesForTicket,
   unsetValue,
   withOptionValues,
 } from "../domain/option-choices.ts";
@@ -50,7 +50,7 @@ export const optionMoves: TransitionTable<"choices"> = {
  * has its own key.
  */
 export const listOptionChoices = ({ ticket, offers }: Row): readonly OptionChoice[] =>
-  optionChoices(
+  listChoicesForTicket(
     ticket,
     offers.flatMap(({ options }) => options ?? []),
   ).filter(

@@ -188,7 +188,10 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
   }
 }
 
-/** The screen about one job of the list; none where its secret is no longer needed. */
+/**
+ * Builds the screen for one job of the list. Returns undefined if it would ask for a secret that is no longer
+ * needed.
+ */
 function jobScreen(
   session: TerminalSession,
   state: StateNamed<"job" | "copies" | "pages" | "choices" | "secret">,

@@ -343,9 +343,9 @@ class TerminalShell implements TerminalHandle {
   }
 
   #publishScreen(): void {
-    const shown = JSON.stringify(this.screen());
-    if (shown === this.#lastScreen) return;
-    this.#lastScreen = shown;
+    const screenJson = JSON.stringify(this.screen());
+    if (screenJson === this.#lastScreen) return;
+    this.#lastScreen = screenJson;
     this.#shownAt = this.#parts.clock.monotonic();
     this.#turnPages();
     for (const changed of this.#followers) changed();

@@ -308,9 +308,9 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "not-at-printer": entry("not-at-printer", "client-error-not-authorized", 403, {
     more: { named: ["name"] },
   }),
-  // A full spool is temporary. A user's own spool quota is not, so clients should report it instead of
-  // retrying forever.
+  // A full spool is temporary, so clients may retry.
   "spool-full": entry("spool-full", "server-error-temporary-error", 507),
+  // A user's own spool quota is not temporary, so clients should report it instead of retrying forever.
   "spool-quota-reached": entry("spool-quota-reached", "server-error-too-many-jobs", 507),
   "credit-left": entry("credit-left", "client-error-not-possible", 409, {
     more: {

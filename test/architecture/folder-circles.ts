@@ -31,8 +31,8 @@ export function findFolderCircles(imports: readonly Import[]): Import[][] {
 }
 
 /**
- * The lists import every feature, and clients take their types from the contract: both close circles by
- * design.
+ * These imports form cycles by design: the feature lists import every feature, and clients take their types
+ * from the contract.
  */
 function countsForCircles({ from, to }: Import): boolean {
   return !new RegExp(featureLists).test(from) && to !== "daemon/contract.ts";

@@ -10,7 +10,7 @@ export interface BrokenRule {
   readonly rule: string;
   readonly from: string;
   readonly to: string;
-  /** What to do about it. */
+  /** How to fix the violation. */
   readonly remedy: string;
 }
 

@@ -10,7 +10,7 @@ import { runBenchmarks as convert } from "./convert.ts";
 import { runBenchmarks as copier } from "./copier.ts";
 import { runBenchmarks as decide } from "./decide.ts";
 import { runBenchmarks as directories } from "./directory.ts";
-import { runBenchmarks as written } from "./disk-writes.ts";
+import { runBenchmarks as diskWrites } from "./disk-writes.ts";
 import { type Figure, printFigures } from "./figure.ts";
 import { runBenchmarks as fiveYears } from "./five-years.ts";
 import { runBenchmarks as flood } from "./flood.ts";
@@ -22,7 +22,7 @@ import { runBenchmarks as loop } from "./loop.ts";
 import { runBenchmarks as mail } from "./mail.ts";
 import { runBenchmarks as office } from "./office.ts";
 import { runBenchmarks as people } from "./people.ts";
-import { runBenchmarks as door } from "./print-job-rate.ts";
+import { runBenchmarks as printJobRate } from "./print-job-rate.ts";
 import { runBenchmarks as printServer } from "./print-server.ts";
 import { runBenchmarks as reports } from "./reports.ts";
 import { runBenchmarks as scans } from "./scans.ts";
@@ -35,7 +35,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   inspect,
   convert,
   ipptool,
-  door,
+  door: printJobRate,
   flood,
   held,
   loop,
@@ -50,7 +50,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   copier,
   spool,
   store,
-  written,
+  written: diskWrites,
   cluster: runBenchmarks,
 };
 

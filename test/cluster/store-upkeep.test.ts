@@ -122,7 +122,7 @@ test("a full store is also made smaller at a member whose size lags behind its l
     },
     handOver: () => assert.fail("the lead stays"),
   });
-  await upkeep.look(); // the newest history is never compacted at the first look
+  await upkeep.look(); // the first check never compacts the newest history
   await upkeep.look();
   assert.deepEqual(defragmented, ["lagging", "own"]);
 });

@@ -102,7 +102,7 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await runSuccessfully(boxes, 0, "cluster", "promote", "box2");
   const voters = (await boxes.view(0)).boxes.filter(({ role }) => role === "voter");
   assert.equal(voters.length, 2, "the box that answered shows the promotion at once");
-  await waitForRole(boxes, 1, "voter", 2); // it may still be starting
+  await waitForRole(boxes, 1, "voter", 2); // the box may still be starting
   await runSuccessfully(boxes, 1, "cluster", "demote", "box1");
   await waitForRole(boxes, 0, "observer", 1);
   await waitForRole(boxes, 1, "voter", 1); // the state has recorded it too

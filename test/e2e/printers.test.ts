@@ -204,7 +204,7 @@ test("a printer that forgets the job it prints: its pages so far are charged, an
   const { box, printer } = await startHall(t, { printer: { quirks: { tellsJam: "nowhere" } } });
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"));
   await waitForPricedJobs(box, 1);
-  // The printer halts after one page without saying so, however long the box takes to look.
+  // The printer silently halts after one page, so the result does not depend on when the box polls it.
   printer.jam(1);
   await releaseWithCard(box);
   await waitForScreen(box, /Pages printed: 1 of 3/);

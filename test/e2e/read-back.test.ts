@@ -1,5 +1,5 @@
-// Tests that a client reads back at once, at the same box, what it was answered as done. Nothing here may
-// wait or ask twice.
+// Tests read-your-writes: once a box has confirmed a change, the same box shows it at once. These tests must
+// not wait or retry.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";

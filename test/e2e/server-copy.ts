@@ -19,9 +19,9 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Boots a copy of this machine in memory. The variables leave /proc whole, and take the control groups as
- * they are here. The clone is bound into it, because the copy has an empty /tmp and sees no other file system
- * than the root's.
+ * Boots an in-memory copy of this machine. The environment variables keep /proc unrestricted and reuse the
+ * host's control groups. The repository clone is bind-mounted, because the copy has an empty /tmp and sees
+ * only the root file system.
  */
 const boot = `set -e
 mount -t tmpfs tmpfs "$1/disk"

@@ -301,7 +301,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     scans: noScans,
     random: systemRandom,
     currency: "EUR",
-    away: () => undefined,
+    unreachableBox: () => undefined,
     zoneOfQueues: () => "",
     checkZone: async () => [{ problem: "silent" }],
     documentFormats: ["application/pdf"],
@@ -394,7 +394,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     deletions: new PendingJobDeletions(clock),
     pictures: { has: () => false, read: async () => undefined },
     inspect: async () => refuse("document-unreadable"),
-    present: new SignedInPeople(clock),
+    signedInPeople: new SignedInPeople(clock),
     setup: {
       isOpen: () => accounting.query({ name: "claimed" }) === undefined,
       check: async (code) => (code === "RIGHT-CODE" ? undefined : refuse("setup-code-wrong")),

@@ -1,5 +1,5 @@
-// Gives the API of a fake box its features. A test may replace any one part, so all of them lie in one
-// object.
+// Wires the features into the API of a fake box. All parts are in one object, so that a test can replace any
+// of them.
 import type { Core } from "../../daemon/core.ts";
 import { createWebApp, joinHandlers, type Services } from "../../daemon/features.ts";
 import { executeApprovedActs } from "../../daemon/http/approvals/carry-out.ts";

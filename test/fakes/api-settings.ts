@@ -3,12 +3,12 @@ import { type LayeredConfig, loadLayers } from "../../config/index.ts";
 import { BoxSettings } from "../../daemon/settings.ts";
 import type { BoxParts } from "./api-parts.ts";
 
-export const settingsWithoutFile: Pick<BoxParts, "settings" | "restart" | "kept"> = {
+export const settingsWithoutFile: Pick<BoxParts, "settings" | "restart" | "logFiles"> = {
   settings: new BoxSettings(
     { data: "nowhere", flags: {}, judge: () => [] },
     loadLayers([]) as LayeredConfig,
     {},
   ),
   restart: () => undefined,
-  kept: { newestFirst: async function* () {}, oldest: async () => undefined },
+  logFiles: { newestFirst: async function* () {}, oldest: async () => undefined },
 };

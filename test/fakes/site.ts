@@ -7,9 +7,9 @@ export const stubSiteServices = (
   clock: Clock,
 ): Pick<
   BoxParts,
-  "discovery" | "network" | "time" | "firstRun" | "place" | "testDocument" | "updates" | "diskKey"
+  "discovery" | "network" | "time" | "firstRun" | "locale" | "testDocument" | "updates" | "diskKey"
 > => ({
-  place: { moneyMoved: () => false, change: async () => ({ restarts: false }) },
+  locale: { moneyMoved: () => false, change: async () => ({ restarts: false }) },
   updates: {
     running: async () => undefined,
     state: async () => undefined,

@@ -17,8 +17,9 @@ export interface Step {
 const maxReportedFailures = 12;
 
 /**
- * Each second try, numbered, in a line; each failure with its whole message; "quoin: N passed, N failed, N
- * skipped"; then PASS with a count per step, or FAIL with the first failure. Seeds are no tests.
+ * Builds the summary of a run: one numbered line per retried test; each failure with its whole message;
+ * "quoin: N passed, N failed, N skipped"; then PASS with a count per step, or FAIL with the first failure.
+ * Seeds are not counted as tests.
  */
 export function closingLines(steps: readonly Step[], ms: number): readonly string[] {
   const tests = steps.filter(({ name }) => name !== "check" && name !== "seeds");

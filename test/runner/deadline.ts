@@ -23,8 +23,8 @@ export function isDeadline(error: unknown): boolean {
 const deaths: string[] = [];
 
 /**
- * Notes when `child` fails without having been killed through it: a test that then waits in vain is not
- * merely slow.
+ * Records it if `child` fails without the test having killed it, so that a resulting timeout is not blamed on
+ * a slow machine.
  */
 export function watchForDeath(name: string, child: ChildProcess): void {
   child.once("exit", (code, signal) => {
@@ -32,5 +32,5 @@ export function watchForDeath(name: string, child: ChildProcess): void {
   });
 }
 
-/** Returns the deaths since the last call. */
+/** Returns the watched processes that have died since the last call. */
 export const takeDeaths = (): readonly string[] => deaths.splice(0);

@@ -64,7 +64,10 @@ export async function runTests(
     show?.(fileReport(resultOf(ran), ran.records, ran.end.output));
   };
 
-  /** Runs waiting files in one process, until one fails there: its leftovers would disturb the next. */
+  /**
+   * Runs queued files in one process, and stops at the first failure, whose leftovers could disturb the next
+   * file.
+   */
   const runInOneProcess = async (first: string): Promise<void> => {
     const tests = new TestProcess(root, env);
     let ran = await tests.run(first, timeLeft());
@@ -74,7 +77,8 @@ export async function runTests(
       count(ran);
       ran = await tests.run(next, timeLeft());
     }
-    // How the process ends counts for its last file. The output names the test that threw after its end.
+    // The process's exit status is attributed to its last file. The output names any test that threw after it
+    // had ended.
     const end = await tests.end();
     count({ ...ran, end: { ...end, output: ran.end.output + end.output } });
   };

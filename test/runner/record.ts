@@ -16,7 +16,10 @@ export type TestRecord =
       readonly why?: string;
       /** The failure in full, with its stack. */
       readonly error?: string;
-      /** Of a failure. "related": it failed only because its parent or one of its subtests did. */
+      /**
+       * Why the test failed. "related" means that it failed only because its parent or one of its subtests
+       * did.
+       */
       readonly reason?: "deadline" | "related" | "other";
     }
   /**

@@ -3,14 +3,14 @@
 import type { FileResult } from "./results.ts";
 
 /**
- * A busy moment does not explain more files than this, and repeating them would take as long as the run
- * itself.
+ * If more files than this time out, a briefly busy machine is not the cause, and retrying them would take as
+ * long as the run itself.
  */
 const maxRepeatedFiles = 20;
 
 export interface SecondRun {
   readonly results: readonly FileResult[];
-  /** The first failure of each test that got a second try, whatever came of that try. */
+  /** The first failure of each test that was retried, whatever the result of the retry. */
   readonly secondTries: readonly string[];
 }
 

@@ -11,7 +11,8 @@ const root = join(import.meta.dirname, "../..");
 const source = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 
 /**
- * Codes as the files in `daemon/features/system/findings/` yield them; the clock's by why it is not trusted.
+ * Collects the finding codes from the files in `daemon/features/system/findings/`. The clock has one code for
+ * each reason to distrust it.
  */
 async function codes(): Promise<string[]> {
   const folder = "daemon/features/system/findings";

@@ -131,7 +131,7 @@ export const findMenuEntry = (path: string, may: HasPermission): MenuEntry | und
     .flatMap((head) => head.entries)
     .find((entry) => entry.pages.some((each) => each.at === path));
 
-/** Finds the place in the manual for an address: a record's, a page's, or that of the page above it. */
+/** Finds the manual section for an address: that of its record page, of its page, or of the parent page. */
 export function findHelp(address: string): HelpAddress {
   const singlePageEntry =
     recordPages.find(({ at }) => address.startsWith(at.replace(/:\w+$/, ""))) ??
@@ -140,7 +140,7 @@ export function findHelp(address: string): HelpAddress {
   return singlePageEntry?.help ?? "console";
 }
 
-/** Finds the page on which a finding is fixed. One that needs work on the machine itself has none. */
+/** Finds the page on which a finding is fixed. Findings that need work on the machine itself have no page. */
 export function findFix(code: string, subject = ""): FixLink | undefined {
   const matches = (known: string | RegExp): boolean =>
     typeof known === "string" ? known === code : known.test(code);

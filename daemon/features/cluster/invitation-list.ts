@@ -1,4 +1,4 @@
-// Reads the names and places of expected boxes from the rows of a sheet.
+// Reads the names and locations of the boxes to invite from the rows of a spreadsheet.
 
 import type { InvitedBox } from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";

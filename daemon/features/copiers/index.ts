@@ -13,7 +13,7 @@ export { counterSupportOf } from "./profiles.ts";
 export type { CopiersService } from "./service.ts";
 
 interface CopiersNeeds {
-  /** Copies are numbered like jobs. */
+  /** Copies take their numbers from the same sequence as print jobs. */
   readonly nextNumber: Spool["nextNumber"];
 }
 

@@ -1,4 +1,4 @@
-// Runs a part of a copier's trial at the box beside it, and saves the result.
+// Runs one part of a copier's trial on the box that is connected to the copier, and saves the result.
 import type { Core } from "../../core.ts";
 import type { Copier } from "../../domain/copier.ts";
 import type { Actor } from "../../domain/ledger.ts";
@@ -28,10 +28,10 @@ export async function runTrial(
     .catch(() => refuse("copier-silent", { name: title }));
   if (trial === undefined) return refuse("copier-not-counted", { name: title });
   if (isRefusal(trial)) return trial;
-  const kept = mergeTrialPart(copier.trial, part, trial);
+  const mergedTrial = mergeTrialPart(copier.trial, part, trial);
   return core.accounting.execute({
     name: "set-copier",
     by,
-    copier: { name: copier.name, trial: kept },
+    copier: { name: copier.name, trial: mergedTrial },
   });
 }

@@ -1,9 +1,9 @@
 // French texts for copiers at terminals.
 
 import type { Translation } from "../../words/shape.ts";
-import type { copiers as source } from "./words.en.ts";
+import type { copiers as english } from "./words.en.ts";
 
-export const copiers: Translation<typeof source> = {
+export const copiers: Translation<typeof english> = {
   "thing.copier": "copieur",
 
   "refused.copier-closed": "Ce copieur est verrouillé. Présentez d'abord votre carte.",

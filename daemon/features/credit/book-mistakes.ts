@@ -1,4 +1,4 @@
-// Presents and corrects rows of the ledger that were written wrongly.
+// Lists and corrects ledger rows that were booked wrongly.
 
 import type { Core } from "../../core.ts";
 import { type BookMistake, buildBookCorrection, maxCorrectionsAtOnce } from "../../domain/book-mistakes.ts";

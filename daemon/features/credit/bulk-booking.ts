@@ -8,7 +8,10 @@ import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusals.ts";
 
 interface BulkRequest {
-  /** The request's key. Each person's command gets a key derived from it, so a retry books nothing twice. */
+  /**
+   * The request's idempotency key. Each person's command gets a key derived from it, so a retry books nothing
+   * twice.
+   */
   readonly id: CommandId;
   readonly people: readonly { readonly id: UserId; readonly amount: Money }[];
   readonly language: Language;

@@ -38,15 +38,15 @@ export async function searchEntries(
   core: Core,
   { query, signal, language }: EntrySearch,
 ): Promise<{ entries: EntryView[]; next?: number }> {
-  const { search = "", least = 0, most = Number.MAX_SAFE_INTEGER, limit, ...asked } = query;
-  const wanted = foldForSearch(search.trim());
+  const { search = "", least = 0, most = Number.MAX_SAFE_INTEGER, limit, ...ledgerQuery } = query;
+  const searchText = foldForSearch(search.trim());
   const found: EntryView[] = [];
-  for (const entry of core.books.entries(asked)) {
+  for (const entry of core.books.entries(ledgerQuery)) {
     if (signal.aborted) break;
     if (entry === undefined) await core.clock.sleep(0);
     else {
       const moved = Math.abs(entry.row.legs[0]?.amount ?? 0);
-      if (moved < least || moved > most || !searchableTextOf(entry.row).includes(wanted)) continue;
+      if (moved < least || moved > most || !searchableTextOf(entry.row).includes(searchText)) continue;
       if (found.length === limit) return { entries: found, next: found.at(-1)?.seq ?? 0 };
       found.push({ ...toEntryView(language, entry), by: actorName(core, entry.row.by.name) });
     }

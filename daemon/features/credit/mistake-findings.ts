@@ -1,4 +1,4 @@
-// Reports wrong rows of the ledger as findings of the doctor.
+// Reports wrongly booked ledger rows as findings of `quoin doctor`.
 
 import type { Core } from "../../core.ts";
 import { type BookMistake, buildBookCorrection } from "../../domain/book-mistakes.ts";

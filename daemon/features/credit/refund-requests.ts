@@ -1,4 +1,4 @@
-// Refunds that users ask for: which charge a request concerns, and what a decision grants.
+// Refund requests from users: finds the charge that a request concerns, and applies an operator's decision.
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
@@ -52,19 +52,19 @@ export function planDecision(
 export async function requestRefund(
   core: Core,
   user: UserId,
-  wish: { readonly job: JobId; readonly pages?: number; readonly reason: string },
+  input: { readonly job: JobId; readonly pages?: number; readonly reason: string },
   by: Actor,
 ): Promise<RefundRequest | Refusal> {
-  const job = core.books.endedJob(wish.job);
+  const job = core.books.endedJob(input.job);
   const charges = (job ? chargesOfJob(core, job) : []).filter(({ whole }) => whole.user === user);
   if (!job || charges.length === 0)
-    return refuse("job-not-possible", { uncharged: job?.user === user ? job.number : wish.job });
+    return refuse("job-not-possible", { uncharged: job?.user === user ? job.number : input.job });
   const charge = charges.find(({ id }) => !core.books.isLookedAt(job.job, id));
   if (!charge) return refuse("refunded-before");
   const printed = charge.whole.pages;
-  const pages = Math.min(wish.pages ?? printed, printed);
+  const pages = Math.min(input.pages ?? printed, printed);
   const amount = priceOfPages(charge, charge.whole, pages);
-  const request = { reservation: charge.id, job: job.job, pages, printed, amount, reason: wish.reason };
+  const request = { reservation: charge.id, job: job.job, pages, printed, amount, reason: input.reason };
   return core.accounting.execute({ name: "request-refund", by, user, request });
 }
 

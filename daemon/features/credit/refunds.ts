@@ -82,7 +82,7 @@ interface RefundBody {
   readonly amount?: number;
   readonly pages?: number;
   readonly colorPages?: number;
-  /** One of several charges of the job; by default its first. */
+  /** Selects the charge if the job has several. Defaults to the first. */
   readonly charge?: string;
   readonly reason: string;
 }

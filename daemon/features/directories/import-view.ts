@@ -1,7 +1,7 @@
 // The preview and the refused rows of an import as the API shows them.
 
 import { type Language, say } from "../../words/index.ts";
-import type { ImportPreview as Preview } from "./import/importer.ts";
+import type { ImportPreview as ImporterPreview } from "./import/importer.ts";
 import type { RefusedRow } from "./import/plan.ts";
 import type { ImportPreview } from "./routes/imports.ts";
 
@@ -9,7 +9,7 @@ export const maxShownRows = 1000;
 
 /** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
 export const buildImportPreview = (
-  { columns, ignored, plan, credit }: Preview,
+  { columns, ignored, plan, credit }: ImporterPreview,
   language: Language,
 ): ImportPreview => ({
   columns: [...columns],

@@ -106,7 +106,7 @@ export function toTrialPerson(language: Language, { person, problems }: CheckedP
   };
 }
 
-/** What a run would do, with the first names of each kind of change. */
+/** Preview of a run, with the first few names for each kind of change. */
 export function runPreviewView(
   read: RunPreview | SourceProblem,
   language: Language,

@@ -1,4 +1,4 @@
-// Carries out a bulk act on jobs.
+// Applies a bulk action to jobs.
 import type { Core } from "../../core.ts";
 import type { CommandId, JobId, UserId } from "../../domain/ids.ts";
 import { defaultDeletionReason } from "../../domain/job.ts";
@@ -15,14 +15,19 @@ import type { JobsContext } from "./service.ts";
 export async function actOnJobs(
   context: JobsContext,
   jobs: readonly JobId[],
-  what: JobAct,
+  action: JobAct,
   { by, id, language }: ActRequest,
 ): Promise<BulkResultView | Refusal> {
-  const to = what.act === "assign" ? withUser(context, what.login, (user) => user.id) : undefined;
+  const to = action.act === "assign" ? withUser(context, action.login, (user) => user.id) : undefined;
   if (isRefusal(to)) return to;
   let reserved = 0;
   const act = async (job: JobId): Promise<Refusal | undefined> => {
-    const outcome = await actOnJob(context, job, what, { by, id: `${id}.${job}` as CommandId, to, language });
+    const outcome = await actOnJob(context, job, action, {
+      by,
+      id: `${id}.${job}` as CommandId,
+      to,
+      language,
+    });
     if (isRefusal(outcome)) return outcome;
     reserved += outcome;
     return undefined;
@@ -30,9 +35,9 @@ export async function actOnJobs(
   // Read the names first, because a deleted job no longer has one.
   const names = new Map(jobs.map((job) => [job, jobName(context, job)]));
   const result = await applyToEach(context, language, jobs, act, (job) => names.get(job) ?? "");
-  if (what.act === "delete")
+  if (action.act === "delete")
     return { ...result, pending: result.done.filter((job) => context.deletions.canUndo(job as JobId, by)) };
-  return what.act === "release" ? { ...result, reserved } : result;
+  return action.act === "release" ? { ...result, reserved } : result;
 }
 
 interface OfJob extends ActRequest {

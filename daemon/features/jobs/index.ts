@@ -1,5 +1,5 @@
-// Jobs: the listeners that take them (IPP, LPD, raw TCP, mail), and their lists, release and deletion in the
-// API.
+// Jobs: the listeners that receive them (IPP, LPD, raw TCP, mail), and the API to list, release and delete
+// them.
 
 import type { StartupCore } from "../../core.ts";
 import type { Queue } from "../../domain/printing.ts";
@@ -24,10 +24,10 @@ interface JobsNeeds extends Pick<JobsService, "addresses" | "printers" | "visits
   readonly certificates: Certificates;
   readonly printing: Printing;
   readonly signIn: SignIn;
-  readonly present: SignedInPeople;
+  readonly signedInPeople: SignedInPeople;
   readonly identify: (queue: Queue) => void;
   readonly listen: ListenAddresses;
-  /** The IPP listeners enter their addresses here. */
+  /** The IPP listeners write their addresses into this object once they are open. */
   readonly listening: Addresses;
 }
 
@@ -47,7 +47,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     scans,
     release: (request) => printing.releases.releaseOnce(request),
     stops: printing.stops,
-    away: printing.away,
+    unreachableBox: printing.unreachableBox,
     locks: printing.locks,
     pictures: printing.spool.pictures,
     deletions: printing.deletions,

@@ -1,4 +1,5 @@
-// One job in full, live or ended: with its printers while it waits, and with its money once it has ended.
+// Builds the detailed view of a job: with its possible printers while it waits, and with its charges once it
+// has ended.
 
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName } from "../../domain/ids.ts";

@@ -9,7 +9,7 @@ import { creditShortfallOf, isPrinterDown, printerStateOf } from "./job-printers
 import { findLiveJob, type JobRef } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
 
-/** Sorts the printers by how many of the jobs they take, then running before stopped, then by price. */
+/** Sorts the printers by how many of the jobs they accept, then running before stopped, then by price. */
 export function quoteJobs(context: JobsContext, user: UserId, refs: readonly JobRef[]) {
   const jobs = refs
     .flatMap((ref) => findLiveJob(context, ref) ?? [])
@@ -41,7 +41,9 @@ export function quoteJobs(context: JobsContext, user: UserId, refs: readonly Job
     );
 }
 
-/** Leaves out the jobs that the printer refuses. A single job also gets the lines of its price. */
+/**
+ * Leaves out the jobs that the printer refuses. The quote for a single job includes a breakdown of its price.
+ */
 function quoteAtPrinter({ accounting }: Core, jobs: readonly Job[], printer: PrinterName) {
   return jobs.flatMap((job) => {
     const quote = accounting.query({ name: "quote", job: job.id, printer });

@@ -61,7 +61,7 @@ export async function deleteSoon(
     undoS === undefined ||
     job?.sender.user === undefined ||
     context.stops.isPrinting(id) ||
-    context.away(job) !== undefined;
+    context.unreachableBox(job) !== undefined;
   if (isAtOnce) return deleteJob(context, deletion, language);
   const ms = undoS * 1000;
   const marking = markDeletion(context, { job: id, by }, ms + deletionGraceMs);

@@ -31,7 +31,7 @@ function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
  * queue.
  */
 export function buildJobView(
-  context: Core & Pick<JobsContext, "away" | "deletions" | "printers">,
+  context: Core & Pick<JobsContext, "unreachableBox" | "deletions" | "printers">,
   job: Job,
   language: Language,
   printer?: PrinterName,
@@ -40,7 +40,7 @@ export function buildJobView(
   const at = printer === undefined ? {} : { printer };
   const quote =
     held && job.document?.facts ? context.accounting.query({ name: "quote", job: job.id, ...at }) : undefined;
-  const away = context.away(held ? job : locateAtSettler(context, job));
+  const away = context.unreachableBox(held ? job : locateAtSettler(context, job));
   const refusal = job.document?.problem ? refuse(job.document.problem) : isRefusal(quote) ? quote : undefined;
   return {
     ...buildCommonJobFields(context, job),

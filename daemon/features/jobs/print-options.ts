@@ -1,4 +1,4 @@
-// Print options in the API: those to choose from for a waiting job, and a change of them.
+// Print options in the API: lists the choices for a waiting job, and applies a change.
 
 import type { Core } from "../../core.ts";
 import type { Ticket } from "../../domain/document.ts";

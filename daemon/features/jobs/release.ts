@@ -12,7 +12,7 @@ import { isOnSite } from "../../http/on-site.ts";
 import { isValidPresenceCode } from "../terminals/index.ts";
 import { findLiveJob, type JobRef, resolveJobId } from "./job-refs.ts";
 
-/** The sum that a release set aside, over all accounts that pay. */
+/** The total that a release reserved, over all paying accounts. */
 export const reservedAmount = ({ holds }: ReservationAnswer): number =>
   holds.reduce((sum, hold) => sum + hold.amount, 0);
 
@@ -69,8 +69,8 @@ const isDelegatedTo = ({ accounting }: Core, me: User, job: Job): boolean =>
     .some(({ from, to }) => from === job.sender.user && to === me.id);
 
 /**
- * Finds a job that the user owns or may release for its owner. It may have ended since, if the request is a
- * repeat.
+ * Finds a job that the user owns or may release for its owner. Ended jobs are found too, because the request
+ * may be a retry.
  */
 export function findReleasableJob(core: Core, me: User, ref: JobRef): Job | undefined {
   const live = findLiveJob(core, ref);

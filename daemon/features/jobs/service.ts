@@ -18,7 +18,7 @@ import type { ScansService } from "../scans/index.ts";
 import type { Clouds } from "./clouds/clouds.ts";
 import type { Upload } from "./listeners/uploads.ts";
 
-/** Passwords that must be typed before a job is printed. Wrong tries are counted. */
+/** Passwords that must be typed before a job is printed. Failed attempts are counted. */
 interface JobLocks {
   of(job: Job): Lock | undefined;
   /** `lasts` tells whether the user who typed the password is still signed in. */
@@ -39,14 +39,14 @@ export interface JobsService
   readonly release: (request: IdempotentReleaseRequest) => Promise<ReservationAnswer | Refusal>;
   /** Stops jobs that are being printed. */
   readonly stops: Pick<Stops, "stop" | "isPrinting">;
-  /** Tells why a job's document cannot be fetched now; undefined if it can. */
-  readonly away: (job: Job) => AwayBox | undefined;
+  /** Returns the unreachable box that holds a job's document, or undefined if the document can be fetched. */
+  readonly unreachableBox: (job: Job) => AwayBox | undefined;
   readonly locks: JobLocks;
   /** Previews of the first page of the documents in this box's spool. */
   readonly pictures: Pick<Pictures, "has" | "read">;
   /** Deletions that are delayed for a few seconds, so that they can be undone. */
   readonly deletions: Pick<PendingJobDeletions, "begin" | "has" | "canUndo" | "undo">;
-  /** Makes a job of a document. The document is on disk when this resolves. */
+  /** Creates a job from an uploaded document. The document is on disk when this resolves. */
   readonly upload: (upload: Upload) => Promise<Job | Refusal>;
   readonly clouds: Pick<Clouds, "of" | "begin" | "finish" | "list" | "read" | "end">;
 }

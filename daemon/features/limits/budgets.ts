@@ -23,7 +23,7 @@ function budgetFilterFor({ accounting }: Core, me: User | undefined) {
       : kind === "department" && reach.departments.includes(name);
 }
 
-/** Lists the budgets of which the smallest share is left. */
+/** Lists the budgets that are closest to being used up. */
 export function listBudgets(
   core: Core,
   me: User | undefined,

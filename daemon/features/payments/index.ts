@@ -13,7 +13,7 @@ export type { PaymentsService } from "./service.ts";
 
 interface PaymentsNeeds extends Pick<PaymentsService, "certificates" | "addresses"> {
   readonly ledger: OpenLedger;
-  /** undefined if this box works alone. */
+  /** Undefined if this box is not in a cluster. */
   readonly clustered: Engine["clustered"];
 }
 

@@ -125,14 +125,14 @@ export const offerViews = (
     .offers(me, hasPermission(me, "settings.change"))
     .flatMap(({ name, title, provider, amounts, mode }) => {
       const known = findPaymentProvider(provider);
-      const least = known?.minAmount(context.currency) ?? 0;
+      const minAmount = known?.minAmount(context.currency) ?? 0;
       return known
         ? [
             {
               contract: name,
               title: title ?? known.title,
-              least,
-              amounts: offeredAmounts(amounts, least),
+              least: minAmount,
+              amounts: offeredAmounts(amounts, minAmount),
               trial: mode !== "live",
             },
           ]

@@ -1,9 +1,9 @@
 // Paiements en ligne, et contrats avec leurs prestataires.
 
 import type { Translation } from "../../words/shape.ts";
-import type { payments as source } from "./words.en.ts";
+import type { payments as english } from "./words.en.ts";
 
-export const payments: Translation<typeof source> = {
+export const payments: Translation<typeof english> = {
   "payment.purpose": "Crédit d'impression",
   "thing.contract": "contrat de paiement",
   "thing.payment-finding": "paiement à vérifier",

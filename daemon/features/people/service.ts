@@ -17,7 +17,7 @@ export interface PeopleService
   /** Recent attempts to bind a card that belongs to another user. */
   readonly cardClaims: Pick<CardClaims, "recordOutcome" | "recent">;
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
-  /** English texts for printing without an account. */
+  /** Printing without an account. */
   readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf">;
   /** The formats that the box accepts, as media types. */
   readonly documentFormats: readonly string[];

@@ -2,10 +2,10 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
-import type { UnitView as Found } from "../../domain/unit.ts";
+import type { UnitView as UnitWithMembers } from "../../domain/unit.ts";
 import type { UnitDetails, UnitView } from "./routes/units.ts";
 
-export function buildUnitDetails(core: Core, found: Found): UnitDetails {
+export function buildUnitDetails(core: Core, found: UnitWithMembers): UnitDetails {
   const prices = core.accounting.query({ name: "prices" }).flatMap(({ name, groups = {} }) => {
     // Prices match group names regardless of case and accents.
     const share = Object.entries(groups).find(
@@ -16,7 +16,7 @@ export function buildUnitDetails(core: Core, found: Found): UnitDetails {
   return { ...toUnitView(core, found), prices };
 }
 
-export function toUnitView({ accounting }: Core, { unit, members }: Found): UnitView {
+export function toUnitView({ accounting }: Core, { unit, members }: UnitWithMembers): UnitView {
   const { kind, name, title, comment, source, zone, boxes, closed = false, version = 0 } = unit;
   const manager =
     unit.manager === undefined ? undefined : accounting.query({ name: "user", id: unit.manager });

@@ -7,7 +7,7 @@ import type { BoxId, SourceName } from "../../domain/ids.ts";
 import { displayName } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
-import type { UnitView as Found, Unit, UnitKind } from "../../domain/unit.ts";
+import type { UnitView, Unit, UnitKind } from "../../domain/unit.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Outcome } from "../../state/commands.ts";
 import type { UnitChange } from "./routes/units.ts";
@@ -19,7 +19,7 @@ const fieldDefaults = { title: "", closed: false } as const;
  * Lists the units that were created, that have members, or that a price (for groups) or a printer (for sites)
  * refers to.
  */
-export function listUnits({ accounting }: Core, kind: UnitKind): readonly Found[] {
+export function listUnits({ accounting }: Core, kind: UnitKind): readonly UnitView[] {
   const found = accounting.query({ name: "units", kind });
   if (kind !== "group" && kind !== "site") return found;
   const known = new Set(found.map(({ unit }) => foldForSearch(unit.name)));
@@ -55,7 +55,7 @@ export async function setUnit(
   { kind, name }: UnitKey,
   change: UnitChange,
   by: Actor,
-): Promise<Found | Refusal> {
+): Promise<UnitView | Refusal> {
   const { version, manager: typed, boxes, zone, ...rest } = change;
   const manager = typed === undefined || typed === "" ? typed : withUser(core, typed, ({ id }) => id);
   if (isRefusal(manager)) return manager;
@@ -69,7 +69,7 @@ export async function setUnit(
     ...defined({ zone }),
     ...(boxes === undefined ? {} : { boxes: boxes as BoxId[] }),
   };
-  const seen = version === undefined ? {} : { version };
+  const expectedVersion = version === undefined ? {} : { version };
   const before = core.accounting.query({ name: "unit", kind, unit: name })?.unit;
   // Changing the title or closed state detaches the unit from its directory, whose next sync would otherwise
   // overwrite the change.
@@ -81,7 +81,7 @@ export async function setUnit(
     name: "set-unit",
     by,
     unit: { ...unit, ...own },
-    ...seen,
+    ...expectedVersion,
   });
   if (isRefusal(outcome)) return outcome;
   const members = core.accounting.query({ name: "unit", kind, unit: name })?.members ?? 0;

@@ -1,4 +1,4 @@
-// Carries out a bulk act on users.
+// Applies a bulk action to users.
 
 import type { Core } from "../../core.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
@@ -19,31 +19,31 @@ import type { UserAct } from "./routes/user-acts.ts";
 export function actOnUsers(
   core: Core,
   users: readonly UserId[],
-  what: UserAct,
+  action: UserAct,
   { by, id, language }: ActRequest,
 ): Promise<BulkResultView> {
   const find = (user: UserId): User | undefined => core.accounting.query({ name: "user", id: user });
   const act = async (userId: UserId): Promise<Refusal | undefined> => {
     const user = find(userId);
     if (!user) return noSuchUser(userId);
-    const outcome = await actOnUser(core, user, what, by, `${id}.${userId}` as CommandId);
+    const outcome = await actOnUser(core, user, action, by, `${id}.${userId}` as CommandId);
     return isRefusal(outcome) ? outcome : undefined;
   };
   return applyToEach(core, language, users, act, (userId) => find(userId)?.name ?? userId);
 }
 
-/** Measures an act for the approval rule. Returns undefined for acts that never need approval. */
-export function measureUserAct(core: Core, users: readonly string[], what: UserAct): ActSize | undefined {
-  if ("amount" in what) return creditSize(what.amount, users.length);
-  if (what.act === "groups") return measureGroupJoin(core, users, what.groups);
-  if (what.act === "join" && what.kind === "group") return measureGroupJoin(core, users, [what.unit]);
-  if (what.act === "limit" && !what.limited) return { kind: "unlimited", people: users.length };
-  return what.act === "close" ? { kind: "close", people: users.length } : undefined;
+/** Measures an action for the approval rule. Returns undefined for actions that never need approval. */
+export function measureUserAct(core: Core, users: readonly string[], action: UserAct): ActSize | undefined {
+  if ("amount" in action) return creditSize(action.amount, users.length);
+  if (action.act === "groups") return measureGroupJoin(core, users, action.groups);
+  if (action.act === "join" && action.kind === "group") return measureGroupJoin(core, users, [action.unit]);
+  if (action.act === "limit" && !action.limited) return { kind: "unlimited", people: users.length };
+  return action.act === "close" ? { kind: "close", people: users.length } : undefined;
 }
 
-/** The credit that an act moves, over all its users. */
-export const amountOfUserAct = (users: readonly string[], what: UserAct): number =>
-  "amount" in what ? what.amount * users.length : 0;
+/** The total credit that an action moves, over all its users. */
+export const amountOfUserAct = (users: readonly string[], action: UserAct): number =>
+  "amount" in action ? action.amount * users.length : 0;
 
 async function actOnUser(
   core: Core,

@@ -12,7 +12,7 @@ const toScopeView = ({ sites, departments }: RoleScope): NonNullable<UserView["s
   ...(departments ? { departments: [...departments] } : {}),
 });
 
-/** Optional fields outside the table of the profile, those that the person has. */
+/** Returns the optional fields that the user has, other than those in the table of profile fields. */
 function optionalFieldsView({ accounting }: Core, user: User): Partial<UserView> {
   const { logins, kind, endsAt, leavingSince, sources } = user;
   const sourceOf = ({ name, fields }: PersonSource) => {

@@ -22,7 +22,7 @@ export async function giveRestAsVoucher(
   const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
   // A repeated request under the same key gets the same code.
   const code = deriveLeftoverVoucherCode(secrets, id);
-  const given = await accounting.execute({
+  const outcome = await accounting.execute({
     name: "give-voucher",
     by,
     id,
@@ -30,5 +30,5 @@ export async function giveRestAsVoucher(
     batch,
     voucher: voucherIndex(secrets, code),
   });
-  return isRefusal(given) ? given : { code: formatVoucherCode(code), amount: given.amount };
+  return isRefusal(outcome) ? outcome : { code: formatVoucherCode(code), amount: outcome.amount };
 }

@@ -1,9 +1,9 @@
 // French texts for the print room's orders and quotes.
 
 import type { Translation } from "../../words/shape.ts";
-import type { orders as source } from "./words.en.ts";
+import type { orders as english } from "./words.en.ts";
 
-export const orders: Translation<typeof source> = {
+export const orders: Translation<typeof english> = {
   "thing.order": "commande",
 
   "refused.orders-off": "La reprographie ne prend pas de commande en ce moment.",

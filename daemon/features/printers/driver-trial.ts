@@ -1,4 +1,4 @@
-// Inspects a trial page from a maker's driver, to show what the box would count.
+// Inspects a test page from a manufacturer's driver, to show how the box would count it.
 import { toBilledFacts } from "../../domain/blank-backs.ts";
 import {
   copiesOf,

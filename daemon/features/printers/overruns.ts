@@ -1,4 +1,4 @@
-// Jobs of which a printer printed more pages than the box had counted.
+// Overruns: jobs for which a printer printed more pages than the box had counted.
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";

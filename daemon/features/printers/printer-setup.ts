@@ -30,7 +30,7 @@ export async function savePrinter(
   const refused = context.printers.refuses(settings.uri);
   if (refused) return refused;
   const uri = toClusterUri(context.box, settings.uri);
-  const { snmp: who, kept, hours, groups: typed, accounting: coded, ...rest } = settings;
+  const { snmp: who, kept: sealedSettings, hours, groups: typed, accounting: coded, ...rest } = settings;
   // SNMP version 3 does not allow encryption without authentication.
   if (who?.encryption && who.password === "")
     return refuse("bad-input", { field: "snmp.password", detail: "too-short", n: 8 });
@@ -45,7 +45,7 @@ export async function savePrinter(
     ...rest,
     ...open,
     uri,
-    ...restoreRemovedSettings(context, uri, kept),
+    ...restoreRemovedSettings(context, uri, sealedSettings),
     ...defined({ groups, accounting }),
   };
   const set = { name: "set-printer", by, printer: name, ...changed } as const;
@@ -80,8 +80,10 @@ export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
     .map((queue) => queue.name);
   const outcome = await core.accounting.execute({ name: "remove-printer", by, printer: name, usedBy });
   if (isRefusal(outcome)) return outcome;
-  const kept = core.secrets.seal(JSON.stringify({ uri, snmp, accounting, evidence, countsNothing }));
-  return { ...outcome, kept };
+  const sealedSettings = core.secrets.seal(
+    JSON.stringify({ uri, snmp, accounting, evidence, countsNothing }),
+  );
+  return { ...outcome, kept: sealedSettings };
 }
 
 export const describeSnmpProblem = (

@@ -10,9 +10,9 @@ export interface PrintersService extends Pick<NetworkService, "certificates" | "
   readonly discovery: Discovery;
   /** Counts the pages of a document. */
   readonly inspect: Inspection["inspect"];
-  /** Lines for a name server, by which other networks find the queues. */
+  /** Returns the DNS zone records with which clients on other networks find the queues. */
   readonly zoneOfQueues: () => string;
-  /** Compares those lines with the answers of the site's name server. */
+  /** Compares the expected zone records with the answers of the site's name server. */
   readonly checkZone: (domain: string) => Promise<readonly ZoneFinding[]>;
 }
 

@@ -1,4 +1,5 @@
-// Personal data: its deletion when its time is over, a person's export and erasure, and the legal papers.
+// Personal data: deletion after the retention period, export and erasure of a person, and the legal
+// documents.
 
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { EngineAccess } from "../../boxes/cut-off.ts";
@@ -17,15 +18,18 @@ export type { PrivacyService } from "./service.ts";
 
 interface PrivacyNeeds
   extends Pick<PrivacyService, "certificates" | "addresses">,
-    Pick<PrivacyUpkeepParts, "kept" | "forgetPasswords" | "isClockRight"> {
+    Pick<PrivacyUpkeepParts, "logFiles" | "forgetPasswords" | "isClockRight"> {
   readonly ledger: OpenLedger;
   readonly engine: Engine;
-  /** undefined if this box keeps no journal. */
+  /** Undefined if this box keeps no journal. */
   readonly offline: EngineAccess["offline"];
   readonly scans: ScansService["scans"];
 }
 
-/** Repeats the erasures that a restored backup does not know. Runs before the box serves anybody. */
+/**
+ * Repeats the erasures that were made after a restored backup was taken. Runs before the box serves any
+ * request.
+ */
 export async function repeatErasuresAfterRestore(core: Omit<StartupCore, "catchUp">): Promise<void> {
   if (core.role === "alone") await repeatErasures({ ...core, log: core.log.child("privacy") });
 }

@@ -29,7 +29,7 @@ export interface PrivacyUpkeepParts {
     "query" | "amend" | "forgetTitles" | "follow" | "execute" | "outbox" | "trim"
   >;
   readonly books: Pick<Books, "rows" | "file" | "statement">;
-  readonly kept: Pick<LogFiles, "forget">;
+  readonly logFiles: Pick<LogFiles, "forget">;
   /** Returns false if the clock is wrong. A clock set a year ahead would make everything look expired. */
   readonly isClockRight: () => boolean;
   /** Says whether this box is the one that currently cleans the replicated state. */
@@ -120,7 +120,7 @@ export class PrivacyUpkeep {
     accounting.forgetTitles(
       ({ job, endedAt }) => endedAt < daysAgo(now, retention.titles) || erased.has(job.sender.user, endedAt),
     );
-    await this.#parts.kept.forget(
+    await this.#parts.logFiles.forget(
       (raw) => {
         const line = parseLogLine(raw);
         if (line === undefined) return false;

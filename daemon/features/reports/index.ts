@@ -10,13 +10,13 @@ export type { ReportsService } from "./service.ts";
 
 export function start(
   core: StartupCore,
-  { cluster, away, deletions, printers }: ReportsNeeds,
+  { cluster, unreachableBox, deletions, printers }: ReportsNeeds,
 ): ReportsService {
   if (core.role !== "observer")
     core.shutdown.add("report mails", scheduleReportMails({ ...core, cluster }).stop);
   return {
     cluster,
-    away,
+    unreachableBox,
     deletions,
     printers,
     backgroundFiles: new BackgroundFiles(core),

@@ -17,7 +17,8 @@ type OverviewSources = Pick<Core, "books" | "clock" | "zone">;
 
 export class Overview {
   /**
-   * Cached by reader of the ledger, because an operator with a scope must not see the sums of the whole site.
+   * The cache is kept per ledger reader, because an operator with a scope must not see the sums of the whole
+   * site.
    */
   readonly #caches = new WeakMap<Core["books"], Map<number, CachedDay>>();
 

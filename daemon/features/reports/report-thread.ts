@@ -20,20 +20,20 @@ async function* renderChunks(request: ReportFileRequest): AsyncGenerator<Uint8Ar
   const { table, as, language, site } = request;
   const count = table.rows.length + (table.left ?? 0);
   let done = 0;
-  const told = (rows: readonly ReportTableRow[]): void =>
+  const countRows = (rows: readonly ReportTableRow[]): void =>
     reportProgress(Math.min(1, (done += rows.length) / Math.max(1, count)));
   if (as === "csv") {
     yield formatCsvHeader(table, language);
     for await (const rows of readRowBatches(request)) {
       yield formatCsvRows(table, rows, language);
-      told(rows);
+      countRows(rows);
     }
     yield formatCsvRows(table, [table.total], language);
   } else if (as === "xlsx") {
     const file = new XlsxFile(table);
     for await (const rows of readRowBatches(request)) {
       yield file.add(rows);
-      told(rows);
+      countRows(rows);
     }
     yield file.end();
   } else {

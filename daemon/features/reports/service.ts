@@ -5,8 +5,8 @@ import type { JobsService } from "../jobs/index.ts";
 import type { BackgroundFiles } from "./background-files.ts";
 import type { Overview } from "./overview.ts";
 
-/** The parts of jobs are for the timeline, which shows the jobs that wait or print now. */
-export interface ReportsNeeds extends Pick<JobsService, "away" | "deletions" | "printers"> {
+/** The members of `JobsService` are needed for the timeline, which shows waiting and printing jobs. */
+export interface ReportsNeeds extends Pick<JobsService, "unreachableBox" | "deletions" | "printers"> {
   /** A report names the boxes whose rows may still be missing. */
   readonly cluster: Pick<Cluster, "view">;
 }

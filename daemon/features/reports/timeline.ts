@@ -31,17 +31,17 @@ export async function readTimeline(
   query: Omit<TimelineQuery, "user">,
   language: Language,
 ) {
-  const { limit, ...asked } = query;
+  const { limit, ...ledgerQuery } = query;
   // the extra row shows whether there is a next page
-  const rows = await context.books.timeline({ ...asked, user: user.id, limit: limit + 1 });
+  const rows = await context.books.timeline({ ...ledgerQuery, user: user.id, limit: limit + 1 });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
   const live = query.before === undefined ? listLiveEntries(context, user, query, language) : [];
-  const told = page.map((row) => buildLedgerEntry(context, user, row, language));
+  const ledgerEntries = page.map((row) => buildLedgerEntry(context, user, row, language));
   return {
     login: user.login,
     name: user.name,
-    entries: [...live, ...told].sort((a, b) => b.at - a.at),
+    entries: [...live, ...ledgerEntries].sort((a, b) => b.at - a.at),
     ...(rows.length > limit && last ? { next: last.seq } : {}),
   };
 }

@@ -18,11 +18,11 @@ export async function saveScanning(
   { folder, version, ...changes }: ScanningSettings,
   by: Actor,
 ): Promise<Scanning | Refusal> {
-  const { version: _version, folder: before, ...kept } = core.accounting.query({ name: "scanning" });
+  const { version: _version, folder: before, ...current } = core.accounting.query({ name: "scanning" });
   if (folder && wouldLeakPassword(before, folder))
     return refuse("bad-input", { field: "password", detail: "missing" });
   const folderNow = folder ? mergeFolderSettings(core, before, folder) : before;
-  const scanning = { ...kept, ...changes, ...defined({ folder: folderNow }) };
+  const scanning = { ...current, ...changes, ...defined({ folder: folderNow }) };
   return core.accounting.execute({
     name: "set-scanning",
     by,

@@ -1,9 +1,9 @@
 // French texts for scanning: in the portal, at the terminal, and its setup in the console.
 
 import type { Translation } from "../../words/shape.ts";
-import type { scans as source } from "./words.en.ts";
+import type { scans as english } from "./words.en.ts";
 
-export const scans: Translation<typeof source> = {
+export const scans: Translation<typeof english> = {
   "thing.scan": "numérisation",
   "thing.scanner": "scanner",
 

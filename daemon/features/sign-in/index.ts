@@ -24,13 +24,13 @@ export type { SignedInPeople } from "./signed-in-people.ts";
 interface SignInNeeds extends Pick<SignInService, "certificates" | "addresses"> {
   /** The LDAP directories that check the passwords of their people. */
   readonly directories: Parameters<typeof DirectoryPasswords.open>[0]["directories"];
-  /** undefined if this box works alone. */
+  /** Undefined if this box is not in a cluster. */
   readonly clustered: Engine["clustered"];
 }
 
 export interface StartedSignIn extends SignInService {
   readonly signIn: SignIn;
-  readonly present: SignedInPeople;
+  readonly signedInPeople: SignedInPeople;
   /** Forgets the cached directory passwords of people who were erased. */
   readonly forgetPasswords: DirectoryPasswords["forgetErased"];
 }
@@ -55,7 +55,7 @@ export async function start(
     voterSignIn: signInAtVoters(core.role === "observer" ? clustered : undefined),
     asksSecondFactor: core.config.people.secondFactor,
     proofs: new RecentProofs(core.clock),
-    present: new SignedInPeople(core.clock),
+    signedInPeople: new SignedInPeople(core.clock),
     forgetPasswords: (isErased) => passwords.forgetErased(isErased),
   };
 }

@@ -108,7 +108,10 @@ async function callAnyVoter(voters: Voters, route: string, body: object): Promis
   return undefined;
 }
 
-/** Has a voter check sign-ins. Both resolve to undefined if this box is a voter, or if no voter answers. */
+/**
+ * Forwards sign-ins to a voter. Both methods resolve to undefined if this box is a voter, or if no voter
+ * answers.
+ */
 export interface VoterSignIn {
   /** The voter checks the user's proof and opens the session. */
   signIn(request: SignInRequest): Promise<Verdict | undefined>;

@@ -23,7 +23,7 @@ export interface SignInService extends Pick<NetworkService, "certificates" | "ad
   /** The sessions whose user typed their password again in the last minutes. */
   readonly proofs: Pick<RecentProofs, "prove" | "isRecent">;
   /** Remembers who is signed in at which network address. */
-  readonly present: Pick<SignedInPeople, "seen" | "left">;
+  readonly signedInPeople: Pick<SignedInPeople, "seen" | "left">;
 }
 
 export type SignInContext = Core & SignInService;

@@ -44,29 +44,29 @@ export async function setProvider(
   const before = context.accounting.query({ name: "provider", provider: name });
   const described = metadata === undefined || metadata === "" ? {} : parseSamlMetadata(metadata);
   if (!described) return refuse("bad-input", { field: "metadata", detail: "metadata" });
-  const given = { ...typed, ...described };
+  const changes = { ...typed, ...described };
   const kind = typedKind ?? before?.kind;
   if (kind === undefined) return refuse("bad-input", { field: "kind", detail: "missing" });
   const origin = publicOrigin(context);
-  const wanted = {
+  const candidate = {
     ...before,
-    ...given,
+    ...changes,
     kind,
     name,
-    address: given.address ?? before?.address ?? "",
+    address: changes.address ?? before?.address ?? "",
   };
   const refused =
-    validateProvider(wanted) ??
-    (given.offered && origin === undefined ? refuse("public-name-needed") : undefined);
+    validateProvider(candidate) ??
+    (changes.offered && origin === undefined ? refuse("public-name-needed") : undefined);
   if (refused) return refused;
   return context.accounting.execute({
     name: "set-provider",
     by,
     provider: {
-      ...given,
+      ...changes,
       kind,
       name,
-      address: wanted.address,
+      address: candidate.address,
       ...(secret === undefined ? {} : { secret: context.secrets.seal(secret) }),
     },
     ...defined({ version }),

@@ -1,9 +1,9 @@
 // French texts for signing in: external services, directories and the second factor.
 
 import type { Translation } from "../../words/shape.ts";
-import type { signIn as source } from "./words.en.ts";
+import type { signIn as english } from "./words.en.ts";
 
-export const signIn: Translation<typeof source> = {
+export const signIn: Translation<typeof english> = {
   "thing.provider": "service de connexion",
 
   "refused.code-wrong": "Ce code n'est pas le bon. Prenez le dernier affiché par votre application.",

@@ -1,4 +1,5 @@
-// The bundle for support. It holds no card, code, title or key; logins of administrators are in it.
+// Builds the support bundle. It contains no cards, codes, titles or keys, but does contain administrators'
+// logins.
 
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
@@ -46,10 +47,10 @@ const listPrinterDiagnostics = (
     condition: conditions.find(({ name }) => name === printer.name),
   }));
 
-async function readRecentLog({ kept }: SystemContext): Promise<string> {
+async function readRecentLog({ logFiles }: SystemContext): Promise<string> {
   const lines: string[] = [];
   let bytes = 0;
-  for await (const line of kept.newestFirst()) {
+  for await (const line of logFiles.newestFirst()) {
     bytes += Buffer.byteLength(line) + 1;
     if (bytes > maxLogBytes) break;
     lines.push(line);

@@ -19,8 +19,8 @@ export async function findReaderTerminal(context: SystemContext): Promise<Termin
 }
 
 /**
- * Puts the printer at the terminal of a working reader, or else makes a terminal for a reader that is plugged
- * in.
+ * Assigns the printer to the terminal of a working reader, or else creates a terminal for a reader that is
+ * plugged in.
  */
 export async function setUpFirstTerminal(
   context: SystemContext,
@@ -37,8 +37,8 @@ export async function setUpFirstTerminal(
     if (isRefusal(made)) return made;
     const { driver, vendorId, productId, serialNumber, port } = found;
     const device = { driver, vendorId, productId, ...defined({ serialNumber, port }) };
-    const given = await addTerminalDevice(context, { terminal: place.name, by: by.name, language }, device);
-    return isRefusal(given) ? given : { terminal: place.name, restarts: false };
+    const outcome = await addTerminalDevice(context, { terminal: place.name, by: by.name, language }, device);
+    return isRefusal(outcome) ? outcome : { terminal: place.name, restarts: false };
   }
   const known = context.accounting.query({ name: "terminals" }).find(({ name }) => name === reader);
   const printers = [...new Set([...(known?.printers ?? []), printer])];

@@ -31,7 +31,7 @@ export { buildSetupNotice } from "./setup-notice.ts";
 interface SystemNeeds
   extends Pick<
     SystemService,
-    "printers" | "cardClaims" | "payments" | "copiers" | "upload" | "cluster" | "kept" | "restart"
+    "printers" | "cardClaims" | "payments" | "copiers" | "upload" | "cluster" | "logFiles" | "restart"
   > {
   readonly signIn: SignInService;
   readonly backup: Pick<BackupService, "restores">;
@@ -69,7 +69,7 @@ export async function start(core: StartupCore, needs: SystemNeeds): Promise<Syst
     setup: await openSetup(core),
     firstRun: await openFirstRun(data),
     diskKey: openDiskKey({ data }),
-    place: createLocaleService({ ...core, restart: needs.restart, moneyMoved }),
+    locale: createLocaleService({ ...core, restart: needs.restart, moneyMoved }),
     async *testDocument() {
       yield buildCalibrationPdf("Quoin");
     },
@@ -80,14 +80,14 @@ export async function start(core: StartupCore, needs: SystemNeeds): Promise<Syst
     ...core,
     updates,
     address: () => settings.wanted.updates.server,
-    // A removed box has no turn to update.
+    // Removed boxes are left out of the update order.
     boxes: () => accounting.query({ name: "boxes" }).filter(({ removed }) => !removed),
   });
   shutdown.add("updates", fromServer.stop);
   return service;
 }
 
-/** Starts the watches of the event loop and of memory, and returns the function that gathers the status. */
+/** Starts monitoring the event loop and memory, and returns the function that gathers the status. */
 function watchStatus(core: StartupCore, needs: SystemNeeds, updates: Updates): SystemService["status"] {
   const { box, version, startedAt, config, clock, log, shutdown } = core;
   const {
@@ -98,7 +98,7 @@ function watchStatus(core: StartupCore, needs: SystemNeeds, updates: Updates): S
     signIn: { addresses },
   } = needs;
   const breaches = findStateContradictions(engine.replica, log);
-  // Started after the slow steps of the start, which are no stalls of a running box.
+  // Started after the slow steps of startup, so that those are not reported as stalls.
   const loop = watchLoop(clock, releaseStartupMemory);
   shutdown.add("loop", loop.stop);
   shutdown.add("memory", shrinkWhenQuiet(clock));

@@ -14,12 +14,12 @@ type LogFilter = Pick<
 
 /** Yields the log lines that match the filter, newest first. */
 export async function* findLogLines(
-  { kept }: Pick<SystemContext, "kept">,
+  { logFiles }: Pick<SystemContext, "logFiles">,
   filter: LogFilter,
 ): AsyncGenerator<LogLine> {
   const { level, part, text = "", since = 0, before = Number.POSITIVE_INFINITY } = filter;
   const words = splitSearchWords(text);
-  for await (const raw of kept.newestFirst()) {
+  for await (const raw of logFiles.newestFirst()) {
     const line = parseLogLine(raw);
     if (line === undefined || line.at >= before) continue;
     if (line.at < since) return;

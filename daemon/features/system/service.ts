@@ -33,13 +33,13 @@ export interface SystemService
   /** The code with which the first administrator claims the box. */
   readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;
   readonly firstRun: FirstRun;
-  readonly place: LocaleService;
+  readonly locale: LocaleService;
   /** The document of the first run's test print: three pages, one in colour. */
   readonly testDocument: () => AsyncIterable<Uint8Array>;
   readonly updates: Updates;
   readonly diskKey: DiskKey;
   /** The log files in the data directory. */
-  readonly kept: Pick<LogFiles, "newestFirst" | "oldest">;
+  readonly logFiles: Pick<LogFiles, "newestFirst" | "oldest">;
   /** Restarts the box a moment later, so that the response can still be sent. */
   readonly restart: () => void;
   readonly cluster: Cluster;

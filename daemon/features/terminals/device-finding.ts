@@ -1,4 +1,4 @@
-// The finding of the doctor for a device that is not ready: its code, its facts and its sentence.
+// Builds the `quoin doctor` finding for a device that is not ready: its code, its details and its message.
 import { isPaymentFault } from "../../../devices/index.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";

@@ -3,7 +3,7 @@
 // drivers.
 import { type Config, readEnvironment } from "../../../config/index.ts";
 import {
-  type DeviceCondition as Condition,
+  type DeviceCondition as DriverCondition,
   type DeviceKind,
   type Devices,
   type DevicesParts,
@@ -265,7 +265,7 @@ export class BoxDevices implements Terminals {
    * Reports a payment device as failed if it is connected but cannot work, such as a dispenser with no cards
    * left.
    */
-  #conditionOf(condition: Condition): DeviceCondition {
+  #conditionOf(condition: DriverCondition): DeviceCondition {
     const trouble = condition.state === "ready" ? this.#parts.payments.troubleOf(condition.name) : undefined;
     return trouble === undefined
       ? toDeviceCondition(condition)
@@ -383,7 +383,7 @@ async function pressKeys(keys: string, press: (key: TerminalKey) => unknown): Pr
   return undefined;
 }
 
-const toDeviceCondition = ({ name, kind, state, fault }: Condition): DeviceCondition => ({
+const toDeviceCondition = ({ name, kind, state, fault }: DriverCondition): DeviceCondition => ({
   name,
   kind,
   state,
@@ -391,7 +391,7 @@ const toDeviceCondition = ({ name, kind, state, fault }: Condition): DeviceCondi
   ...(fault?.debianPackage !== undefined && { debianPackage: fault.debianPackage }),
 });
 
-function logCondition(log: Log, { name: device, state, fault }: Condition): void {
+function logCondition(log: Log, { name: device, state, fault }: DriverCondition): void {
   const facts = { device, ...(fault && { fault: fault.code, detail: fault.detail }) };
   if (state === "ready") log.info("device ready", facts);
   else if (state === "absent") log.warn("device not plugged in", facts);

@@ -1,4 +1,4 @@
-// What the page of a kiosk is told about its terminal and the printers beside it.
+// Builds the view that a kiosk page gets of its terminal and the printers beside it.
 import type { Core } from "../../core.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import type { Refusal } from "../../domain/refusal.ts";

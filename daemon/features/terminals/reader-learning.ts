@@ -47,14 +47,15 @@ async function readTwice(
 }
 
 interface LearningRequest {
-  /** The number printed on the card. undefined: the card belongs to a user. */
+  /** The number printed on the card. Undefined if the card is already bound to a user. */
   readonly number: string | undefined;
   readonly signal: AbortSignal;
   readonly language: Language;
 }
 
 /**
- * Waits for a card at the terminal, and lists the forms by which the reader's text gives the card's number.
+ * Waits for a card at the terminal, and lists the formats that turn the reader's output into the card's
+ * number.
  */
 export async function learnForms(
   context: TerminalsContext,
@@ -67,16 +68,19 @@ export async function learnForms(
     AbortSignal.any([signal, context.clock.timeout(presentTimeoutMs)]),
   );
   const [first, second] = texts;
-  const told = (key: Parameters<typeof say>[1] & `reader.${string}`, forms: readonly CardForm[] = []) => ({
+  const buildResult = (
+    key: Parameters<typeof say>[1] & `reader.${string}`,
+    forms: readonly CardForm[] = [],
+  ) => ({
     read: texts.length,
     forms: forms.map((form) => ({ form, sentence: cardFormText(language, form) })),
     sentence: say(language, key),
   });
-  if (first === undefined) return told("reader.silent");
-  if (second === undefined) return told("reader.once");
-  if (first !== second) return told("reader.differs");
+  if (first === undefined) return buildResult("reader.silent");
+  if (second === undefined) return buildResult("reader.once");
+  if (first !== second) return buildResult("reader.differs");
   const forms = context.terminals.formsOf(first, createCardMatcher(context, number));
-  return told(
+  return buildResult(
     forms.length === 0 ? "reader.no-form" : forms.length === 1 ? "reader.learnt" : "reader.learnt.several",
     forms,
   );

@@ -29,7 +29,7 @@ import type { CardBinding, CardReading } from "../people/index.ts";
 import type { SignIn } from "../sign-in/index.ts";
 import type { PaymentDevices } from "../tills/index.ts";
 
-interface TerminalServiceParts extends Pick<Printing, "away" | "follow" | "locks"> {
+interface TerminalServiceParts extends Pick<Printing, "unreachableBox" | "follow" | "locks"> {
   readonly accounting: Accounting;
   readonly payments: Pick<
     PaymentDevices,
@@ -62,7 +62,7 @@ export function createTerminalService({
   cardReading,
   binding,
   monitor,
-  away,
+  unreachableBox,
   locks,
   follow,
   clock,
@@ -136,7 +136,7 @@ export function createTerminalService({
     },
     outlook: (id, printer, ticket) => {
       const job = accounting.query({ name: "job", id });
-      const unavailable = job && away(job);
+      const unavailable = job && unreachableBox(job);
       const capabilities = accounting.query({ name: "printer", printer })?.capabilities;
       const facts = job?.document?.facts;
       const quote =

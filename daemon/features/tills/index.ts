@@ -10,7 +10,7 @@ export type { PaymentDevices } from "./devices/payment-devices.ts";
 export { handlers } from "./handlers.ts";
 
 interface TillsNeeds {
-  /** A card that a terminal sells belongs to a new visit. */
+  /** Each card that a terminal sells is bound to a new visit. */
   readonly visits: Pick<Visits, "beginAtTerminal">;
 }
 

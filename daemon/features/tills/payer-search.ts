@@ -1,4 +1,4 @@
-// Finds the person who stands at the cash desk: by card, by the code of a visit, or by name.
+// Finds the customer at the cash desk by card, by visit code, or by name.
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";

@@ -49,7 +49,7 @@ export const toBatchView = (
   ...defined({ amount, endsAt }),
 });
 
-/** Sums up the cards of a file by value and last day. */
+/** Counts the cards of a file by value and expiry date. */
 export function previewView(
   plan: VoucherPlan,
   language: Language,

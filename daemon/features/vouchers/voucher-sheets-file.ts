@@ -1,4 +1,5 @@
-// Starts the thread for the PDF of vouchers to cut, so that the main thread never loads the PDF library.
+// Starts a worker thread to render voucher sheets as PDF, so that the main thread never loads the PDF
+// library.
 import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
 import type { VoucherSheetRequest } from "./vouchers-pdf.ts";
 

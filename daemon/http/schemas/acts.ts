@@ -1,4 +1,4 @@
-// Shapes that the routes for bulk acts share.
+// Schemas shared by the routes for bulk actions.
 import { z } from "zod";
 import { moneyOut } from "./shapes.ts";
 

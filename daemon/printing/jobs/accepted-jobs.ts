@@ -173,8 +173,8 @@ export class Arrivals {
   }
 
   /**
-   * Resolves when every job that was accepted before this call is in the state. It does not hurry the batch,
-   * which IPP clients would pay for.
+   * Resolves when every job that was accepted before this call is in the state. It does not flush the batch
+   * early, because that would slow down IPP clients.
    */
   async caughtUp(): Promise<void> {
     await Promise.allSettled(this.#recording);

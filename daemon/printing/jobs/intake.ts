@@ -238,8 +238,8 @@ export class Intake {
   }
 
   /**
-   * Waits for {@link markRecorded}, so that a client may cancel or hold the job it sent a moment ago. False:
-   * still not committed after `ms`.
+   * Waits for {@link markRecorded}, so that a client can cancel or hold a job that it has just sent. Returns
+   * false if the job is still not committed after `ms`.
    */
   whenRecorded(id: JobId, ms = commitWaitMs): Promise<boolean> {
     return new Promise((resolve) => {

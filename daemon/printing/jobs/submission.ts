@@ -1,4 +1,4 @@
-// What a client submits, and the job that is made of it.
+// Types for a client's submission, and the job that is created from it.
 import type { Ticket } from "../../domain/document.ts";
 import type { HoldPeriod } from "../../domain/hold-period.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";

@@ -252,8 +252,8 @@ export class Spool {
 
   /** Records that sending begins. The first byte may be sent only after this resolves. Throws Fault. */
   async markSending(id: JobId, record: SendingRecord): Promise<void> {
-    // A release that waited for its printer may get its turn after the box has stopped, when the spool
-    // belongs to the next start.
+    // A release that was queued for its printer may run after the box has stopped. By then a restarted box
+    // may own the spool.
     if (this.closing) throw new Fault("not-running", "the spool is closed", { retry: "never" });
     return writeSending(this.path(id, "delivery"), record, this.entriesSync);
   }

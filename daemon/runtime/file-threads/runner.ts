@@ -1,4 +1,5 @@
-// Makes a file in a worker thread: a large one takes seconds, and the box goes on answering.
+// Generates a file in a worker thread, so that the box stays responsive during the seconds that a large one
+// takes.
 import { on } from "node:events";
 import { Readable } from "node:stream";
 import { Worker } from "node:worker_threads";
@@ -8,7 +9,7 @@ import type { ThreadMessage } from "./worker.ts";
 export interface FileThreadOptions {
   /** Further input, in batches. The thread asks for one at a time. */
   readonly batches?: AsyncIterable<unknown> | undefined;
-  /** Called with the part that is done, from 0 to 1. */
+  /** Called with the progress, from 0 to 1. */
   readonly onProgress?: ((part: number) => void) | undefined;
 }
 

@@ -8,7 +8,7 @@ export type ThreadMessage = { readonly part: number } | { readonly piece: Uint8A
 const port = parentPort as MessagePort;
 const post = (message: ThreadMessage): void => port.postMessage(message);
 
-/** Reports the part that is done, from 0 to 1. */
+/** Reports the progress, from 0 to 1. */
 export const reportProgress = (part: number): void => post({ part });
 
 /** Asks the main thread for the next batch of input. Returns undefined after the last one. */

@@ -49,7 +49,7 @@ interface BookingContext {
   readonly past: EarlierRows;
 }
 
-/** The `drain` command that brought the journal of `box`. */
+/** The `drain` command that delivered the journal of `box`. */
 type Drain = CommandHeader & { readonly box: BoxId };
 
 type FactHandler<K extends JournalFact["kind"]> = (

@@ -187,7 +187,9 @@ const commands: CommandTable<AllCommands> = {
   ...systemCommands,
 };
 
-/** The entry of some command. Pass its functions only the command whose name found it. */
+/**
+ * The entry of any one command. Call its functions only with a command of the name that it was looked up by.
+ */
 export type AnyCommandEntry = CommandEntry<CommandOf<AllCommands>, AllCommands[keyof AllCommands]["answer"]>;
 
 /** Returns undefined for a command that only a later version knows. */

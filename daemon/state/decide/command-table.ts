@@ -18,7 +18,7 @@ export interface CommandHeader<Name = string> {
   readonly id?: CommandId;
 }
 
-/** An interface that gives, for each command name, what the caller sends and what success answers. */
+/** An interface that maps each command name to the command's input and its answer on success. */
 type Signatures<T> = { readonly [N in keyof T]: { readonly input: object; readonly answer: unknown } };
 
 /** The command `N` of the interface `T`, as its decision receives it. */
@@ -31,7 +31,7 @@ export type CommandTable<T extends Signatures<T>> = {
   readonly [N in keyof T]: CommandEntry<CommandOf<T, N>, T[N]["answer"], OfflineRuleFor<N>>;
 };
 
-/** Everything that Quoin needs to know about a command. No key has a default. */
+/** Everything that Quoin needs to know about a command. Every field is required. */
 export interface CommandEntry<C, Answer, Offline = OfflineRule> {
   /** Reads and writes single keys through the view. Its writes are dropped if it returns a refusal. */
   readonly decide: (command: C, view: View, stamp: Stamp, past: EarlierRows) => Answer | Refusal;
@@ -40,9 +40,9 @@ export interface CommandEntry<C, Answer, Offline = OfflineRule> {
    * The command is refused until every box has reached that level.
    */
   readonly level: number;
-  /** A function where the rule depends on the command's fields. */
+  /** A fixed rule, or a function if the rule depends on the command's fields. */
   readonly observer: ObserverRule | ((command: C) => ObserverRule);
-  /** A function where the rule depends on the command's fields. */
+  /** A fixed rule, or a function if the rule depends on the command's fields. */
   readonly permission: PermissionRule | ((command: C) => PermissionRule);
   readonly offline: Offline;
   readonly repeat: RepeatRule<C>;
@@ -85,7 +85,7 @@ export type OfflineRule = VoterOnlyRule | ReplayRule | "journal-amounts";
 type VoterOnlyRule = "never" | "never-recall-credit";
 type ReplayRule = "journal" | "journal-if-job-here" | "journal-sign-in";
 
-/** Only a command that the journal's format names can be journaled, and each of those must be. */
+/** A command can be journaled only if the journal's format includes it, and then it must be. */
 type OfflineRuleFor<N> = N extends PlainAct
   ? ReplayRule
   : N extends JournaledWithAmounts

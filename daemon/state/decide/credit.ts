@@ -54,7 +54,7 @@ export const creditCommands: CommandTable<CreditCommands> = {
   "top-up": {
     decide: topUp,
     level: 1,
-    // At a till the limit holds that an administrator set for it.
+    // An observer may send this for a till, where the limit that an administrator set for that till applies.
     observer: ({ till }) => (till === undefined ? "administrator" : "nothing"),
     permission: "money.add",
     offline: "journal-amounts",

@@ -33,7 +33,7 @@ import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface OriginalCommands {
-  /** Takes a job off the list of those that printed more than was counted. */
+  /** Removes a job from the list of overruns: jobs that printed more pages than were counted. */
   "clear-overrun": { input: { job: JobId }; answer: { done: true } };
 }
 

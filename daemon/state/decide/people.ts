@@ -197,7 +197,7 @@ function permissionForChange({ change }: Command<"change-user">): PermissionRule
 /** Fields outside the profile's table that exist from `userProfilesFrom` on. */
 const profileFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
 
-/** Says whether one of these fields is still unknown to some box of the cluster. */
+/** Tells whether one of these fields needs a feature level that the cluster has not reached yet. */
 export function needsUpgrade(view: View, fields: Partial<User>): boolean {
   const level = featureLevelOf(view.get(keys.meta));
   if (level < userProfilesFrom && profileFields.some((field) => fields[field] !== undefined)) return true;

@@ -68,7 +68,7 @@ export const printerCommands: CommandTable<PrinterCommands> = {
   "report-printer": {
     decide: reportPrinter,
     level: 1,
-    // A box sees how its printers count, as it sees what they print.
+    // Any box may send this, because it observes its own printers' counters.
     observer: "nothing",
     permission: "printers.change",
     offline: "never",

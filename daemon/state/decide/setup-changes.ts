@@ -1,5 +1,5 @@
-// Helpers for changes of printers, queues, prices and terminals. Each such change raises /q/config, which
-// every priced decision compares.
+// Helpers for changes to printers, queues, prices and terminals. Each such change bumps /q/config, which
+// every decision that computes a price checks for conflicts.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";

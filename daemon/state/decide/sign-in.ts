@@ -1,4 +1,4 @@
-// Browser sessions, and the wrong tries that lock a sign-in.
+// Browser sessions, and the failed attempts that lock a sign-in.
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";

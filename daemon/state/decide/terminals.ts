@@ -23,10 +23,7 @@ export interface TerminalCommands {
     input: { terminal: TerminalName; screens: readonly string[] };
     answer: { done: true };
   };
-  /**
-   * Clears a job's recorded overrun. The next command, `set-reader-profile`, removes the profile if `form` is
-   * absent.
-   */
+  /** Sets a reader profile, or removes it if `form` is absent. */
   "set-reader-profile": { input: { profile: string; form?: CardForm }; answer: ReaderProfiles };
 }
 
@@ -50,7 +47,7 @@ export const terminalCommands: CommandTable<TerminalCommands> = {
   "set-terminal": {
     decide: setTerminal,
     level: 1,
-    // A box's own settings name its terminals.
+    // A box declares its terminals in its own settings.
     observer: "nothing",
     permission: "queues.change",
     offline: "never",

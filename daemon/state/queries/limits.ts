@@ -45,7 +45,7 @@ export const limitQueries: QueryTable<LimitQueries> = {
 
 type Query<N extends keyof LimitQueries> = QueryOf<LimitQueries, N>;
 
-/** A user's quotas pass: the handler has already found that user through a scoped query. */
+/** Always true for a user's quota, because the handler has already found that user through a scoped query. */
 function isOwnerInScope({ kind, name }: QuotaOwner, { reach }: OperatorScope): boolean {
   return kind === "user" || (kind === "department" && reach.departments.includes(name));
 }

@@ -113,7 +113,7 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
 
 type Query<N extends keyof PeopleQueries> = QueryOf<PeopleQueries, N>;
 
-/** Finds a user by a name as a computer or a person gives it. */
+/** Finds a user by a name that a computer sent or a person typed. */
 function findUserByName(state: StateReader, { typed, present }: Query<"user-by-name">): User | undefined {
   const user = findPersonByName(typed, state.domains ?? "any", {
     ...peopleLookups(state),

@@ -4,7 +4,7 @@ import type { UserId } from "../../domain/ids.ts";
 import type { Permission, Reach } from "../../domain/permissions.ts";
 import type { StateReader } from "../reader.ts";
 
-/** An interface that gives, for each query name, what the caller sends and what it answers. */
+/** An interface that maps each query name to the query's input and its answer. */
 type Signatures<T> = { readonly [N in keyof T]: { readonly input: object; readonly answer: unknown } };
 
 /** The query `N` of the interface `T`. */
@@ -35,11 +35,11 @@ export type ScopeRule<Q, Answer> =
   | { readonly filter: (answer: Answer, scope: OperatorScope, query: Q) => Answer }
   | { readonly narrow: (query: Q, scope: OperatorScope) => Q };
 
-/** The limits of the operator who asks. */
+/** The sites and departments to which the querying operator is limited. */
 export interface OperatorScope {
   readonly reach: Exclude<Reach, "everywhere">;
   /** The permission that the operator's request needs. */
   readonly permission: Permission;
-  /** False for an unknown user, and for a job or row without one. */
+  /** Tells whether a user is in scope. False for an unknown user, and for a job or row that has no user. */
   readonly includesUser: (id: UserId | undefined) => boolean;
 }

@@ -1,8 +1,8 @@
 // French texts for the admin console.
-import type { admin as source } from "../en/admin.ts";
+import type { admin as english } from "../en/admin.ts";
 import type { Translation } from "../shape.ts";
 
-export const admin: Translation<typeof source> = {
+export const admin: Translation<typeof english> = {
   "admin.menu": "Pages de la console",
   "admin.page.home": "Accueil",
   "admin.page.printers": "Imprimantes",

@@ -1,8 +1,8 @@
 // French texts for the command line: help, output and usage errors.
-import type { cli as source } from "../en/cli.ts";
+import type { cli as english } from "../en/cli.ts";
 import type { Translation } from "../shape.ts";
 
-export const cli: Translation<typeof source> = {
+export const cli: Translation<typeof english> = {
   "cli.usage": "quoin <nom> <verbe> … commande le boîtier de ce répertoire de données.",
   "cli.usage.command": "Indiquez une commande",
   "cli.usage.verb": "Indiquez une action",

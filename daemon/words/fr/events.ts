@@ -1,8 +1,8 @@
 // French texts for the IPP events sent to clients that subscribe to a queue.
-import type { events as source } from "../en/events.ts";
+import type { events as english } from "../en/events.ts";
 import type { Translation } from "../shape.ts";
 
-export const events: Translation<typeof source> = {
+export const events: Translation<typeof english> = {
   "event.job-created": "{title} est reçu.",
   "event.job-completed": "{title} est terminé.",
   "event.job-stopped": "{title} est bloqué à l'imprimante.",

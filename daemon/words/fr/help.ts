@@ -1,8 +1,8 @@
 // French texts for the manual's pages, apart from the chapters themselves.
-import type { help as source } from "../en/help.ts";
+import type { help as english } from "../en/help.ts";
 import type { Translation } from "../shape.ts";
 
-export const help: Translation<typeof source> = {
+export const help: Translation<typeof english> = {
   "help.title": "Manuel",
   "help.hint": "Pour imprimer, administrer et installer Quoin.",
   "help.contents": "Sommaire",

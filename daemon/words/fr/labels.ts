@@ -1,8 +1,8 @@
 // French texts for short labels: names of things, states, headings and tabs.
-import type { labels as source } from "../en/labels.ts";
+import type { labels as english } from "../en/labels.ts";
 import type { Translation } from "../shape.ts";
 
-export const labels: Translation<typeof source> = {
+export const labels: Translation<typeof english> = {
   "thing.account": "compte",
   "thing.acme": "commande auprès d'un serveur ACME",
   "thing.allowance": "réserve locale",

@@ -1,8 +1,8 @@
 // French texts for the controls that all lists and all amount fields share.
-import type { lists as source } from "../en/lists.ts";
+import type { lists as english } from "../en/lists.ts";
 import type { Translation } from "../shape.ts";
 
-export const lists: Translation<typeof source> = {
+export const lists: Translation<typeof english> = {
   "page.save": "Enregistrer",
   "page.close": "Fermer",
   "page.undo": "Annuler",

@@ -1,8 +1,8 @@
 // French texts for the parts that all web pages share, the sign-in form and the portal.
-import type { pages as source } from "../en/pages.ts";
+import type { pages as english } from "../en/pages.ts";
 import type { Translation } from "../shape.ts";
 
-export const pages: Translation<typeof source> = {
+export const pages: Translation<typeof english> = {
   "page.language": "Langue",
   "page.loading": "Chargement",
   "page.lost": "Le boîtier ne répond pas",

@@ -1,8 +1,8 @@
 // French texts for the user portal.
-import type { portal as source } from "../en/portal.ts";
+import type { portal as english } from "../en/portal.ts";
 import type { Translation } from "../shape.ts";
 
-export const portal: Translation<typeof source> = {
+export const portal: Translation<typeof english> = {
   "portal.use.title": "Ce que vous avez imprimé",
   "portal.use.period": "Période",
   "portal.use.month": "Ce mois-ci",

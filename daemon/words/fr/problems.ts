@@ -1,9 +1,9 @@
 // French texts for refusals and faults. Each says what happened, what it means for paper and money, and what
 // to do, in that order.
-import type { problems as source } from "../en/problems.ts";
+import type { problems as english } from "../en/problems.ts";
 import type { Translation } from "../shape.ts";
 
-export const problems: Translation<typeof source> = {
+export const problems: Translation<typeof english> = {
   "refused.account-authorization-failed": "Vous n'avez pas ce droit. Demandez-le à votre administrateur.",
   "refused.account-closed": "Ce compte est fermé. Adressez-vous à l'accueil.",
   "refused.account-closed.balance": "Ce compte est fermé. On peut seulement solder les {balance} restants.",

@@ -1,9 +1,9 @@
 // French texts for the reasons why a printer has stopped, keyed by IPP's keywords (RFC 8011 §5.4.12) and our
 // own.
-import type { reasons as source } from "../en/reasons.ts";
+import type { reasons as english } from "../en/reasons.ts";
 import type { Translation } from "../shape.ts";
 
-export const reasons: Translation<typeof source> = {
+export const reasons: Translation<typeof english> = {
   "reason.cover-open": "le capot est ouvert",
   "reason.door-open": "une porte est ouverte",
   "reason.interlock-open": "un capot est ouvert",

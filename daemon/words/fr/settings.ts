@@ -1,6 +1,6 @@
 // French texts for settings: each one's name, its description, and its valid values if its type does not
 // imply them.
-import type { settings as source } from "../en/settings.ts";
+import type { settings as english } from "../en/settings.ts";
 
 interface French {
   readonly label: string;
@@ -9,7 +9,7 @@ interface French {
   readonly mustBe?: string;
 }
 
-export const settings: Readonly<Record<keyof typeof source, French>> = {
+export const settings: Readonly<Record<keyof typeof english, French>> = {
   "box.name": { label: "Nom du boîtier", what: "Le nom affiché aux utilisateurs." },
   currency: {
     label: "Monnaie",

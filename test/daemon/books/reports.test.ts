@@ -110,8 +110,8 @@ const tableFrom = (
   });
 
 /**
- * A sample report by department: pages in black and in colour, scans, and of the pages those on both sides,
- * on A4 and copied.
+ * A sample report by department: black and colour pages, scans, and how many of the pages were duplex, A4 or
+ * copies.
  */
 const sampleDepartments = [
   ["Marketing", 4_015, 6_697, 53, 6_792, 10_670, 1_637],

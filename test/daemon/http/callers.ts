@@ -418,7 +418,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/trust": "apmkts",
 };
 
-/** The same for addresses outside the contract. */
+/** Who may call each address that is outside the contract, in the same notation. */
 export const pageCallers: Readonly<Record<string, string>> = {
   "GET /trust/quoin.pem": "apmkts",
   "GET /trust/quoin.crt": "apmkts",

@@ -20,7 +20,7 @@ import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
 import { amelie, buildDocumentFacts, directory, jobOf, operator } from "./school.ts";
 import type { World } from "./world.ts";
 
-/** For each command, a function that makes one as it might come at any moment. */
+/** For each command, a function that generates a sample which could arrive at any moment. */
 export type Samples<Names extends CommandName> = {
   readonly [N in Names]: (world: World, n: number) => Omit<Command<N>, "name">;
 };

@@ -1,5 +1,5 @@
-// Reckons prices, quotas and credit in exact fractions, as the chapters prices, rules and money of the manual
-// describe them. Imports nothing of the product, which is measured by it.
+// A reference model that computes prices, quotas and credit in exact fractions, following the manual's
+// chapters on prices, rules and money. It imports no product code, because the product is checked against it.
 
 /** numerator / denominator. */
 type Fraction = readonly [bigint, bigint];

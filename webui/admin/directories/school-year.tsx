@@ -134,7 +134,7 @@ function GroupInput({ value, change }: { readonly value: string; readonly change
       label={say("year.group")}
       description={say("year.group.hint")}
       value={shownOf(value)}
-      onChange={(shown) => change(wordOf(shown))}
+      onChange={(typedName) => change(wordOf(typedName))}
       data={choices}
       limit={50}
       maxLength={64}

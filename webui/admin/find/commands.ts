@@ -83,10 +83,10 @@ export function buildReleaseCommand(
 ): PaletteCommand {
   const { say, money, printerName } = words;
   const number = formatJobNumber(job);
-  const { printer, price: shown } = place;
+  const { printer, price } = place;
   return {
     id: `release ${job.id} ${printer}`,
-    name: say("admin.find.release.on", { number, printer: printerName(printer), price: money(shown) }),
+    name: say("admin.find.release.on", { number, printer: printerName(printer), price: money(price) }),
     more: job.login,
     sentence: say("admin.find.release.sure", {
       number,
@@ -94,10 +94,10 @@ export function buildReleaseCommand(
       login: job.login,
       printer: printerName(printer),
       state,
-      price: money(shown),
+      price: money(price),
     }),
     act: async (key) => {
-      const body = { printer, shown };
+      const body = { printer, shown: price };
       const { reserved } = await callApi("POST /api/v1/jobs/{job}/release", {
         params: { job: job.id },
         body,

@@ -24,7 +24,7 @@ export function Navigation(props: Props) {
   );
 }
 
-/** An entry leads to its first page. */
+/** A menu entry links to its first page. */
 const addressOf = (entry: MenuEntry | undefined): string => entry?.pages[0]?.at ?? "/admin";
 
 const isWithin = (path: string, { pages }: MenuEntry): boolean =>

@@ -212,7 +212,7 @@ function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
   const [showsAll, setShowsAll] = useState(false);
   const urgent = findings.filter(({ level }) => level === "needs");
   const all = [...urgent, ...findings.filter(({ level }) => level === "advice")];
-  const shown = showsAll ? all : limitPerKind(all, ({ code }) => code, maxFindingsPerCode);
+  const visible = showsAll ? all : limitPerKind(all, ({ code }) => code, maxFindingsPerCode);
   return (
     <div>
       {urgent.length === 0 && (
@@ -221,12 +221,12 @@ function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
           <Text fw={550}>{say("admin.home.well")}</Text>
         </div>
       )}
-      {shown.map((finding) => (
+      {visible.map((finding) => (
         <Finding key={`${finding.code} ${finding.subject ?? ""}`} finding={finding} />
       ))}
-      {shown.length < all.length && (
+      {visible.length < all.length && (
         <Button variant="subtle" mt="sm" onClick={() => setShowsAll(true)}>
-          {say("overview.more", { n: all.length - shown.length })}
+          {say("overview.more", { n: all.length - visible.length })}
         </Button>
       )}
     </div>
@@ -278,10 +278,10 @@ function PrinterStates() {
   if (!printers) return <Skeleton h={80} />;
   if (printers.length === 0)
     return <EmptyState title={say("admin.printers.none")}>{say("admin.printers.none.hint")}</EmptyState>;
-  const shown = limitUrgentFirst(printers, ({ state }) => toneOfPrinter(state) !== "ready", maxPrinters);
+  const visible = limitUrgentFirst(printers, ({ state }) => toneOfPrinter(state) !== "ready", maxPrinters);
   return (
     <Stack gap="xs">
-      {shown.map(({ name, makeModel, state, uri }) => (
+      {visible.map(({ name, makeModel, state, uri }) => (
         <Group key={name} justify="space-between" wrap="nowrap">
           <div style={{ minWidth: 0 }}>
             <Anchor component={Link} href={printerUrl(name)} fw={550}>
@@ -294,7 +294,7 @@ function PrinterStates() {
           <StatusBadge tone={toneOfPrinter(state, uri)}>{describePrinterState(state, uri)}</StatusBadge>
         </Group>
       ))}
-      {shown.length < printers.length && (
+      {visible.length < printers.length && (
         <Anchor component={Link} href="/admin/printers">
           {say("overview.printers", { n: printers.length })}
         </Anchor>

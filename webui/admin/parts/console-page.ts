@@ -9,9 +9,9 @@ export type MenuKey = Extract<Key, `menu.${string}`>;
 
 /** A page that shows one record of a list, such as a user. It is not in the menu. */
 export interface RecordPage {
-  /** The address; a record's ends in a parameter, as in `/admin/accounts/:login`. */
+  /** The page's path. That of a record page ends in a parameter, as in `/admin/accounts/:login`. */
   readonly at: string;
-  /** Any one of these opens the page. */
+  /** Any one of these permissions gives access to the page. */
   readonly permissions: readonly Permission[];
   /** Where the help button opens the manual. */
   readonly help: HelpAddress;

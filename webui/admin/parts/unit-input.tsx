@@ -26,7 +26,8 @@ export function useUnitNames(kind: UnitKind) {
     titleOf,
     shownOf,
     /** Converts a picked or typed label back to the unit's name. */
-    wordOf: (shown: string): string => units.find(({ name }) => shownOf(name) === shown)?.name ?? shown,
+    wordOf: (displayName: string): string =>
+      units.find(({ name }) => shownOf(name) === displayName)?.name ?? displayName,
     isNew: (unitName: string): boolean =>
       data !== undefined && unitName.trim() !== "" && !units.some(({ name }) => name === unitName.trim()),
     choices: [...new Set(units.filter(({ closed }) => !closed).map(({ name }) => shownOf(name)))],
@@ -52,7 +53,7 @@ export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
     <Autocomplete
       label={say(`admin.account.${kind}`)}
       value={shownOf(value)}
-      onChange={(shown) => change(wordOf(shown))}
+      onChange={(displayName) => change(wordOf(displayName))}
       data={choices}
       limit={50}
       maxLength={200}
@@ -77,8 +78,8 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
   const everyActivityLabel = say("unit.every-activity");
-  const toUnitName = (shown: string): string =>
-    kind === "activity" && shown === everyActivityLabel ? everyActivity : wordOf(shown);
+  const toUnitName = (displayName: string): string =>
+    kind === "activity" && displayName === everyActivityLabel ? everyActivity : wordOf(displayName);
   const hint = words.some((unitName) => unitName !== everyActivity && isNew(unitName))
     ? say("unit.input.new")
     : kind === "group"
@@ -88,7 +89,7 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
     <TagsInput
       label={say(kind === "group" ? "admin.account.groups" : "admin.page.activities")}
       value={words.map((unitName) => (unitName === everyActivity ? everyActivityLabel : shownOf(unitName)))}
-      onChange={(shown) => change(shown.map(toUnitName))}
+      onChange={(displayNames) => change(displayNames.map(toUnitName))}
       data={kind === "activity" && choices.length > 0 ? [everyActivityLabel, ...choices] : choices}
       limit={50}
       maxTags={50}

@@ -24,7 +24,7 @@ export const formFields = [
 
 export type Person = Required<Pick<UserView, (typeof formFields)[number]>>;
 
-/** The form's values for a user: a field that they lack is empty. */
+/** Returns the form's values for a user. Fields that the user lacks are empty. */
 export const personOf = (user: Partial<Person>): Person => ({
   name: user.name ?? "",
   ...mapFields(textFields, (field) => user[field] ?? ""),

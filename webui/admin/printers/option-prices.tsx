@@ -49,15 +49,15 @@ export function FinishPrices({ prices, onChange }: Props) {
 export function PaperTypePrices({ prices, onChange }: Props) {
   const { say, language } = useWords();
   const { data: printers = [] } = useQuery(printersQuery);
-  const [shown, setShown] = useState(Object.keys(prices));
+  const [visibleTypes, setVisibleTypes] = useState(Object.keys(prices));
   const remainingTypes = (collectOptions(printers).get("paperType") ?? []).filter(
-    (type) => !shown.includes(type),
+    (type) => !visibleTypes.includes(type),
   );
   const labelOf = (type: string): string => optionValueLabel(language, "paperType", type);
-  if (shown.length === 0 && remainingTypes.length === 0) return null;
+  if (visibleTypes.length === 0 && remainingTypes.length === 0) return null;
   return (
     <Fieldset legend={say("admin.price.paper-types")}>
-      <AmountFields names={shown} labelOf={labelOf} prices={prices} onChange={onChange} />
+      <AmountFields names={visibleTypes} labelOf={labelOf} prices={prices} onChange={onChange} />
       {remainingTypes.length > 0 && (
         <Select
           mt="xs"
@@ -65,7 +65,7 @@ export function PaperTypePrices({ prices, onChange }: Props) {
           placeholder={say("admin.price.paper-types.add")}
           value={null}
           data={remainingTypes.map((value) => ({ value, label: labelOf(value) }))}
-          onChange={(type) => type !== null && setShown([...shown, type])}
+          onChange={(type) => type !== null && setVisibleTypes([...visibleTypes, type])}
         />
       )}
     </Fieldset>

@@ -1,9 +1,9 @@
 // French texts for restoring a backup in the console: its contents, what would be lost, and the result.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { restore as source } from "./restore.en.ts";
+import type { restore as english } from "./restore.en.ts";
 
-export const restore: Translation<typeof source> = {
+export const restore: Translation<typeof english> = {
   "restore.file": "Fichier de sauvegarde",
   "restore.file.hint": "Le fichier est d'abord vérifié. Vous confirmez ensuite.",
   "restore.file.choose": "Choisir un fichier",

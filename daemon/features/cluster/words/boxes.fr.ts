@@ -2,9 +2,9 @@
 // each action on it.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { boxes as source } from "./boxes.en.ts";
+import type { boxes as english } from "./boxes.en.ts";
 
-export const boxes: Translation<typeof source> = {
+export const boxes: Translation<typeof english> = {
   "admin.page.boxes": "Boîtiers",
   "boxes.hint": "Les boîtiers qui partagent les mêmes comptes.",
   "boxes.here": "ce boîtier",

@@ -1,9 +1,9 @@
 // French texts for the cluster: each box's role and status, and the actions that add or remove boxes.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { cluster as source } from "./cluster.en.ts";
+import type { cluster as english } from "./cluster.en.ts";
 
-export const cluster: Translation<typeof source> = {
+export const cluster: Translation<typeof english> = {
   "cluster.role.alone": "seul",
   "cluster.role.voter": "boîtier principal",
   "cluster.role.observer": "boîtier",

@@ -39,7 +39,7 @@ export const withCodes = (core: Core, users: readonly User[]): readonly CodedUse
   });
 
 /**
- * Lists everybody who may copy there, as the CSV file that the copier loads. People without a code get one.
+ * Lists everybody who may use the copier, as the CSV file that it loads. People without a code are given one.
  */
 export async function exportCodes(
   core: Core,

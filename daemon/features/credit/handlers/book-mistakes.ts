@@ -1,4 +1,4 @@
-// Rows of the ledger that were written wrongly: listed, and corrected by entries that name them.
+// Handlers that list wrongly booked ledger rows, and book correcting entries that refer to them.
 
 import { buildBookCorrection } from "../../../domain/book-mistakes.ts";
 import type { Handlers } from "../../../http/handler.ts";

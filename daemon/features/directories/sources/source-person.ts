@@ -41,7 +41,7 @@ const maxGroupNameLength = 64;
 const maxGroups = 50;
 const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
-/** The limit of every text from a source, or the field's own where that is lower. */
+/** The maximum length of any text from a source. A field's own limit applies if it is lower. */
 function maxLengthOf(field: string): number {
   const name = textFields.find((each) => each === field);
   return name ? Math.min(maxTextLength, personFields[name].maxLength) : maxTextLength;

@@ -1,4 +1,4 @@
-// Keeps an uploaded list as the file of a source, and starts a run of it.
+// Stores an uploaded list as the file of a source, and starts a run of that source.
 
 import type { Actor } from "../../../domain/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
@@ -7,7 +7,7 @@ import type { Source } from "../../../domain/source.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { listOptions } from "./list-options.ts";
 
-/** Makes the source if there is none of this name. Refuses the name of a directory. */
+/** Creates the source if none has this name. Refuses if the name belongs to a directory. */
 export async function runUploadedList(
   { accounting, box, sources }: DirectoriesContext,
   name: SourceName,
@@ -17,8 +17,8 @@ export async function runUploadedList(
   const before = accounting.query({ name: "source", source: name });
   if (before?.kind === "directory") return refuse("already-exists", { kind: "source", name });
   const file = (before && listOptions.safeParse(before.options).data?.file) ?? name;
-  const kept = await sources.keepFile(file, document);
-  if (kept) return kept;
+  const storeRefusal = await sources.keepFile(file, document);
+  if (storeRefusal) return storeRefusal;
   const options = { ...before?.options, box, file };
   const source = await accounting.execute({
     name: "set-source",

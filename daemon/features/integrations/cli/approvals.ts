@@ -1,4 +1,4 @@
-// Command `approval`: large acts that wait for a second administrator, and their limits.
+// Command `approval`: large operations that wait for a second administrator, and the thresholds for them.
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";

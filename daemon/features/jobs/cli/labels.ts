@@ -1,4 +1,4 @@
-// Says the state of a job in words, for the command line.
+// Describes the state of a job in words, for the command line.
 
 import { unreachableBoxText } from "../../../words/away.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";

@@ -1,4 +1,4 @@
-// Applies one act to many jobs.
+// Applies one action to many jobs.
 import type { JobId } from "../../../domain/ids.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { actOnJobs } from "../acts.ts";

@@ -42,7 +42,7 @@ export const jobHandlers: Handlers<typeof jobRoutes, JobsContext> = {
   "POST /api/v1/jobs/{job}/release": async (context, { params, body, by, id }) => {
     const job = resolveJobId(context, params.job);
     if (job === undefined) return unknownJob(params.job);
-    const shown = body.shown === undefined ? {} : { shown: money(body.shown) };
+    const shownPrice = body.shown === undefined ? {} : { shown: money(body.shown) };
     const refusal =
       body.activity === undefined ? undefined : await chooseActivity(context, job, body.activity, by);
     if (refusal) return refusal;
@@ -51,7 +51,7 @@ export const jobHandlers: Handlers<typeof jobRoutes, JobsContext> = {
       job,
       printer: body.printer,
       by,
-      ...shown,
+      ...shownPrice,
       ...defined({ effect: body.effect }),
     });
     return isRefusal(reservation) ? reservation : releaseView(reservation);

@@ -27,7 +27,7 @@ interface JobListenerParts {
   readonly accounting: Accounting;
   readonly secrets: Secrets;
   readonly signIn: SignIn;
-  readonly present: SignedInPeople;
+  readonly signedInPeople: SignedInPeople;
   readonly printing: Printing;
   readonly identify: PrintServiceParts["identify"];
   readonly data: string;
@@ -60,7 +60,7 @@ export async function createJobListeners(parts: JobListenerParts): Promise<IppLi
     log,
     tokenHash: secrets.tokenHash,
     hashSecret: secrets.hashSecret,
-    present: parts.present,
+    signedInPeople: parts.signedInPeople,
     signIn: async (login, password, place) => {
       const user = await signIn.byPassword(login, password, place);
       if (isRefusal(user)) return user;

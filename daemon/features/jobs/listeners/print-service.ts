@@ -40,7 +40,7 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
   readonly signIn: (login: string, password: string, address: string) => Promise<User | Refusal>;
   readonly tokenHash: (token: string) => string;
   readonly hashSecret: (text: string) => Promise<string>;
-  readonly present: Pick<SignedInPeople, "at">;
+  readonly signedInPeople: Pick<SignedInPeople, "at">;
   /** Pauses document analysis while a document is arriving. Returns a function that resumes it. */
   readonly giveWay: () => () => void;
   /** Handles Identify-Printer by signalling on the terminals beside the queue's printers. */
@@ -236,7 +236,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     signIn,
     userOfToken: (token) => ifPresent(accounting.query({ name: "user-by-token", hash: tokenHash(token) })),
     present: (address) => {
-      const browser = parts.present.at(address);
+      const browser = parts.signedInPeople.at(address);
       // Ignore a browser whose session has since been signed out.
       const session = browser && accounting.query({ name: "session", id: browser.session });
       return ifPresent(session && accounting.query({ name: "user", id: session.user }));

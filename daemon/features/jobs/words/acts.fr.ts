@@ -1,9 +1,9 @@
 // French texts for bulk actions, giving jobs to another user, and conflicts between two people's edits.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { acts as source } from "./acts.en.ts";
+import type { acts as english } from "./acts.en.ts";
 
-export const acts: Translation<typeof source> = {
+export const acts: Translation<typeof english> = {
   "acts.menu": "Autres actions",
   "acts.and-more": { one: "et {n} autre", other: "et {n} autres" },
   "acts.failed": { one: "Échec pour {n} : {list}", other: "Échec pour {n} : {list}" },

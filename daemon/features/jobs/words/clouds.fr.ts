@@ -1,9 +1,9 @@
 // French texts for printing files from the site's cloud storage.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { clouds as source } from "./clouds.en.ts";
+import type { clouds as english } from "./clouds.en.ts";
 
-export const clouds: Translation<typeof source> = {
+export const clouds: Translation<typeof english> = {
   "thing.cloud": "cloud",
   "cloud.title": "Imprimer depuis {cloud}",
   "cloud.permission": "Connectez-vous à {cloud} pour choisir un fichier. Votre mot de passe y reste.",

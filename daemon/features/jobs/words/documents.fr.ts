@@ -2,9 +2,9 @@
 // a remedy.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { documents as source } from "./documents.en.ts";
+import type { documents as english } from "./documents.en.ts";
 
-export const documents: Translation<typeof source> = {
+export const documents: Translation<typeof english> = {
   "refused.document-damaged": "Ce document est abîmé. Enregistrez-le de nouveau, puis renvoyez-le.",
   "refused.document-empty": "Ce document est vide, ou n'a pas les pages choisies.",
   "refused.document-font-missing": "Certaines lettres de ce texte ne s'impriment pas ici. Envoyez-le en PDF.",

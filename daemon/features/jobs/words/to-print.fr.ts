@@ -1,9 +1,9 @@
 // French texts for the portal's list of documents to print.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { toPrint as source } from "./to-print.en.ts";
+import type { toPrint as english } from "./to-print.en.ts";
 
-export const toPrint: Translation<typeof source> = {
+export const toPrint: Translation<typeof english> = {
   "portal.to-print": "À imprimer",
   "portal.to-print.none": "Envoyez un document pour l'imprimer.",
   "portal.to-print.taken.pdf": "PDF ou images",

@@ -1,4 +1,4 @@
-// Print rules, and their trial on past jobs.
+// Print rules, and their simulation on past jobs.
 
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";

@@ -1,4 +1,4 @@
-// Print rules, and their trial on past jobs.
+// Print rules, and their simulation on past jobs.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";

@@ -1,9 +1,9 @@
 // French texts for the box's TLS certificate: its possible problems, and its settings page.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { certificate as source } from "./certificate.en.ts";
+import type { certificate as english } from "./certificate.en.ts";
 
-export const certificate: Translation<typeof source> = {
+export const certificate: Translation<typeof english> = {
   "field.certificate": "certificat",
   "field.acme-directory": "adresse de l'annuaire",
   "field.acme-email": "e-mail",

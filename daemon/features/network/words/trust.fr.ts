@@ -2,9 +2,9 @@
 // that.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { trust as source } from "./trust.en.ts";
+import type { trust as english } from "./trust.en.ts";
 
-export const trust: Translation<typeof source> = {
+export const trust: Translation<typeof english> = {
   "trust.title": "Faire confiance à ce boîtier",
   "trust.what":
     "Votre navigateur ne connaît pas {box}. Installez son certificat une fois : l'avertissement disparaîtra.",

@@ -1,4 +1,4 @@
-// Browsers that want messages while no page is open.
+// Handlers for web push subscriptions, through which browsers get messages while no page is open.
 import { isPushService } from "../../../domain/push-address.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";

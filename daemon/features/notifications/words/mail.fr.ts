@@ -1,9 +1,9 @@
 // French texts for the mails that the box sends, and self-registration.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { mail as source } from "./mail.en.ts";
+import type { mail as english } from "./mail.en.ts";
 
-export const mail: Translation<typeof source> = {
+export const mail: Translation<typeof english> = {
   "mail.register.subject": "Votre compte d'impression",
   "mail.register.text":
     "Votre code : {code}. Tapez-le sur la page où vous avez demandé le compte {login}.\n\nCe n'est pas vous ? Ignorez cet e-mail.",

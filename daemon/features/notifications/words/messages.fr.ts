@@ -1,9 +1,9 @@
 // French texts for the box's messages to a user, in the portal and at a terminal.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { messages as source } from "./messages.en.ts";
+import type { messages as english } from "./messages.en.ts";
 
-export const messages: Translation<typeof source> = {
+export const messages: Translation<typeof english> = {
   "message.printed": {
     one: "« {title} » est imprimé : {n} page, {amount}.",
     other: "« {title} » est imprimé : {n} pages, {amount}.",

@@ -1,4 +1,4 @@
-// Verbs of `payment` for the contracts with providers.
+// Subcommands of `payment` that manage the contracts with providers.
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";

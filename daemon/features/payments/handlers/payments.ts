@@ -1,4 +1,4 @@
-// Payments on the web: everybody's for operators, and the caller's own.
+// Handlers for online payments. Operators see everybody's payments, and users see their own.
 
 import { defined } from "../../../domain/defined.ts";
 import type { Payment } from "../../../domain/payment.ts";

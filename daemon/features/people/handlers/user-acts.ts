@@ -1,4 +1,4 @@
-// Applies one act to many users.
+// Applies one action to many users.
 import type { UserId } from "../../../domain/ids.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { userActRoutes } from "../routes/user-acts.ts";

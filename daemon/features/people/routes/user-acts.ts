@@ -1,4 +1,4 @@
-// One act on many users at once. The answer names those for whom it was refused.
+// Routes that apply one action to many users. The response names the users for whom it was refused.
 
 import { z } from "zod";
 import { unitKinds } from "../../../domain/unit.ts";

@@ -1,9 +1,9 @@
 // French texts for the console's user pages: accounts, credit, statements and secrets.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { accounts as source } from "./accounts.en.ts";
+import type { accounts as english } from "./accounts.en.ts";
 
-export const accounts: Translation<typeof source> = {
+export const accounts: Translation<typeof english> = {
   "admin.accounts.hint": "Toutes les personnes qui impriment, et leur crédit.",
   "admin.accounts.add": "Ajouter un utilisateur",
   "admin.accounts.first-credit": "Crédit de départ",

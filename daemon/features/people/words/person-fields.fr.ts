@@ -1,9 +1,9 @@
 // Les mots de chaque champ d'une personne : dans la console, en ligne de commande, dans les listes, les
 // annuaires et le portail.
 import type { Translation } from "../../../words/shape.ts";
-import type { personFieldWords as source } from "./person-fields.en.ts";
+import type { personFieldWords as english } from "./person-fields.en.ts";
 
-export const personFieldWords: Translation<typeof source> = {
+export const personFieldWords: Translation<typeof english> = {
   "admin.account.department": "Département",
   "cli.option.department": "Le département",
   "import.field.department": "Département",

@@ -1,9 +1,9 @@
 // French texts for roles, their site and department scopes, and releasing other users' documents.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { roles as source } from "./roles.en.ts";
+import type { roles as english } from "./roles.en.ts";
 
-export const roles: Translation<typeof source> = {
+export const roles: Translation<typeof english> = {
   "roles.title": "Rôles",
   "roles.administrator": "Administrateur",
   "roles.administrator.hint": "Peut tout faire.",

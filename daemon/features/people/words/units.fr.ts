@@ -1,9 +1,9 @@
 // French texts for sites, groups, departments and activities: their lists, pages and commands.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { units as source } from "./units.en.ts";
+import type { units as english } from "./units.en.ts";
 
-export const units: Translation<typeof source> = {
+export const units: Translation<typeof english> = {
   "admin.page.groups": "Groupes",
   "admin.page.departments": "Départements",
   "admin.page.activities": "Activités",

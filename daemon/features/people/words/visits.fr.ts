@@ -1,9 +1,9 @@
 // French texts for printing without an account.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { visits as source } from "./visits.en.ts";
+import type { visits as english } from "./visits.en.ts";
 
-export const visits: Translation<typeof source> = {
+export const visits: Translation<typeof english> = {
   "thing.visit": "visite",
 
   "refused.visits-full": "Trop de personnes impriment en ce moment. Réessayez dans quelques minutes.",

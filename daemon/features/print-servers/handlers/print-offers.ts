@@ -1,4 +1,4 @@
-// Offers of a cheaper printer, as a print server makes, watches and withdraws them.
+// Handlers with which a print server creates, polls and withdraws an offer to print at a cheaper printer.
 import { refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { isOrdinaryJob, offerCheaperPrinter, offerStateOf, withdrawOffer } from "../print-offers.ts";

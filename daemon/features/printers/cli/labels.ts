@@ -1,5 +1,5 @@
-// Names of the box's keywords for people: states of printers and devices, kinds of rows. Programs read the
-// keywords (`--json`).
+// Translates keywords for display: states of printers and devices, and kinds of rows. With `--json` the
+// keywords are printed unchanged.
 
 import { reasonsSentence } from "../../../words/reasons.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";

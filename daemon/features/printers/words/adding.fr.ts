@@ -1,9 +1,9 @@
 // French texts for the instructions with which users add the printer to their own devices.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { adding as source } from "./adding.en.ts";
+import type { adding as english } from "./adding.en.ts";
 
-export const adding: Translation<typeof source> = {
+export const adding: Translation<typeof english> = {
   "adding.title": "Imprimer depuis vos appareils",
   "adding.what": "Ajoutez l'imprimante une seule fois, sans pilote. Vos documents vous attendront ici.",
   "adding.queue": "Imprimer vers",

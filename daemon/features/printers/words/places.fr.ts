@@ -1,9 +1,9 @@
 // French texts for the display names of printers and queues, and who may print to a queue.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { places as source } from "./places.en.ts";
+import type { places as english } from "./places.en.ts";
 
-export const places: Translation<typeof source> = {
+export const places: Translation<typeof english> = {
   "place.title": "Nom affiché",
   "place.title.hint": "Par exemple : Hall, rez-de-chaussée",
   "place.address-name": "Dans les adresses : {name}",

@@ -2,9 +2,9 @@
 // and their absence at a printer.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { printOptions as source } from "./print-options.en.ts";
+import type { printOptions as english } from "./print-options.en.ts";
 
-export const printOptions: Translation<typeof source> = {
+export const printOptions: Translation<typeof english> = {
   "option.name.paperType": "Type de papier",
   "option.name.tray": "Bac",
   "option.name.staple": "Agrafes",

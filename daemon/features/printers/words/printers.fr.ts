@@ -2,9 +2,9 @@
 // test page.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { printer as source } from "./printers.en.ts";
+import type { printer as english } from "./printers.en.ts";
 
-export const printer: Translation<typeof source> = {
+export const printer: Translation<typeof english> = {
   "test-page": "Imprimer une page de test",
   "test-page.printing": "Impression d'une page de test, gratuite.",
   "test-page.printed": "Page de test imprimée sur {name}.",

@@ -1,4 +1,4 @@
-// The legal papers, as a page or as a PDF.
+// Serves the legal documents, as a page or as a PDF.
 
 import type { Handlers } from "../../../http/handler.ts";
 import { buildAccessibilityStatement, buildCommonFacts, collectRegisterFacts } from "../papers/facts.ts";

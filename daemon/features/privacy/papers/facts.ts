@@ -4,7 +4,7 @@ import { defined } from "../../../domain/defined.ts";
 import { formatDay } from "../../../words/format.ts";
 import { publicOrigin } from "../../network/index.ts";
 import type { PrivacyContext } from "../service.ts";
-import { buildAccessibilityStatement as accessibilityStatement } from "./accessibility-statement.ts";
+import { buildAccessibilityStatement as buildStatementFromFacts } from "./accessibility-statement.ts";
 import type { RegisterFacts } from "./privacy-register.ts";
 
 export const buildCommonFacts = ({ settings, clock, zone }: Core) => ({
@@ -19,7 +19,7 @@ export async function buildAccessibilityStatement(context: PrivacyContext) {
   const site = publicOrigin(context) ?? https ?? http;
   // A loopback or unspecified address means nothing to a reader, so the statement then shows no address.
   const isLocalOnly = /^(127\.|localhost$|\[::1?\]$|0\.0\.0\.0$)/.test(URL.parse(site)?.hostname ?? "");
-  return accessibilityStatement({
+  return buildStatementFromFacts({
     ...buildCommonFacts(context),
     site: isLocalOnly ? undefined : site,
     version,

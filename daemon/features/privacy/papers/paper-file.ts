@@ -1,4 +1,5 @@
-// Starts the thread for the PDF of a paper, so that the main thread never loads the PDF library.
+// Starts a worker thread to render a legal document as PDF, so that the main thread never loads the PDF
+// library.
 import { makeFileInThread } from "../../../runtime/file-threads/runner.ts";
 import type { CompliancePdfRequest } from "./paper-pdf.ts";
 

@@ -1,4 +1,4 @@
-// Reports by mail: who gets which.
+// Handlers that set which reports are mailed to whom.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { mailedRoles, type ReportMail } from "../../../domain/report-mail.ts";
 import type { Handlers } from "../../../http/handler.ts";

@@ -1,9 +1,9 @@
 // French texts for the console's home page: today, the last thirty days, and open tasks.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { overview as source } from "./overview.en.ts";
+import type { overview as english } from "./overview.en.ts";
 
-export const overview: Translation<typeof source> = {
+export const overview: Translation<typeof english> = {
   "overview.today": "Aujourd'hui",
   "overview.jobs": { one: "impression sortie", other: "impressions sorties" },
   "overview.pages": { one: "page", other: "pages" },

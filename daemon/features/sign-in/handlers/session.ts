@@ -50,7 +50,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes, SignInContext> = {
 
   "DELETE /api/v1/session": async (context, { me, by, session, browser }) => {
     browser.forget("session");
-    context.present.left(browser.address, me.id);
+    context.signedInPeople.left(browser.address, me.id);
     const ended = await context.accounting.execute({ name: "end-session", by, hash: session.id });
     const origin = session.provider === undefined || isRefusal(ended) ? undefined : publicOrigin(context);
     const next =

@@ -1,4 +1,4 @@
-// Services outside the box where people sign in: their settings, and the result of a trial.
+// Handlers for external sign-in services: their settings, and the result of a test sign-in.
 
 import type { IdentityProvider } from "../../../domain/identity-provider.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";

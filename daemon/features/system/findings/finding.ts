@@ -1,4 +1,4 @@
-// A finding before it is put into words, and what the findings of all subjects share.
+// The untranslated form of a finding, and helpers shared by the files that produce findings.
 import type { FindingView } from "../routes/status.ts";
 
 export interface FindingFacts {

@@ -11,7 +11,7 @@ export const logHandlers: Handlers<typeof logRoutes, SystemContext> = {
   "GET /api/v1/log": async (context, { query }) => {
     const at = context.clock.now();
     const lines: LogLine[] = [];
-    const oldest = parseLogLine((await context.kept.oldest()) ?? "");
+    const oldest = parseLogLine((await context.logFiles.oldest()) ?? "");
     const from = oldest === undefined ? {} : { from: oldest.at };
     for await (const line of findLogLines(context, query)) {
       if (lines.length === query.limit) return { at, lines, more: true, ...from };

@@ -9,11 +9,11 @@ export const placeHandlers: Handlers<typeof placeRoutes, SystemContext> = {
     language: context.config.language,
     currency: context.currency,
     zone: context.zone,
-    currencyFixed: context.place.moneyMoved(),
+    currencyFixed: context.locale.moneyMoved(),
   }),
 
   "PUT /api/v1/place": async (context, { body, by }) => {
-    const changed = await context.place.change(body, by.name);
+    const changed = await context.locale.change(body, by.name);
     return isRefusal(changed) ? changed : { restarts: changed.restarts };
   },
 };

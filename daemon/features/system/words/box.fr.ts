@@ -2,9 +2,9 @@
 // page.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { box as source } from "./box.en.ts";
+import type { box as english } from "./box.en.ts";
 
-export const box: Translation<typeof source> = {
+export const box: Translation<typeof english> = {
   "door.not-authenticated":
     "Il faut le jeton du boîtier, en « Bearer ». Il est dans secrets/api-token, avec ses données.",
   "door.not-authorized": "Lancez cette commande sur le boîtier, avec son utilisateur.",

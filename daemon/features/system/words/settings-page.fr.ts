@@ -1,9 +1,9 @@
 // French texts for the console's pages for settings, prices, and changing several users' credit.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { settingsPage as source } from "./settings-page.en.ts";
+import type { settingsPage as english } from "./settings-page.en.ts";
 
-export const settingsPage: Translation<typeof source> = {
+export const settingsPage: Translation<typeof english> = {
   "people.credit": "Ajouter du crédit",
   "people.credit.reason": "Dotation",
   "price.from-day": "Appliquer dès {day}",

@@ -1,9 +1,9 @@
 // French texts for the console's System section and the notes around settings.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { system as source } from "./system.en.ts";
+import type { system as english } from "./system.en.ts";
 
-export const system: Translation<typeof source> = {
+export const system: Translation<typeof english> = {
   "admin.fix.settings": "Voir les réglages",
   "admin.page.settings": "Réglages",
   "settings.find": "Chercher un réglage",

@@ -2,9 +2,9 @@
 // (`screen.…`).
 
 import type { Translation } from "../../../words/shape.ts";
-import type { kiosk as source } from "./kiosk.en.ts";
+import type { kiosk as english } from "./kiosk.en.ts";
 
-export const kiosk: Translation<typeof source> = {
+export const kiosk: Translation<typeof english> = {
   "kiosk.card": "Présentez votre carte",
   "kiosk.card.or": "ou tapez votre code",
   "kiosk.queue": "Les documents envoyés à {queue} s'impriment ici.",

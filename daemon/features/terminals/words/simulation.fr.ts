@@ -1,9 +1,9 @@
 // French texts for the demo's simulation bar, which stands in for a card and a printer.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { simulation as source } from "./simulation.en.ts";
+import type { simulation as english } from "./simulation.en.ts";
 
-export const simulation: Translation<typeof source> = {
+export const simulation: Translation<typeof english> = {
   "kiosk.simulation": "Simulation",
   "kiosk.simulation.card": "Numéro de carte",
   "kiosk.simulation.hold": "Présenter la carte",

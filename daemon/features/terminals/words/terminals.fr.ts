@@ -2,9 +2,9 @@
 // (`pad.…`), which every line must fit.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { terminal as source } from "./terminals.en.ts";
+import type { terminal as english } from "./terminals.en.ts";
 
-export const terminal: Translation<typeof source> = {
+export const terminal: Translation<typeof english> = {
   "screen.idle": "Présentez votre carte, ou tapez votre code puis #.",
   "screen.identify": "Les documents envoyés à {queue} s'impriment ici.",
   "screen.idle.cut-off": "Ce boîtier est isolé des autres. Vous pouvez imprimer ce que vous avez envoyé ici.",

@@ -1,12 +1,12 @@
 // Rewrites the sides, copies and paper that a PCL XL document sets, to match the ordered ones (HP, PCL XL
 // Feature Reference, BeginPage and EndPage).
 import type { Sides } from "../../../domain/document.ts";
-import { mediaSize as sizeOf } from "../../../domain/paper.ts";
+import { mediaSize } from "../../../domain/paper.ts";
 import { createPclXlReader, toPclXlMediaNumber } from "../inspect/pclxl.ts";
 import type { PclOrder } from "./rewrite-pcl5.ts";
 
 const attributeTag = 0xf8;
-const mediaSize = 37;
+const mediaSizeAttribute = 37;
 const pageCopies = 49;
 const simplex = 52;
 const duplex = 53;
@@ -39,7 +39,7 @@ export async function* rewritePclXl(
     classOf: () => "other",
     paper: [0, 0],
   });
-  const paper = media === undefined ? undefined : toPclXlMediaNumber(sizeOf(media));
+  const paper = media === undefined ? undefined : toPclXlMediaNumber(mediaSize(media));
   let rest: Buffer = Buffer.alloc(0);
   /** Length of a value that has been read but is still held back. */
   let heldBytes = 0;
@@ -52,7 +52,7 @@ export async function* rewritePclXl(
     if (name === pageCopies && dataType === oneByte) bytes[valueAt + 1] = Math.min(copies, 255);
     if (name === pageCopies && (dataType === twoBytes || dataType === twoSignedBytes))
       isLittleEndian ? bytes.writeUInt16LE(copies, valueAt + 1) : bytes.writeUInt16BE(copies, valueAt + 1);
-    if (paper !== undefined && name === mediaSize && (dataType === oneByte || dataType === letters))
+    if (paper !== undefined && name === mediaSizeAttribute && (dataType === oneByte || dataType === letters))
       bytes.fill(space, valueAt, at).set([oneByte, paper], valueAt);
     if (sides && dataType === oneByte && (name === simplex || name === duplex))
       [bytes[at + 1], bytes[valueAt + 1]] = sidesAttributes[sides];

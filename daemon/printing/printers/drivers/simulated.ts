@@ -6,7 +6,7 @@ import { type Capabilities, lowSupplyPercent, type Supply } from "../../../domai
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { PrinterDevice, PrinterStatus } from "./contract.ts";
-import { createFolderPrinter, type PrintedSide as Side } from "./folder.ts";
+import { createFolderPrinter, type PrintedSide as FolderSide } from "./folder.ts";
 
 export type SimulatedTrouble = "jam" | "empty" | "off";
 
@@ -165,7 +165,7 @@ class SimulatedPrinterState implements SimulatedPrinter {
     }
   }
 
-  came(side: Side): void {
+  came(side: FolderSide): void {
     const { reference, impression, ticket, file, format, sides } = side;
     const first = ((impression - 1) % sides) * ticket.numberUp + 1;
     const { pageRanges = [[1, Number.MAX_SAFE_INTEGER]], color } = ticket;

@@ -25,7 +25,8 @@ async function createKeyEndpoint(
 }
 
 /**
- * The letter of each resource scope in `routeCallers`. No route has that of `read`, which changes nothing.
+ * The letter of each API key scope in `routeCallers`. No route is marked with that of `read`, which allows no
+ * changes.
  */
 const letters = { read: "R", people: "P", jobs: "J", money: "M", counting: "C" } as const;
 

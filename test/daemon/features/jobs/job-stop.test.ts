@@ -105,7 +105,7 @@ test("a job that another box released meanwhile is stopped and deleted", async (
 
 test("a document at a silent box is decided at once: a box that is cut off says so", async () => {
   const { deps, job, isThere, deletion } = setUpHeldJob();
-  const silent: BoxParts = { ...deps, away: () => ({ box: "south" }) };
+  const silent: BoxParts = { ...deps, unreachableBox: () => ({ box: "south" }) };
   const cutOff: BoxParts = {
     ...silent,
     accounting: { ...deps.accounting, execute: async () => refuse("box-cut-off") as never },

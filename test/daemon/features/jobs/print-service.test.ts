@@ -43,7 +43,7 @@ function setUp(
   const service = createPrintService({
     accounting,
     reads: [],
-    present: { at: () => undefined },
+    signedInPeople: { at: () => undefined },
     box: "box-1" as BoxId,
     arrivals,
     pools: { release: () => assert.fail("no queue is a pool") },

@@ -94,8 +94,8 @@ async function withZoe(name: string): Promise<
     amount: money(-500),
     reason: "Paid out",
   });
-  const kept = await openLogFiles(data);
-  kept.write(
+  const logFiles = await openLogFiles(data);
+  logFiles.write(
     `${JSON.stringify({ level: 30, time: new Date(start).toISOString(), msg: "signed in", by: "zoe.quartz" })}\n`,
   );
   return {
@@ -117,7 +117,7 @@ async function withZoe(name: string): Promise<
         data,
         accounting: place.accounting,
         books: place.books,
-        kept,
+        logFiles,
         log,
         mayTrim: () => true,
         box: "box" as BoxId,

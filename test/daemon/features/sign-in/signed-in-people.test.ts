@@ -11,25 +11,28 @@ const sessionOf = (user: UserId) => ({ user, id: `session of ${user}` });
 
 test("an address is a person's while their page is open there, alone, and for five minutes after", () => {
   const clock = new ManualClock();
-  const present = new SignedInPeople(clock);
-  assert.equal(present.at("10.0.0.1")?.user, undefined);
-  present.seen("10.0.0.1", sessionOf(ann));
-  assert.deepEqual([present.at("10.0.0.1")?.user, present.at("10.0.0.2")?.user], [ann, undefined]);
-  present.seen("10.0.0.1", sessionOf(ben));
-  assert.equal(present.at("10.0.0.1")?.user, undefined, "two behind one address");
-  present.left("10.0.0.1", ben);
-  assert.equal(present.at("10.0.0.1")?.user, ann);
+  const signedInPeople = new SignedInPeople(clock);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined);
+  signedInPeople.seen("10.0.0.1", sessionOf(ann));
+  assert.deepEqual(
+    [signedInPeople.at("10.0.0.1")?.user, signedInPeople.at("10.0.0.2")?.user],
+    [ann, undefined],
+  );
+  signedInPeople.seen("10.0.0.1", sessionOf(ben));
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined, "two behind one address");
+  signedInPeople.left("10.0.0.1", ben);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, ann);
   clock.advance(4 * 60_000);
-  assert.equal(present.at("10.0.0.1")?.user, ann);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, ann);
   clock.advance(60_000);
-  assert.equal(present.at("10.0.0.1")?.user, undefined);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined);
 });
 
 test("ten thousand addresses are remembered, and the longest quiet one is forgotten first", () => {
-  const present = new SignedInPeople(new ManualClock());
-  present.seen("first", sessionOf(ann));
-  present.seen("second", sessionOf(ann));
-  present.seen("first", sessionOf(ann));
-  for (let i = 0; i < 9_999; i++) present.seen(`address ${i}`, sessionOf(ben));
-  assert.deepEqual([present.at("first")?.user, present.at("second")?.user], [ann, undefined]);
+  const signedInPeople = new SignedInPeople(new ManualClock());
+  signedInPeople.seen("first", sessionOf(ann));
+  signedInPeople.seen("second", sessionOf(ann));
+  signedInPeople.seen("first", sessionOf(ann));
+  for (let i = 0; i < 9_999; i++) signedInPeople.seen(`address ${i}`, sessionOf(ben));
+  assert.deepEqual([signedInPeople.at("first")?.user, signedInPeople.at("second")?.user], [ann, undefined]);
 });

@@ -12,7 +12,7 @@ import { VatCheck } from "./vat.ts";
 import { WebPaymentCheck } from "./web-payments.ts";
 
 export class Auditor {
-  /** Each begins with the rule that was broken: `rule own-money: …`. */
+  /** Each message begins with the rule that was broken, as in `rule own-money: …`. */
   readonly findings = new Set<string>();
   readonly #checks: readonly Check[];
 
