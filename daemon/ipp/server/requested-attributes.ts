@@ -4,7 +4,7 @@ import { findAttribute, textsOf } from "../../ipp-protocol/build.ts";
 import type { Attribute, Group } from "../../ipp-protocol/message.ts";
 
 /**
- * Declares one attribute: `kind` is the group it belongs to, and `tell` computes it, returning undefined if
+ * Declares one attribute: `kind` is the group it belongs to, and `build` computes it, returning undefined if
  * it does not apply.
  */
 export interface AttributeDeclaration<Subject, Kind extends string> {
@@ -31,6 +31,6 @@ export function selectAttributes<Subject, Kind extends string>(
   const wantsAll = names.has("all");
   return declarations
     .filter(({ name, kind }) => names.has(name) || (kind !== "explicit" && (wantsAll || names.has(kind))))
-    .map(({ build: tell }) => tell(subject))
+    .map(({ build }) => build(subject))
     .filter((attribute) => attribute !== undefined);
 }

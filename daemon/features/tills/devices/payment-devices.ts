@@ -178,7 +178,7 @@ export class PaymentDevices {
    */
   visit(
     terminal: TerminalName,
-    customer: { user: UserId; heard: (amount: Money) => void; backAsked: () => void },
+    customer: { user: UserId; onCoin: (amount: Money) => void; backAsked: () => void },
   ): PaymentSession | undefined {
     const cash = findDeviceAt(this.#cash, terminal);
     const vending = findDeviceAt(this.#vending, terminal);

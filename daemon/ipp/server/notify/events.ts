@@ -95,12 +95,12 @@ export class QueueEvents {
 
   /** Tells subscribers from before the restart that they may have missed events. */
   announceRestart(): void {
-    const { service, clock, onEvent: tell } = this.#deps;
+    const { service, clock, onEvent } = this.#deps;
     for (const queue of service.query({ name: "queues" })) {
       this.#checkQueue(queue);
       const known = this.#queues.get(queue.name);
       if (known)
-        tell({
+        onEvent({
           at: clock.now(),
           queue: queue.name,
           events: ["printer-restarted", "printer-state-changed"],
@@ -115,7 +115,7 @@ export class QueueEvents {
   }
 
   #checkQueue(queue: Queue): void {
-    const { service, clock, jobsOf, onEvent: tell } = this.#deps;
+    const { service, clock, jobsOf, onEvent } = this.#deps;
     const offer = getQueueOffer(queue, service);
     const printerState = computeQueueState(queue, service.conditions(queue), jobsOf(queue.name).processing);
     const before = this.#queues.get(queue.name);
@@ -131,14 +131,14 @@ export class QueueEvents {
     if (!before) return;
     const baseEvent = { at, queue: queue.name, printerState };
     if (!isUnchanged)
-      tell({
+      onEvent({
         ...baseEvent,
         events: [
           ...(printerState.state === "stopped" ? (["printer-stopped"] as const) : []),
           "printer-state-changed",
         ],
       });
-    if (before.offer !== offer) tell({ ...baseEvent, events: ["printer-config-changed"] });
+    if (before.offer !== offer) onEvent({ ...baseEvent, events: ["printer-config-changed"] });
   }
 
   #checkJob(number: number): void {

@@ -49,7 +49,7 @@ interface DocumentSubject {
 const declareAttribute = (
   name: string,
   compute: AttributeDeclaration<DocumentSubject, "document-description">["build"],
-) => ({ name, kind: "document-description", tell: compute }) as const;
+) => ({ name, kind: "document-description", build: compute }) as const;
 
 /** A job has exactly one document, so its number is always 1. */
 const documentNumber = 1;

@@ -131,10 +131,10 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
         trouble: "printer-cannot",
       });
     if (pjl?.told) job.begin(pjl.told);
-    line.firstCount ??= job.heard.before;
+    line.firstCount ??= job.report.before;
     await client.send(receiveJobCommand(server.queue));
     await client.expectAck();
-    await watcher.started(buildCounterHandle(job.heard.before));
+    await watcher.started(buildCounterHandle(job.report.before));
     const frame = buildDocumentFrame(order, token, pjl);
     job.original = order.original;
     const copies = pjl ? 1 : order.ticket.copies;
@@ -220,11 +220,11 @@ async function determineEvidence(job: RawJob, hasFailed: boolean, signal: AbortS
   const stopped = signal.aborted ? "canceled" : "aborted";
   const reasons = signal.aborted ? { reasons: [canceledByUserReason] } : {};
   if (!job.sent.any) return { source: "quote", final: stopped, sent: false, ...reasons };
-  if (job.heard.before !== undefined) {
+  if (job.report.before !== undefined) {
     job.cut = hasFailed;
     const final = await job.follow(signal);
     if (final !== undefined)
-      return buildPjlEvidence(job.heard, hasFailed && final !== "unknown" ? stopped : final, true);
+      return buildPjlEvidence(job.report, hasFailed && final !== "unknown" ? stopped : final, true);
   }
   return {
     source: "quote",

@@ -47,7 +47,7 @@ export class RawJob {
   /** The connection on which the document is sent. */
   readonly #documentConnection: RawConnection | undefined;
   wire: RawConnection | undefined;
-  heard: PjlJobReport = emptyPjlReport;
+  report: PjlJobReport = emptyPjlReport;
   /** `any`: at least one byte of the document was sent. `all`: nothing more will be sent, as of `allAt`. */
   sent = { any: false, all: false, allAt: 0 };
   /** True if sending stopped before the end of the document. */
@@ -76,7 +76,7 @@ export class RawJob {
       (report, message) => applyPjlMessage(report, message, this.token),
       emptyPjlReport,
     );
-    this.heard = {
+    this.report = {
       ...emptyPjlReport,
       ...(counter === undefined ? {} : { before: counter, counter }),
       ...(condition ? { condition } : {}),
@@ -97,9 +97,9 @@ export class RawJob {
       pjlResponseTimeoutMs,
       signal,
     );
-    for (const message of messages ?? []) this.heard = applyPjlMessage(this.heard, message, this.token);
+    for (const message of messages ?? []) this.report = applyPjlMessage(this.report, message, this.token);
     this.markAllSent();
-    return this.heard.counter !== undefined;
+    return this.report.counter !== undefined;
   }
 
   /**
@@ -147,7 +147,7 @@ export class RawJob {
     const { clock } = this.#line;
     let movedAt = clock.monotonic();
     let polledAt = Number.NEGATIVE_INFINITY;
-    let answers = this.heard.answers;
+    let answers = this.report.answers;
     let lostAt: number | undefined;
     while (!signal.aborted) {
       const now = clock.monotonic();
@@ -173,14 +173,14 @@ export class RawJob {
       }
       // Poll less often while the printer reports its pages unsolicited.
       const shouldPollFast =
-        this.heard.answers > answers && (this.heard.end !== undefined || !this.heard.page);
+        this.report.answers > answers && (this.report.end !== undefined || !this.report.page);
       if (
         this.sent.all &&
         wire.heardAt !== undefined &&
         now - polledAt > (shouldPollFast ? fastPollMs : refreshIntervalMs)
       ) {
         polledAt = now;
-        answers = this.heard.answers;
+        answers = this.report.answers;
         this.#line.sendQuery(wire, "STATUS", "PAGECOUNT");
       }
       this.#reportProgress(this.#currentProgress(wire, now));
@@ -199,12 +199,12 @@ export class RawJob {
 
   /** Applies the printer's new messages, and says whether the job's state changed. */
   #applyMessages(wire: RawConnection): boolean {
-    const before = this.heard;
+    const before = this.report;
     for (const message of wire.takeMessages()) {
       const translated = this.original ? this.#nested.translate(message) : message;
-      if (translated) this.heard = applyPjlMessage(this.heard, translated, this.token);
+      if (translated) this.report = applyPjlMessage(this.report, translated, this.token);
     }
-    const { page, counter, condition, end } = this.heard;
+    const { page, counter, condition, end } = this.report;
     return (
       page !== before.page ||
       counter !== before.counter ||
@@ -214,7 +214,7 @@ export class RawJob {
   }
 
   #finalState(wire: RawConnection, now: number, movedAt: number): FinalState | undefined {
-    const { end, page, condition, answers } = this.heard;
+    const { end, page, condition, answers } = this.report;
     const unchangedMs = now - movedAt;
     if (end) return (end.pages ?? 0) > 0 || (page ?? 0) > 0 || unchangedMs > lagMs ? end.final : undefined;
     if (!this.sent.all) return undefined;
@@ -224,7 +224,7 @@ export class RawJob {
     }
     if (answers === 0 || unchangedMs < idleMs || (condition && condition.state !== "idle")) return undefined;
     // The printer has read everything and is idle, so pages that it has not reported were not printed.
-    return countPjlImpressions(this.heard) === 0 && !this.original?.locked ? "aborted" : "completed";
+    return countPjlImpressions(this.report) === 0 && !this.original?.locked ? "aborted" : "completed";
   }
 
   #isLost(wire: RawConnection, now: number): boolean {
@@ -242,14 +242,14 @@ export class RawJob {
       this.#reportProgress({ state: "stopped", reasons: ["printer-unreachable"] });
       return false;
     }
-    this.heard = { ...this.heard, missed: true };
+    this.report = { ...this.report, missed: true };
     this.wire.send(buildStatusSubscription()).catch(() => undefined);
     this.#line.sendQuery(this.wire, "STATUS", "PAGECOUNT");
     return true;
   }
 
   #currentProgress(wire: RawConnection, now: number): Progress {
-    const { condition } = this.heard;
+    const { condition } = this.report;
     if (condition?.state === "stopped")
       return { state: "stopped", reasons: condition.reasons, ...(this.sent.all ? { keeps: true } : {}) };
     if (this.sent.all) return { state: "printing" };
@@ -259,7 +259,7 @@ export class RawJob {
   }
 
   #reportProgress(progress: Progress): void {
-    const impressions = countPjlImpressions(this.heard);
+    const impressions = countPjlImpressions(this.report);
     this.#progress({ ...progress, ...defined({ impressions }) });
   }
 }

@@ -32,15 +32,15 @@ export async function recallRawJob(
   const before = Number(/^counter:(\d{1,9})$/.exec(handle)?.[1]);
   if (Number.isNaN(before)) return { source: "quote", final: "unknown", sent: true };
   const job = new RawJob(port, jobTokenOf(reference), watcher.progress);
-  job.heard = { ...job.heard, before };
+  job.report = { ...job.report, before };
   // A job since the restart began at this count, so the recalled job ended there.
   if (port.firstCount !== undefined && port.firstCount >= before)
-    return buildPjlEvidence({ ...job.heard, counter: port.firstCount }, "unknown", true);
+    return buildPjlEvidence({ ...job.report, counter: port.firstCount }, "unknown", true);
   try {
     if (!(await job.resume(watcher.signal)))
       throw createUnreachableFault("the printer does not tell its count");
     const final = (await job.watch(watcher.signal, lostAfterMs)) ?? "unknown";
-    return buildPjlEvidence(job.heard, job.heard.end || final === "aborted" ? final : "unknown", true);
+    return buildPjlEvidence(job.report, job.report.end || final === "aborted" ? final : "unknown", true);
   } finally {
     job.close();
   }

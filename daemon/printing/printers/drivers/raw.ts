@@ -106,7 +106,7 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
     if (lacks.length > 0)
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
     job.begin(abilities.told ?? []);
-    const { before } = job.heard;
+    const { before } = job.report;
     port.firstCount ??= before;
     await watcher.started(buildCounterHandle(before));
     if (watcher.signal.aborted)
@@ -146,10 +146,10 @@ async function transfer(
   };
   send().catch((error: unknown) => broken.abort(error));
   const final = await job.watch(stop);
-  if (final !== undefined) return buildPjlEvidence(job.heard, final, job.sent.any);
+  if (final !== undefined) return buildPjlEvidence(job.report, final, job.sent.any);
   if (job.sent.any) {
     const finalState = await job.giveUp(signal.aborted);
-    return buildPjlEvidence(job.heard, finalState, true);
+    return buildPjlEvidence(job.report, finalState, true);
   }
   if (signal.aborted)
     return { source: "pjl", final: "canceled", sent: false, reasons: [canceledByUserReason] };

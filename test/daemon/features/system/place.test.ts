@@ -29,7 +29,7 @@ test("a found printer has a free name fit for addresses, or the name it has; thi
     discovery: {
       pluggedIn: async () => nearbyPrinters.slice(3),
       announced: async () => nearbyPrinters.slice(0, 1),
-      around: async () => nearbyPrinters,
+      searchNetwork: async () => nearbyPrinters,
       at: async () => undefined,
     },
     printers: {
@@ -70,7 +70,7 @@ test("what was heard at an address instead of a printer is told in words", async
   const hears = (troubles: readonly string[]) =>
     Object.assign(it.box.deps, {
       discovery: {
-        around: async () => [],
+        searchNetwork: async () => [],
         at: async () => troubles.map((trouble) => ({ uri: "ipp://a/", trouble })),
       },
     });
