@@ -104,7 +104,7 @@ function install(folder, tools) {
     present[path]?.version === entry.version;
   if (pinned && Object.entries(locked).every(isSatisfied) && !lacksNewOptional(folder, locked, present))
     return;
-  // If the tools are installed already, keep them.
+  // If the development tools (dev dependencies) are installed already, keep them.
   const keepTools = tools || Object.values(present).some((entry) => entry.dev === true);
   const description =
     folder === root ? `packages${keepTools ? " and tools" : ""}` : "what the pages are built from";
@@ -162,8 +162,8 @@ function buildPages() {
 }
 
 /**
- * Builds a package that npm installed from git without running scripts, by having npm pack the same commit,
- * which builds it.
+ * Builds Quoin when npm installed it from git without running scripts. It does so by having npm pack the same
+ * commit, because packing runs the build.
  */
 function buildPackage() {
   const source =

@@ -8,7 +8,10 @@ import { fillStore, type Item } from "./store-move.ts";
 
 /** Raise this when the meaning of a line changes, and keep older formats readable. */
 const dumpFormat = 1;
-/** Keys read at a time. Bounds memory use and how long the store is kept from other work. */
+/**
+ * Number of keys read from the store at a time. Limits memory use, and how long one read keeps the store from
+ * other work.
+ */
 const pageSize = 500;
 /**
  * Yields the store as lines without newlines: a header, one line per key in byte order, and an end line with
@@ -47,8 +50,8 @@ type DumpLine = {
 
 /**
  * Loads a dump into an empty store. Lines are checked while loading, so use a store that is not in service
- * yet, and discard it if this throws {@link StoreDamaged}. Revisions restart, so followers must be given a
- * new incarnation.
+ * yet, and discard it if this throws {@link StoreDamaged}. Revision numbers start again, so the store needs a
+ * new incarnation id, which tells the boxes that follow it to reload.
  */
 export async function loadDump(
   store: StateStore,

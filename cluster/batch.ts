@@ -1,4 +1,5 @@
-// Collects commands into one transaction: an overlay of their writes, and the underlying keys that they read.
+// Collects several commands into one store transaction. Keeps their writes, which later commands in the batch
+// can read, and the store keys that they read.
 import { checkKey, checkWrite } from "./draft.ts";
 import { type Revision, storeLimits, type Transaction } from "./store.ts";
 
@@ -39,8 +40,9 @@ export class Batch {
     for (const [key, value] of writes) checkWrite(key, value);
     if (!this.#fits(reads, writes)) return false;
     for (const [key, revision] of reads) {
-      // A key that this batch writes was read from the overlay and needs no compare: the command that wrote
-      // it compares the earlier value if it has to.
+      // A key that an earlier command in this batch wrote was read from the batch, not from the store, so it
+      // needs no compare. If that earlier command depended on the stored value, it has added the compare
+      // already.
       if (!this.writes.has(key)) this.#compares.set(key, revision);
     }
     for (const [key, value] of writes) this.writes.set(key, value);
@@ -63,7 +65,8 @@ export class Batch {
   #fits(reads: ReadonlyMap<string, Revision>, writes: ReadonlyMap<string, string | undefined>): boolean {
     let valueBytes = this.#valueBytes;
     for (const value of writes.values()) valueBytes += value === undefined ? 0 : Buffer.byteLength(value);
-    // The sum of the sizes is an upper bound of the union, so count the union only if the sum is too large.
+    // Adding the two sizes may count a key twice, so the sum is an upper bound. Count the distinct keys only
+    // if the sum is over the limit.
     const fits =
       valueBytes <= maxValueBytes &&
       (this.#compares.size + reads.size <= storeLimits.operations ||

@@ -1,6 +1,6 @@
-// The embedded store's data file: the keys, their history and the summary. Writes and syncs one draft at a
-// time. Free space is checked before each commit, because the LMDB library corrupts its heap if it runs out
-// of space during one.
+// The embedded store's data file, which holds the keys, their history and a summary record. Writes and syncs
+// one draft (a group of transactions) at a time. Free space is checked before each commit, because the LMDB
+// library corrupts its heap if it runs out of space during one.
 
 import { dataFilePath, witnessFilePath } from "./data-file-check.ts";
 import type { Draft } from "./draft.ts";
@@ -61,8 +61,9 @@ export class DataFile {
   }
 
   /**
-   * Writes a draft, which is durable once this resolves. Throws {@link StoreUnavailable} or DiskFailed; pass
-   * the cause of a DiskFailed on to the draft's writers.
+   * Writes a draft (a group of transactions), which is durable once this resolves. Throws
+   * {@link StoreUnavailable} or DiskFailed. After a DiskFailed, reject the draft's transactions with that
+   * error's `cause`.
    */
   async write(draft: Draft): Promise<void> {
     const puts: RecordWrite[] = [];

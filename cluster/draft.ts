@@ -5,8 +5,8 @@ import { type Entry, encodeEntry, encodeVersion, type KeyChange, type Summary } 
 import { type CommitResult, type KeyValue, type Revision, storeLimits, type Transaction } from "./store.ts";
 
 /**
- * Transactions that are decided and not yet written: their entries, their history records and the summary
- * after them.
+ * A group of transactions that are evaluated but not yet written to disk: the new values of their keys, their
+ * history records, and the resulting summary of the store.
  */
 export class Draft {
   /** The last state of every key the draft touched; undefined: deleted. */

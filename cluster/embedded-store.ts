@@ -34,7 +34,7 @@ export interface EmbeddedOptions {
 }
 
 export interface EmbeddedStore extends StateStore {
-  /** The same data, read synchronously. */
+  /** Synchronous read access to this store's keys. */
   readonly projection: Projection;
   /**
    * Discards all history and rewrites the file, leaving no trace of deleted records. Commits wait until it is
@@ -54,8 +54,8 @@ const defaultKeptRevisions = 10_000;
  */
 const maxHistoryBytes = 64 * 1024 * 1024;
 /**
- * Old revisions deleted per flush, on top of as many as the flush adds, so that no flush waits for a large
- * clean-up.
+ * Each flush may delete as many old revisions as it adds, plus this many. The limit keeps a large clean-up
+ * from delaying a flush.
  */
 const maxCompactedPerFlush = 64;
 /**
@@ -97,7 +97,7 @@ class LmdbStore implements EmbeddedStore {
   readonly #onFailure: ((error: Error) => void) | undefined;
   #waiting: PendingCommit[] = [];
   #pumping: Promise<void> | undefined;
-  /** Why the store no longer accepts commits, if it does not. */
+  /** The reason why the store no longer accepts commits; undefined while it accepts them. */
   #refusalReason: string | undefined;
   readonly #waitingWatchers = new Set<() => void>();
 
@@ -242,8 +242,8 @@ class LmdbStore implements EmbeddedStore {
         const answer = act(draft);
         answers.push(() => resolve(answer));
       }
-      // A group that only compared needs no write: the previous group was flushed before this one began, so
-      // its result rests on durable state.
+      // If these transactions changed nothing, skip the disk write. Their results are still safe to report,
+      // because everything they compared against was flushed earlier.
       if (draft.summary !== this.#file.summary) {
         this.#trim(draft);
         await this.#file.write(draft);
@@ -280,8 +280,8 @@ class LmdbStore implements EmbeddedStore {
   }
 
   /**
-   * Drops up to `limit` revisions below `upTo` from the history, except those that the draft itself adds,
-   * which are not in the file yet.
+   * Drops up to `limit` revisions below `upTo` from the history. Revisions that `draft` adds are kept,
+   * because they are not in the file yet.
    */
   #dropHistory(draft: Draft, upTo: Revision, limit: number): void {
     const end = Math.min(upTo, draft.versions[0]?.revision ?? Infinity);

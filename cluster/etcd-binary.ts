@@ -7,11 +7,11 @@ import { delimiter, join } from "node:path";
 import { StoreUnavailable } from "./store.ts";
 
 /**
- * Older versions lose watch events, so that a box would show a wrong balance, or lack a flag that members are
- * started with.
+ * The oldest supported etcd. Older versions either lose watch events, which would make a box show a wrong
+ * balance, or lack a command-line flag that we pass.
  */
 const oldestVersion = "3.5.14";
-/** The first etcd version on which our member flags are untested. */
+/** The first etcd version with which our command-line flags have not been tested. */
 const firstUntestedVersion = "3.7.0";
 export const supportedVersions = `${oldestVersion} or later, below ${firstUntestedVersion}`;
 /** The first Debian release whose etcd is new enough. Its binary also runs on the previous release. */

@@ -59,8 +59,8 @@ export interface EtcdClientOptions extends EtcdAddress {
 }
 
 /**
- * Longer than an election. Someone waiting at a card reader gets an answer sooner, from the caller's own
- * timeout.
+ * Default timeout of a call, longer than a leader election. A person at a card reader does not wait this
+ * long, because the calling code has its own, shorter timeout.
  */
 const defaultTimeoutMs = 5_000;
 
@@ -176,8 +176,8 @@ export class EtcdClient {
   }
 
   /**
-   * Throws {@link RequestDeclined}, or AmbiguousOutcome if the change may have been made: list the members,
-   * and retry if it was not.
+   * Changes the cluster's members. Throws {@link RequestDeclined} if etcd refuses. Throws AmbiguousOutcome if
+   * the change may have been made; in that case list the members, and retry if the change is missing.
    */
   async changeMembers<N extends MemberChange>(name: N, request: Calls[N][0]): Promise<void> {
     await this.#call(name, request, { writes: true });
@@ -232,7 +232,10 @@ export class EtcdClient {
     if (!signal.aborted) throw new StoreUnavailable("etcd ended the watch");
   }
 
-  /** The server's whole file, as it is now, and a SHA-256 of it in its last 32 bytes. */
+  /**
+   * Streams a snapshot of the server's whole database file. The last 32 bytes of the stream are the file's
+   * SHA-256.
+   */
   async *snapshot(signal: AbortSignal): AsyncGenerator<Buffer> {
     const service = this.#services.Maintenance;
     const parts = this.#stream(signal, () =>

@@ -19,7 +19,7 @@ export interface EtcdMember {
   readonly name: string;
   /** This member's own directory. It is created if needed, and closed to other users. */
   readonly directory: string;
-  /** `http(s)://host:port` where the daemon reaches it. */
+  /** The `http(s)://host:port` at which this box's daemon reaches the etcd member. */
   readonly client: string;
   /** Addresses for the other members: where it listens, and how they reach it. */
   readonly peer: { readonly listen: string; readonly advertised: string };
@@ -33,8 +33,8 @@ export interface EtcdMember {
   /** Distinguishes clusters that start with the same members. */
   readonly token: string;
   /**
-   * Forces a new one-member cluster, dropping the other members. For a single start of the last surviving
-   * member.
+   * Forces a new one-member cluster, dropping the other members. Set it for one start only, when this is the
+   * last surviving member.
    */
   readonly alone?: boolean;
   /** Certificates for both ports. Clients without a certificate from this authority are rejected. */
@@ -46,8 +46,8 @@ export interface EtcdMember {
 }
 
 /**
- * Far above what our state reaches while its history is being compacted. A store that reaches it refuses
- * writes and raises an alarm.
+ * Default size limit of etcd's database file, far above what we need as long as the history is compacted
+ * regularly. At the limit, etcd refuses writes and raises an alarm.
  */
 export const defaultStoreBytes = 2 * 1024 ** 3;
 /**
@@ -104,8 +104,9 @@ export function buildEtcdFlags(member: EtcdMember, version: string): string[] {
 
 /**
  * Flags whose names depend on the etcd version. A peer's source address is not checked against its
- * certificate, because NAT, a second interface or a new DHCP lease changes it. Peers are authenticated by the
- * cluster's authority, the voters' name and the revocation list.
+ * certificate, because NAT, a second interface or a new DHCP lease changes the address. Instead, its
+ * certificate must be signed by the cluster's authority, contain the DNS name that only voters get, and not
+ * be revoked.
  */
 const versionSpecificFlags = (version: string): Record<string, unknown> =>
   isVersionAtLeast(version, "3.6.0")

@@ -42,8 +42,9 @@ const defaultMemoryBytes = 192 * 1024 * 1024;
  */
 const heapGrowth = 50;
 /**
- * A large store, whose index fills the heap, gets a lower GOGC. With 100 000 people that saves 20 MB and
- * leaves as much headroom as a small store has.
+ * An etcd file of this size counts as large and gets a lower GOGC, because its key index fills most of the
+ * heap. With 100 000 people that saves 20 MB, and the heap still has as much room to grow as with a small
+ * store.
  */
 const largeBytes = 32 * 1024 * 1024;
 const heapGrowthOfLarge = 15;
@@ -153,8 +154,8 @@ class SupervisedEtcd implements EtcdProcess {
   }
 
   /**
-   * Keeps the line in case etcd exits, and logs it for the operator. Of a stack trace, only the first line is
-   * logged.
+   * Logs a line of etcd's output for the operator, and keeps it to diagnose a later exit of etcd. Of a stack
+   * trace, only the first line is logged.
    */
   #handleLogLine(line: EtcdLogLine | undefined, recentLines: EtcdLogLine[]): void {
     if (!line) return;

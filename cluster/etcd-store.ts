@@ -1,5 +1,5 @@
-// The StateStore on etcd, used by voters. An empty etcd is at revision 1 and an empty store at 0, so etcd's
-// revisions are always one higher than the store's.
+// Implements StateStore on etcd, for boxes that vote. An empty etcd is at revision 1, but an empty StateStore
+// is at 0, so etcd's revision numbers are always one higher than the ones reported here.
 
 import { checkTransaction } from "./draft.ts";
 import { isSupportedEtcdVersion, supportedVersions } from "./etcd-binary.ts";
@@ -100,8 +100,8 @@ class EtcdStore implements StateStore {
   async #resolveAmbiguousCommit(transaction: Transaction, ambiguity: NoSpace): Promise<CommitResult> {
     const otherwise = transaction.writes.map(({ key }) => key);
     const { compares } = transaction;
-    // No writes, so that a full store still answers. The compare never holds, which makes etcd return the
-    // `otherwise` keys.
+    // Read the keys with a transaction that has no writes, which etcd answers even when it is full. The
+    // compare always fails, which makes etcd return the `otherwise` keys.
     const never = { key: neverWrittenKey, revision: 1 };
     const probe = await this.#commit({ compares: [never], writes: [], otherwise }).catch(() => undefined);
     if (!probe || probe.committed) throw ambiguity;

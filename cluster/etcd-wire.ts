@@ -132,7 +132,10 @@ export class RevisionGone extends Error {
   override readonly name = "Gone";
 }
 
-/** A request that etcd declines now, or in its present state; nothing has changed. */
+/**
+ * etcd declined the request, either temporarily or because of the cluster's current state. Nothing was
+ * changed.
+ */
 export class RequestDeclined extends StoreUnavailable {
   readonly why: DeclineReason;
   constructor(reason: DeclineReason, message: string, cause: Error) {
@@ -146,7 +149,7 @@ export class RequestDeclined extends StoreUnavailable {
  * it.
  */
 const declinePatterns = {
-  /** Not all voters are connected, or they have been for less than five seconds. */
+  /** Some voter is not connected, or has been connected for less than five seconds. */
   unhealthy: /unhealthy cluster/,
   /** The learner has not caught up. */
   behind: /in sync with leader/,
@@ -166,12 +169,15 @@ const declinePatterns = {
 } as const;
 type DeclineReason = keyof typeof declinePatterns;
 
-/** etcd refuses these before anything is proposed to its cluster. */
+/**
+ * Errors that etcd returns before it proposes the request to its cluster, so the request was certainly not
+ * applied.
+ */
 const notAppliedPattern = /^etcdserver: (no leader|too many requests|not capable)|^No connection established/;
 
 /**
- * etcd reports this both before it proposes a transaction and after it has applied one that barely fit in its
- * file.
+ * etcd's "no space" error. It does not tell whether the transaction was applied: etcd returns it when it
+ * refuses a transaction, but also after applying one that barely fit in its file.
  */
 const noSpacePattern = /mvcc: database space exceeded/;
 

@@ -1,6 +1,6 @@
-// Decides commands in order and commits them in batches, each as one transaction that compares every key its
-// decisions read. It knows no particular command; `decide` does. The compares alone guarantee safety, so two
-// executors running at once only cost throughput.
+// Runs commands in order and commits them in batches. The `decide` callback computes each command's writes,
+// so this file knows no particular command. A batch is one transaction, which succeeds only if no key that
+// its commands read has changed. Two executors running at once are therefore safe, and only cost throughput.
 import { Batch } from "./batch.ts";
 import {
   AmbiguousOutcome,
@@ -49,8 +49,8 @@ export interface Executor<Command, Outcome> {
    */
   propose(command: Command): Promise<Outcome>;
   /**
-   * Like the method above, but also returns the revision at which the outcome held: that of its own commit,
-   * or the one its compares were checked at.
+   * Like `propose`, but also returns the store revision at which the outcome was valid. That is the revision
+   * of the commit or, if nothing was written, the revision at which the keys read were checked.
    */
   decided(command: Command): Promise<DecidedOutcome<Outcome>>;
 }
@@ -67,9 +67,12 @@ export interface DecidedOutcome<Outcome> {
 export const maxQueuedCommands = 10_000;
 /** After this many conflicts in a row with other writers, the store is too contended and the batch fails. */
 const maxConflicts = 8;
-/** How often a commit with an unknown outcome is sent, with the same compares. */
+/** Maximum number of times that a commit is sent, with the same compares, while its outcome is unknown. */
 const maxCommitAttempts = 3;
-/** How many pauses a commit with an unknown outcome waits for a leader; enough for two elections. */
+/**
+ * Maximum number of calls to `pause` while a commit with an unknown outcome waits for the store to have a
+ * leader. Long enough for two elections.
+ */
 const maxPauses = 60;
 
 interface Proposal<Command, Outcome> {
@@ -93,7 +96,10 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
   #waiting: Proposal<Command, Outcome>[] = [];
   #running = false;
   #conflicts = 0;
-  /** Values that may be newer than the projection, learnt from our own commits and from failed compares. */
+  /**
+   * Values of keys that may be newer than those in this box's local copy. They come from our own commits and
+   * from the store's answers to failed compares.
+   */
   readonly #newerValues = new Map<
     string,
     { readonly value: string | undefined; readonly revision: Revision }
@@ -210,9 +216,9 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
 type CommitOptions = Pick<ExecutorOptions<never, never, never>, "store" | "pause">;
 
 /**
- * Commits, and retries with the same compares if the outcome is unknown. A retry cannot write twice, because
- * the first attempt changes a key that the second compares. If no written key is compared there is no such
- * guarantee, so the AmbiguousOutcome is rethrown.
+ * Commits, and retries with the same compares if the outcome is unknown. A retry cannot write twice: if the
+ * first attempt was applied, it changed a compared key, so the retry fails. That holds only if some written
+ * key is also compared; otherwise the AmbiguousOutcome is rethrown.
  */
 async function commitWithRetry(
   { store, pause }: CommitOptions,

@@ -4,7 +4,10 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { constants, createDeflate, createInflate } from "node:zlib";
 
-/** An 8 KB window covers a few jobs. It costs a voter 48 KB for each of up to 200 boxes. */
+/**
+ * An 8 KB compression window covers the records of a few print jobs. A voter needs 48 KB of memory for each
+ * box that it sends the feed to, and there are up to 200 boxes.
+ */
 const windowOptions = { windowBits: 13, memLevel: 5 } as const;
 const chunkSize = 4 * 1024;
 

@@ -44,8 +44,8 @@ export class Relay {
   #buffer: RelayedRevision[] = [];
   #bufferedChars = 0;
   /**
-   * `#newest` is the newest revision seen, shared or not. `#bufferedAfter` is the last revision before the
-   * buffer starts.
+   * `#newest` is the newest revision seen, even if it changed no key that observers receive. `#bufferedAfter`
+   * is the last revision before the buffer starts.
    */
   #newest: Revision = 0;
   #bufferedAfter: Revision = 0;
@@ -64,8 +64,8 @@ export class Relay {
     const { store, shows, isVoter } = this.#options;
     const shared = storeFeed(store, shows);
     const all = storeFeed(store);
-    // Only voters get all keys. A box not yet known to be a voter is refused rather than sent the shared
-    // keys, which it would mistake for the whole store.
+    // Only voters may receive all keys. If a box asks for all keys but is not yet known to be a voter, refuse
+    // it. Sending it only the observers' keys would be wrong, because it would take them for the whole store.
     const withFeed =
       (answer: (call: PeerCall, feed: Feed) => Promise<PeerAnswer>) =>
       async (call: PeerCall): Promise<PeerAnswer> => {

@@ -1,5 +1,5 @@
-// The feed from which a box builds its copy of the keys. A voter reads it from the store itself; any other
-// box, from a voter's daemon.
+// The change feed, from which a box builds its local copy of the store's keys. A voter reads the feed
+// directly from the store. Any other box receives it from a voter's daemon.
 
 import type { Position, Scope } from "./projection-file.ts";
 import {
@@ -36,7 +36,10 @@ export interface Feed {
   changes(after: Position, signal: AbortSignal): AsyncIterable<RevisionChanges | Heartbeat>;
 }
 
-/** The position belongs to another incarnation: the store has been restored, recovered or recreated since. */
+/**
+ * The given feed position is no longer valid, because the store has since been restored, recovered or
+ * recreated, and so has a new incarnation id.
+ */
 export class StoreReplaced extends Error {
   override readonly name = "OtherLife";
 }

@@ -1,6 +1,6 @@
 // Forwards a command to the executor (the box whose etcd is the leader), or to any other voter if that box
-// does not answer. The transaction's compares alone guarantee safety, so asking the wrong box only costs
-// time.
+// does not answer. Asking the wrong box is safe and only costs time, because a transaction commits only if
+// the keys that it read are unchanged.
 
 import { errorMessage } from "./error-message.ts";
 import type { DecidedOutcome } from "./executor.ts";
@@ -33,11 +33,11 @@ export interface ForwardOptions<Command, Outcome> {
   readonly clock: { monotonic(): number; sleep(ms: number): Promise<void> };
 }
 
-/** Time without an answer from any voter after which the box is cut off. */
+/** If no voter answers for this long, this box counts as cut off from the cluster. */
 const cutOffMs = 800;
 /**
- * How long to wait while voters answer but none can decide. An election takes one to two seconds, and more on
- * a slow link.
+ * How long to wait while voters are reachable but none can execute commands. A leader election takes one to
+ * two seconds, and more on a slow link.
  */
 const electionWaitMs = 5_000;
 /** The longer timeout for commands that cannot be retried. */

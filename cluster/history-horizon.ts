@@ -1,5 +1,5 @@
-// Calculates up to which revision the store's history may be compacted without overtaking a box that still
-// follows it or a read in progress. Pure.
+// Calculates up to which revision the store's history may be compacted. Revisions that a lagging box or a
+// read in progress still needs are kept. Pure.
 import type { Revision } from "./store.ts";
 
 export interface HistoryNeeds {
@@ -16,8 +16,8 @@ export interface HistoryNeeds {
 }
 
 /**
- * How long compaction waits for a lagging copy. One that lags further loads a new snapshot, which only costs
- * some MB of traffic.
+ * How long compaction waits for a box whose copy of the store lags behind. A box that lags longer loads a new
+ * snapshot, which only costs some MB of traffic.
  */
 const maxLagMs = 60 * 60_000;
 const maxLagWhenTightMs = 60_000;

@@ -1,5 +1,5 @@
-// Joins a box to a cluster: finds the cluster whose authority the join token pins, presents the token's
-// secret, and gets a certificate for its own key.
+// Joins a box to a cluster. Finds the cluster whose certificate authority matches the fingerprint in the join
+// token, presents the token's secret, and receives a certificate for the box's own private key.
 import { X509Certificate } from "node:crypto";
 import { request } from "node:https";
 import { connect, type DetailedPeerCertificate } from "node:tls";
@@ -154,7 +154,10 @@ function sendJoinRequest<Welcome>(
 
 const portOf = (address: string): number => Number(/:(\d+)$/.exec(address)?.[1] ?? 443);
 
-/** Request of a box that joins, or renews its certificate; the admitting box checks the facts. */
+/**
+ * The request that a box sends to join the cluster or to renew its certificate. The receiving box validates
+ * the fields.
+ */
 export interface Request extends Applicant {
   readonly secretHash: string;
   readonly csr: string;

@@ -39,8 +39,8 @@ export interface StoredRecord {
 export type RecordWrite = readonly [name: string, record: Buffer | undefined];
 
 /**
- * A read-only view of one moment, unaffected by later writes. LMDB reuses none of its pages until it is
- * released.
+ * A read-only snapshot of the file, unaffected by later writes. LMDB reuses none of the snapshot's pages
+ * until the snapshot is released.
  */
 export interface PinnedSnapshot {
   read(name: string): StoredRecord | undefined;
@@ -53,7 +53,10 @@ export interface PinnedSnapshot {
 export class LmdbFile {
   #database: RootDatabase<Buffer, string>;
   readonly #path: string;
-  /** The transaction that all reads use, so that they never see a commit before its writer knows of it. */
+  /**
+   * The LMDB transaction that all reads use. It keeps readers from seeing a commit before the code that wrote
+   * it knows that it succeeded.
+   */
   #readTransaction: Transaction;
   #isClosed = false;
 
@@ -68,8 +71,8 @@ export class LmdbFile {
   }
 
   /**
-   * Makes the last write visible to readers. A caller that tracks a revision for them must update it in the
-   * same step.
+   * Makes the last write visible to readers. If the caller reports a current revision to readers, it must
+   * update that revision in the same synchronous step.
    */
   show(): void {
     this.#database.resetReadTxn();
@@ -110,10 +113,11 @@ export class LmdbFile {
   }
 
   /**
-   * Writes `puts` and deletes `removals` in one atomic LMDB transaction; `removals` should be adjacent, so
-   * that few pages are written. Durable when it resolves (LMDB syncs the pages, then the head page) and
-   * visible after the next {@link show}, so no read sees data that a power cut could undo. Throws
-   * {@link StoreUnavailable}, or {@link DiskFailed} whose cause is the error to pass on to the writers.
+   * Writes `puts` and deletes `removals` in one atomic LMDB transaction. The names in `removals` should be
+   * adjacent, so that few pages are written. The write is durable when this resolves: LMDB syncs the data
+   * pages, then the head page. It becomes visible only after the next {@link show}, so no read sees data that
+   * a power cut could undo. Throws {@link StoreUnavailable} or {@link DiskFailed}; the `cause` of a
+   * DiskFailed is the error to report to those who requested the write.
    */
   async write(puts: readonly RecordWrite[], removals: readonly string[] = []): Promise<void> {
     const database = this.#database;
@@ -201,9 +205,10 @@ export class LmdbFile {
   }
 
   /**
-   * Classifies a failed write. LMDB writes the head page last and marks the environment if that fails; if it
-   * is unmarked, the transaction was certainly not applied. A full disk may be written again, but a failed
-   * one may have lost pages that it acknowledged.
+   * Classifies a failed write. LMDB writes the head page last, and marks its environment as broken if that
+   * fails. So if the environment is not marked, the transaction was certainly not applied. After a full disk,
+   * writing may be tried again. After a disk failure it may not, because the disk may have lost pages that it
+   * acknowledged.
    */
   async #classifyWriteError(error: unknown): Promise<Error> {
     const cause = await causeOf(error);
@@ -224,7 +229,10 @@ export class LmdbFile {
     return bavail * bsize;
   }
 
-  /** LMDB marks an environment whose head page could not be written, and then refuses every transaction. */
+  /**
+   * Says whether LMDB still accepts transactions. It refuses them all once it has failed to write the file's
+   * head page.
+   */
   #isSound(): boolean {
     try {
       this.#database.transactionSync(() => undefined);
@@ -300,8 +308,8 @@ type ReadsFast = { getBinaryFast(name: string, options: { transaction: Transacti
 
 const pageBytes = 4096;
 /**
- * Pages that changing one record may write: the path from the tree's root to the record, and as many for the
- * free list.
+ * Number of pages that a change to one record may write: those on the path from the tree's root to the
+ * record, and the same number again for the free list.
  */
 const pagesPerRecord = 8;
 

@@ -22,9 +22,9 @@ export interface Membership {
   /** Returns the node whose etcd is the leader, or undefined if this box knows of none. */
   leader(): Promise<string | undefined>;
   /**
-   * Adds a member as a learner, and returns all members including it. Pass `anew` if its directory is empty:
-   * a former member of that name is then removed first, because a voter that forgot what it acknowledged
-   * could lose that data for the whole cluster.
+   * Adds a member as a learner, and returns all members including the new one. Pass `anew` if the member's
+   * data directory is empty; a former member of that name is then removed first. Otherwise it would vote
+   * without the data that it once acknowledged, and the whole cluster could lose that data.
    */
   add(name: string, peer: string, anew?: "anew"): Promise<Members>;
   /** Waits until a learner has caught up, then makes it a voter. */
@@ -170,7 +170,8 @@ class EtcdMembership implements Membership {
   async #ensureAddress(members: readonly WireMember[], member: WireMember, peer: string): Promise<Members> {
     if (member.peerURLs.includes(peer)) return toPeerAddresses(members, member.name);
     if (member.isLearner) {
-      // Updating a learner would list it as a voter in etcd, although Raft does not count its vote.
+      // Remove the learner and add it again. If its address were updated in place, etcd would list it as a
+      // voter although Raft does not count its vote.
       await this.#client.changeMembers("MemberRemove", { ID: member.ID });
       await this.#client.changeMembers("MemberAdd", { peerURLs: [peer], isLearner: true });
     } else await this.#client.changeMembers("MemberUpdate", { ID: member.ID, peerURLs: [peer] });
@@ -198,8 +199,8 @@ const findMember = (members: readonly WireMember[], name: string): WireMember | 
   members.find((member) => member.name === name);
 
 /**
- * Maps member names to peer addresses. `name` is used for the member that has none yet; there is at most one,
- * because etcd allows one learner at a time.
+ * Maps member names to peer addresses. A member that has no name yet is listed under `name`. There is at most
+ * one such member, because etcd allows one learner at a time.
  */
 const toPeerAddresses = (members: readonly WireMember[], name: string): Members =>
   Object.fromEntries(members.map((member) => [member.name || name, member.peerURLs[0] ?? ""]));

@@ -35,7 +35,10 @@ interface ReplyOptions {
 const silenceMs = 15_000;
 const maxJsonBytes = 16 * 1024 * 1024;
 
-/** Waits for the reply to a request. The request counts as not sent if no TLS connection was established. */
+/**
+ * Waits for the reply to a request. If it fails before a TLS connection was established, the request is
+ * treated as never sent.
+ */
 export async function awaitReply(
   outgoing: ClientRequest,
   { clock, timeoutMs, node }: ReplyOptions,

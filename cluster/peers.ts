@@ -98,7 +98,7 @@ class HttpsPeers implements Peers {
   /** Connections that nodes made to this one. */
   readonly #sockets = new Map<string, Set<TLSSocket>>();
   readonly #client: PeerClient;
-  /** Caches each connection's certificate, which cannot change. */
+  /** Caches the certificate presented on each connection; it cannot change while the connection is open. */
   readonly #certificates = new WeakMap<TLSSocket, PeerCertificate>();
   readonly #anonymousConnections = new Map<string, number>();
   readonly #lastWarningAt = new Map<string, number>();
@@ -180,7 +180,8 @@ class HttpsPeers implements Peers {
   }
 
   #onConnection(socket: TLSSocket): void {
-    socket.on("error", () => undefined); // the socket then closes, which its request notices
+    // ignore the error: the socket closes next, and any request on it notices that
+    socket.on("error", () => undefined);
     const node = this.#nodeOf(socket);
     if (node !== undefined) return this.#trackSocket(node, socket);
     const from = addressOf(socket);
@@ -278,8 +279,8 @@ const describeRejection = (socket: TLSSocket): string =>
     : `no certificate of this cluster: ${String(socket.authorizationError ?? "none")}`;
 
 /**
- * Limits the body of an unauthenticated caller, who can only send a small join request. For nodes the handler
- * sets the limit.
+ * Limits the size of a request body from an unauthenticated caller, who only needs to send a small join
+ * request. For authenticated nodes, the route's handler sets the limit.
  */
 async function* limitBody(request: IncomingMessage, isAnonymous: boolean): AsyncGenerator<Uint8Array> {
   let length = 0;

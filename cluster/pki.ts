@@ -26,7 +26,7 @@ export interface SigningTools {
 }
 
 const dayMs = 24 * 60 * 60_000;
-/** Validity of the authority, longer than any box it signs for. */
+/** Validity of the certificate authority's own certificate: longer than the life of any box. */
 const caValidityMs = 30 * 365 * dayMs;
 /**
  * Validity of a node's certificate. Long enough that a box switched off for a school's summer, just before
@@ -175,7 +175,7 @@ async function parseCertificateRequest(csr: string) {
       key.asymmetricKeyDetails?.namedCurve === "prime256v1" &&
       (await request.verify());
   } catch {
-    // reported below
+    // the parse failure is reported by the check below
   }
   if (request === undefined || !isValid)
     throw new TypeError("this is no certificate request for a key on P-256 that its sender holds");

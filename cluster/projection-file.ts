@@ -1,5 +1,6 @@
-// The LMDB file behind a projection: a checksummed copy of the keys, with the store's revision and
-// incarnation. It is only a cache of the store, so a damaged file is deleted and loaded again.
+// The LMDB file that holds a box's local copy of the store's keys (the projection), with checksums. It also
+// records the store's revision and incarnation id. The file is only a cache, so if it is damaged it is
+// deleted and filled again from the store.
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RootDatabase } from "lmdb";
@@ -16,8 +17,8 @@ export interface Position {
 }
 
 /**
- * Which keys a feed has: all, or only those shared with observers. A copy of one scope cannot continue from a
- * feed of the other.
+ * Which store keys a feed carries: all of them, or only those shared with observers. A local copy made from
+ * one kind of feed cannot be updated from the other kind.
  */
 export type Scope = "all" | "shared";
 
@@ -37,7 +38,10 @@ export interface ProjectionClock {
 const initialPosition: Position = { incarnation: "", revision: 0 };
 
 const headKey = "head";
-/** Name of the head record. It cannot clash with a key's record, because those names begin with "k". */
+/**
+ * Name of the record that holds this copy's position in the store. It cannot clash with the record of a key,
+ * because those names begin with "k".
+ */
 const headName = "p";
 
 /** The LMDB file of a projection, with the position up to which it follows the store. */
@@ -188,8 +192,8 @@ export class ProjectionFile {
   }
 
   /**
-   * Reopens the file, in a task of its own. With no write in progress LMDB closes without yielding to other
-   * tasks, so no read can find the file closed.
+   * Closes and reopens the file, in an event-loop task of its own. No read can find the file closed, because
+   * LMDB closes without yielding to other tasks when no write is in progress.
    */
   async #reopen(): Promise<void> {
     this.#cancelReopen = undefined;
@@ -227,7 +231,10 @@ export class ProjectionFile {
 }
 
 const pageSize = 500;
-/** About 5 MB, at 500 bytes an entry. */
+/**
+ * The file is reopened after this many entries were read, to release its mapped pages. That is about 5 MB, at
+ * 500 bytes an entry.
+ */
 const reopenAfterEntries = 10_000;
 const reopenDelayMs = 5_000;
 

@@ -1,6 +1,6 @@
-// The box's own copy of the keys. All reads are served from it at once, even when no other box is reachable.
-// It follows one feed, revision by revision; if that is impossible, it loads a snapshot and reports the
-// differences as one change.
+// The box's own copy of the store's keys. All reads are served from it at once, even when no other box is
+// reachable. The copy applies the revisions of one change feed in order. If it cannot continue from its last
+// revision, it loads a snapshot and reports the differences as one change.
 
 import { errorMessage } from "./error-message.ts";
 import { type Feed, type Heartbeat, StoreReplaced } from "./feed.ts";
@@ -36,7 +36,7 @@ export interface Replica extends FollowedProjection {
 }
 
 export interface ReplicaState {
-  /** A feed is being followed now. */
+  /** Whether a change feed is connected at the moment. */
   readonly linked: boolean;
   /** The executor that the last heartbeat named. */
   readonly executor?: string;
@@ -82,7 +82,10 @@ class LocalReplica implements Replica {
   #waiting: RevisionChanges[] = [];
   #writing: Promise<void> | undefined;
   #failure: unknown;
-  /** Revision of the last heartbeat: nothing changed between the file's position and this one. */
+  /**
+   * Revision named by the last heartbeat. No key changed between the revision stored in the file and this
+   * one.
+   */
   #heartbeatRevision: Revision = 0;
   #state: ReplicaState = { linked: false };
   #feed: Feed | undefined;
@@ -130,7 +133,8 @@ class LocalReplica implements Replica {
     await this.#flush();
     const feed = this.#feed;
     if (!feed) return [];
-    // Setting `#writing` holds back later changes, so that both sides are compared at one revision.
+    // Setting `#writing` holds back later changes, so that the local copy and the store's snapshot are
+    // compared at the same revision.
     let found: readonly KeyWrite[] = [];
     this.#writing = this.#repair(feed).then(
       (differing) => {

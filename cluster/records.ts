@@ -1,6 +1,7 @@
-// Encodes the records of the data file: `k<key>` holds a key's current value, `h<revision>` what one revision
-// changed and the previous values, `s` the summary. `h` sorts first, so compaction frees the left edge of the
-// tree. A copy of a store has only keys and `p`, which holds its revision.
+// Encodes the records of the data file. `k<key>` holds a key's current value. `h<revision>` holds what one
+// revision changed, with the previous values. `s` holds the summary. History records sort first, so
+// compaction frees the left edge of the tree. A box's local copy of a store has only key records and `p`,
+// which holds the revision copied.
 import { headerBytes, storedChecksumOf, writeChecksum } from "./record-checksum.ts";
 import type { Revision } from "./store.ts";
 
@@ -18,8 +19,8 @@ export interface KeyChange {
 }
 
 /**
- * Counts and digests of all records in the file, written in the same transaction as they are, so that a
- * missing record is detected.
+ * Counts and digests of all records in the file, used to detect a missing record. The summary is written in
+ * the same transaction as the records.
  */
 export interface Summary {
   readonly revision: Revision;

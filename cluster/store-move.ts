@@ -1,6 +1,6 @@
 // Copies keys into a new store: from a single box's store into a new cluster's etcd, from a backup, or from
-// the newest surviving copy. The meta record with the new incarnation is written last, after everything else
-// is verified; until then the new store is not valid.
+// the newest copy left on a surviving box. The meta record, which holds the new store's incarnation id, is
+// written last, after everything else is verified. Until then the new store is not valid.
 import { createHash, type Hash } from "node:crypto";
 import type { EmbeddedStore } from "./embedded-store.ts";
 import { type KeyValue, type StateStore, StoreDamaged, storeLimits, type Write } from "./store.ts";
@@ -21,7 +21,10 @@ export interface CopyResult {
 
 /** Keys read at a time when the copy is verified. */
 const pageSize = 500;
-/** Half the store's limit and far below etcd's, so that each transaction finishes quickly. */
+/**
+ * Half of the number of operations that the store allows per transaction, and far below etcd's limits, so
+ * that each transaction finishes quickly.
+ */
 const writesPerTransaction = storeLimits.operations / 2;
 const bytesPerTransaction = 512 * 1024;
 
@@ -48,12 +51,12 @@ export async function moveToEtcd({
 
 /**
  * Fills an empty store with keys in byte order, from another store, a backup ({@link readDump}) or a
- * surviving copy. The meta record gets `incarnation` and is written last, after all other keys were read back
- * and verified. Revisions restart, so followers that see the new incarnation must reset: copies reload,
- * watches restart at the copy's revision, earlier acknowledgements are void, and an allowance is not used
- * until its holder's counters are reconciled. Throws {@link StoreDamaged} if the meta record is missing or
- * verification fails, TypeError if the store was not empty or the keys are out of order, and any error of the
- * store. After any error, discard the store.
+ * surviving box's copy. The meta record gets `incarnation` and is written last, after all other keys were
+ * read back and verified. Revision numbers start again, so a box that sees the new incarnation must reset. It
+ * reloads its local copy, restarts its watches at that copy's revision, and treats earlier acknowledgements
+ * as void. An allowance is not used until the counters of the box that holds it are reconciled. Throws
+ * {@link StoreDamaged} if the meta record is missing or verification fails, TypeError if the store was not
+ * empty or the keys are out of order, and any error of the store. After any error, discard the store.
  */
 export async function copyStore(
   items: AsyncIterable<Item> | Iterable<Item>,

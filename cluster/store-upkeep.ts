@@ -47,7 +47,10 @@ const minBytesToDefragment = 64 * 1024 * 1024;
 /** Delay before a store that stayed full after a defragmentation is defragmented again. */
 const defragmentRetryMs = 60_000;
 
-/** Says whether space is short. Compaction then stops waiting for lagging copies sooner. */
+/**
+ * Says whether the file has reached half of its size limit. Compaction then waits less long for boxes whose
+ * copies lag behind.
+ */
 const isTight = ({ file, limit }: StoreSize): boolean => file >= limit / 2;
 const isFragmented = ({ file, used }: StoreSize): boolean => file >= minBytesToDefragment && used <= file / 2;
 const hasRoom = ({ file, limit }: StoreSize): boolean => file <= limit * 0.9;
@@ -57,7 +60,10 @@ export class StoreUpkeep {
   readonly #parts: StoreUpkeepParts;
   readonly #horizon = new HistoryHorizon();
   #compacted: Revision = 0;
-  /** Time at which a full store was last defragmented, and its compacted revision then. */
+  /**
+   * When the store was last defragmented for being full, and up to which revision it had been compacted at
+   * that time.
+   */
   #defragmented = { at: Number.NEGATIVE_INFINITY, compacted: 0 };
 
   constructor(parts: StoreUpkeepParts) {
@@ -122,9 +128,9 @@ export class StoreUpkeep {
   }
 
   /**
-   * Says whether defragmenting a full store may free space. The sizes do not show it, because a member counts
-   * compacted data as used until its next write. So try after each compaction, and again later in case a
-   * member compacted slowly.
+   * Says whether defragmenting a full store may free space. The reported sizes cannot tell, because a member
+   * counts compacted data as used until its next write. So this is true after each compaction, and again
+   * after a delay in case a member was slow to compact.
    */
   #mayFreeSpace(): boolean {
     const at = this.#parts.clock.monotonic();

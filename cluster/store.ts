@@ -55,7 +55,10 @@ export interface RevisionChanges {
 export interface StoreStatus {
   readonly engine: "embedded" | "etcd";
   readonly revision: Revision;
-  /** The oldest revision that can still be ranged over; a watch may begin with the next one. */
+  /**
+   * The oldest revision that `range` can still read. The oldest that `watch` can start at is the one after
+   * it.
+   */
   readonly compacted: Revision;
   readonly keys: number;
   readonly bytes: number;
@@ -118,8 +121,8 @@ export class StoreInUse extends Error {
 }
 
 /**
- * Limits of every engine. They are etcd's (--max-txn-ops, a request below 1.5 MB), and a single box enforces
- * them too, so that it accepts nothing that a cluster would refuse.
+ * Size limits for all store implementations. They come from etcd (--max-txn-ops, a request below 1.5 MB). A
+ * single box enforces them too, so that it accepts nothing that a cluster would refuse.
  */
 export const storeLimits = {
   /** Longest key, in UTF-8 bytes. LMDB's own limit is 1978. */

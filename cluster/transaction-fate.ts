@@ -27,8 +27,9 @@ export function findAppliedRevision(
 }
 
 /**
- * Says whether a transaction provably failed: a key that it writes still has the revision that it compared. A
- * key that was compared as absent proves nothing, because another transaction may have deleted it since.
+ * Says whether a transaction provably failed. It did if a key that it would write still has the revision that
+ * the transaction expected before the write. A key that was expected to be absent proves nothing, because
+ * another transaction may have deleted it again since.
  */
 export function isSurelyNotApplied(
   { compares, writes }: Pick<Transaction, "compares" | "writes">,

@@ -22,7 +22,7 @@ export interface RunningVoter {
   readonly membership: Membership;
   readonly process: EtcdProcess;
   readonly file: StoreFile;
-  /** Oldest past revision that is being read through `store` now. */
+  /** The oldest past revision at which a read through `store` is in progress. */
   oldestRead(): Revision | undefined;
   /** The node whose etcd is the leader, as of the last poll. */
   leader(): string | undefined;

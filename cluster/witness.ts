@@ -8,8 +8,8 @@ const recordBytes = 16;
 
 export interface Witness {
   /**
-   * Records a committed revision. Not synced, so it may lag after a power cut; it is never ahead, because it
-   * is written after the commit.
+   * Records a committed revision. The witness file is not synced, so it may be behind the data file after a
+   * power cut. It is never ahead, because it is written after the commit.
    */
   recordRevision(revision: number): void;
   close(): void;
@@ -27,8 +27,8 @@ export function openWitness(file: string): Witness {
       try {
         writeSync(fd, record, 0, recordBytes, 0);
       } catch {
-        // Ignore the error: the witness only lags, as after a power cut. The commit is durable and must
-        // succeed; the next one will report the disk's fault.
+        // Ignore the error: the witness file is then merely out of date, as after a power cut. The commit is
+        // already durable and must succeed. The next commit will report the disk fault.
       }
     },
     close: () => closeSync(fd),

@@ -1,4 +1,4 @@
-// Settings of the devices at a box and of its terminals.
+// Settings for the devices attached to a box, and for the box's terminals.
 import { z } from "zod";
 import { nameSetting } from "./entries.ts";
 

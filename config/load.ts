@@ -24,7 +24,7 @@ const maxAliases = 100;
 export interface SettingsFile {
   readonly text: string;
   readonly name: string;
-  /** Top-level names that are not settings, but metadata that the file's writer keeps in it. */
+  /** Top-level YAML keys that are not settings, but metadata stored by the code that writes the file. */
   readonly notes?: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export interface LayeredConfig {
   readonly config: Config;
   /** The settings that some file sets, by name; a later file wins. */
   readonly written: ReadonlyMap<string, SettingOrigin>;
-  /** The same for each file separately. */
+  /** The settings that each file sets, by name, with one map per file. */
   readonly each: readonly ReadonlyMap<string, SettingOrigin>[];
   /** The files' metadata (`SettingsFile.notes`), by name. */
   readonly notes: Readonly<Record<string, unknown>>;
@@ -214,7 +214,10 @@ function validateDocument(
 
 const sortByLine = (problems: ConfigProblem[]): ConfigProblem[] => problems.sort((a, b) => a.line - b.line);
 
-/** Offset of a setting; where it is absent, that of its nearest present parent. */
+/**
+ * Returns the position of a setting in the YAML text. If the setting is absent, returns the position of its
+ * nearest enclosing section that is present.
+ */
 function offsetOf(document: Document, path: Path): number {
   for (let length = path.length; length > 0; length--) {
     const parent = length === 1 ? document.contents : document.getIn(path.slice(0, length - 1), true);

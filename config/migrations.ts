@@ -12,7 +12,7 @@ export type MigrationStep =
   | { readonly drop: Pattern; readonly because: string };
 
 export interface Migration {
-  /** The version that this migration upgrades to the next one. */
+  /** The file format version that this migration starts from. It upgrades a file to the next version. */
   readonly from: number;
   readonly steps: readonly MigrationStep[];
 }

@@ -1,6 +1,6 @@
 // Writes the box's own settings file: an ordinary settings file plus metadata on who last changed each
-// setting. A change names the revision it was based on, and is refused only if one of its settings has
-// changed since.
+// setting. Each edit states the revision of the file that it was based on. The edit is refused only if a
+// setting that it touches has changed since that revision.
 import { parseDocument, stringify } from "yaml";
 import { z } from "zod";
 import { configVersion } from "./schema.ts";

@@ -38,7 +38,10 @@ export interface SettingsSource {
   readonly lineOf: (path: Path) => number;
 }
 
-/** Builds the problem of one setting: a sentence with its file and line, what is wrong, and the remedy. */
+/**
+ * Describes a problem with one setting, in a sentence that names the file and line, what is wrong, and how to
+ * fix it.
+ */
 export function buildProblem(
   { file, lineOf }: SettingsSource,
   path: Path,

@@ -28,7 +28,7 @@ import { type Answer, answerQuery, type Query, type QueryName } from "./state/qu
 import type { StateReader } from "./state/reader.ts";
 import { createRecordReader } from "./state/records.ts";
 
-/** A change to the replicated state. Subscribers receive these in commit order. */
+/** A change to the replicated state. Subscribers receive changes in the order of their commits. */
 export type Fact =
   /** A job changed. `before` is its previous owner, set only if the owner changed. */
   | {
@@ -48,9 +48,9 @@ export type Fact =
 
 export interface Accounting {
   /**
-   * Commits a command and returns its outcome. Even a refusal is returned only after checking that the keys
-   * it read are unchanged. `browserToken` is the token of the requesting browser and is never stored. Throws
-   * a store-unavailable or store-ambiguous Fault.
+   * Commits a command and returns its outcome. Even a refusal is returned only after checking that the store
+   * keys it was based on are unchanged. `browserToken` is the token of the requesting browser and is never
+   * stored. Throws a store-unavailable or store-ambiguous Fault.
    */
   execute<N extends CommandName>(command: Command<N>, browserToken?: string): Promise<Outcome<N>>;
   /** Answers a query synchronously from this box's copy of the state. */
@@ -61,8 +61,8 @@ export interface Accounting {
    */
   follow(listener: (fact: Fact) => void): () => void;
   /**
-   * Rows not yet in the ledger, oldest first, with the revision they were committed at. Reads the whole
-   * outbox.
+   * Returns the ledger rows that still wait in the store's outbox, oldest first, each with the store revision
+   * that committed it. Reads the whole outbox.
    */
   rows(limit: number): readonly WaitingRow[];
   readonly revision: number;
@@ -83,23 +83,23 @@ export const withBrowserToken = (accounting: Accounting, browserToken: string): 
 export interface WaitingRow {
   readonly row: Row;
   readonly revision: number;
-  /** The row's position among the rows of its revision. */
+  /** The position of this ledger row among those committed in the same store revision. */
   readonly index: number;
 }
 
 /** Outbox rows to scan before yielding to the event loop (about 10 ms). */
 const outboxScanBatchSize = 2_000;
 /**
- * Records a trim checks before yielding to the event loop (about 30 ms: each is parsed, and old ones are
- * looked up in the ledger).
+ * Number of store records that `trim` checks before yielding to the event loop. That takes about 30 ms,
+ * because each is parsed and old ones are looked up in the ledger.
  */
 const trimScanBatchSize = 1_000;
 /** Keys deleted per transaction, far below the store's limit on operations. */
 const deleteBatchSize = 256;
 
 /**
- * How long to wait for the local copy to catch up with a commit, and how often to poll it. The client is
- * likely to read the copy next.
+ * How long to wait for this box's copy of the state to show a commit, and how often to poll it. The wait is
+ * needed because the client is likely to read its own change next.
  */
 const maxReplicaLagMs = 2_000;
 const pollIntervalMs = 50;
@@ -209,9 +209,9 @@ export class BoxAccounting implements Accounting {
   }
 
   /**
-   * Yields the outbox rows with a revision above `after`, oldest first, in batches of `batchSize` (larger if
-   * needed to keep a revision together). It scans the outbox once, yielding to the event loop; rows added
-   * meanwhile are left for the next call.
+   * Yields the ledger rows in the outbox that were committed after revision `after`, oldest first. A batch
+   * has `batchSize` rows, or more if that keeps the rows of one revision together. Scans the outbox once,
+   * yielding to the event loop; rows added meanwhile are left for the next call.
    */
   async *outbox(
     batchSize: number,
@@ -326,7 +326,8 @@ export class BoxAccounting implements Accounting {
     if (this.#applied >= revision || replica.revision >= revision || this.#closed) return;
     const applied = new Promise<void>((resolve) => this.#waiting.push({ revision, resolve }));
     if (!sleep) return applied;
-    // Revisions that touch no key in this copy trigger no notification, so poll the copy's revision too.
+    // A revision that changes none of the keys in this box's copy triggers no notification, so also poll the
+    // copy's revision number.
     for (
       let waitedMs = 0;
       waitedMs < maxReplicaLagMs && replica.revision < revision && !this.#closed;
@@ -340,7 +341,8 @@ export class BoxAccounting implements Accounting {
       .filter((change) => change.key.startsWith("/k/row/") && change.value !== undefined)
       .map((change) => JSON.parse(change.value as string) as Row);
     for (const { key, value } of changes) {
-      // Row ids are derived from their commands and never overwritten, so every write is a new row.
+      // A ledger row's id is derived from its command, and its outbox key is never overwritten. So every
+      // write here adds one row.
       if (key.startsWith("/k/row/")) this.#rowsWaiting += value === undefined ? -1 : 1;
       else if (key.startsWith("/q/job/"))
         this.#applyJobChange(revision, key.slice("/q/job/".length) as JobId, value, rows);
@@ -354,7 +356,8 @@ export class BoxAccounting implements Accounting {
     }
     if (rows.length > 0) this.#notify({ kind: "rows", revision, users: usersOf(rows) });
     this.#applied = revision;
-    // Outcomes arrive from several boxes, so the waiters are not sorted by revision.
+    // Commands may be decided by different boxes and answered out of order, so the waiting callers are not
+    // sorted by revision.
     for (const waiting of this.#waiting.filter((waiter) => waiter.revision <= revision)) {
       this.#waiting.splice(this.#waiting.indexOf(waiting), 1);
       waiting.resolve();

@@ -122,7 +122,7 @@ const createSecrecy = (titles: TitleSeal): Secrecy => ({
 const newId = (): string => uuidv7(clock.now(), random);
 
 /**
- * Starts a box, first applying any restore that the previous run scheduled. If the restore, or settings
+ * Starts a box, first applying any restore that was scheduled before the restart. If the restore, or settings
  * changed since `before`, prevent the start, they are undone and reported, so that the console stays
  * reachable. Throws Fault: config-invalid, data-in-use, data-damaged, store-unavailable, disk-full.
  */
@@ -430,15 +430,18 @@ interface WatchedClock {
   time?: Pick<ClockWatch, "trust" | "up">;
 }
 
-/** Returns the offset of an untrusted clock, so that a wrong time cannot start a new day, month or year. */
+/**
+ * Returns how far off the box's clock is, if it is not trusted. This keeps a wrong clock from starting a new
+ * day, month or year.
+ */
 function skewOf({ time }: WatchedClock): { readonly skew?: number } {
   const trust = time?.trust();
   return trust && !trust.trusted && trust.byMs !== undefined ? { skew: trust.byMs } : {};
 }
 
 /**
- * Returns a check of whether the clock is reliable enough to judge ages. It compares with the previous run's
- * last row, which this run's clock cannot have affected.
+ * Returns a function that says whether the clock is reliable enough to tell how old data is. It compares the
+ * clock with the last ledger row from before this start, whose time the current clock cannot have affected.
  */
 function createClockCheck(watched: WatchedClock, books: Books): () => boolean {
   const [last] = books.rowsAfter(Math.max(0, books.rows - 1));
@@ -509,8 +512,8 @@ async function openAccounting(
     domains: config.people.domains.length > 0 ? config.people.domains : "any",
   });
   shutdown.add("accounting", () => accounting.close());
-  // Only a standalone box records its settings: a cluster member is already in the ledger, and must not
-  // overwrite the shared records.
+  // Only a standalone box records its settings. A cluster member is already known to the ledger, and must not
+  // overwrite the records that it shares with the other boxes.
   if (engine.role === "alone") await recordSettings({ ...parts, accounting, newId });
   return { accounting, access };
 }

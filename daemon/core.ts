@@ -1,5 +1,5 @@
-// The core of a box: what every feature may use. Anything else that a feature needs is named in its own
-// `service.ts` and handed over by `daemon/features.ts`.
+// The core of a box: the services that every feature may use. A feature declares anything else that it needs
+// in its own `service.ts`, and `daemon/features.ts` supplies it.
 
 import type { Config } from "../config/index.ts";
 import type { Accounting, BoxAccounting } from "./accounting.ts";
@@ -33,13 +33,16 @@ export interface Core {
   readonly currency: string;
   /** The site's time zone, by its IANA name. */
   readonly zone: string;
-  /** The replicated state. In a request of an operator with a scope, it shows only what is in that scope. */
+  /**
+   * The replicated state. If the request comes from an operator whose rights are limited to a scope, this
+   * shows only the data within that scope.
+   */
   readonly accounting: Accounting;
   /** The ledger, narrowed to an operator's scope in the same way. */
   readonly books: LedgerReader;
   /**
-   * Waits until the job records and the ledger hold what this box has acknowledged. The HTTP server calls it
-   * before every handler.
+   * Waits until the job records and the ledger reflect everything that this box has already confirmed to
+   * clients. The HTTP server calls it before every handler.
    */
   readonly catchUp: CatchUp;
   /** Tells whether this box is cut off from its cluster. */

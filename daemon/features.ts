@@ -1,5 +1,5 @@
-// The one list of features: starts each with what it needs, and joins their handlers into the API. A feature
-// may use only those that come before it here.
+// The list of all features. Starts each feature with its dependencies, and combines their handlers into the
+// API. A feature may use only the features that are started before it here.
 
 import type { OpenLedger } from "./books/ledger-reader.ts";
 import type { Cluster } from "./boxes/cluster.ts";

@@ -11,7 +11,7 @@ import { featureLevelOf, ownFeatureLevel } from "./state/levels.ts";
 
 interface IdentityParts {
   readonly data: string;
-  /** The boxes that the store has records of. */
+  /** The ids of all boxes that are recorded in the store. */
   readonly known: readonly BoxId[];
   /** Makes the box's id at the first start. */
   readonly newId: () => string;

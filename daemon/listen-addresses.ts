@@ -38,8 +38,8 @@ export function chooseListenAddresses(
 }
 
 /**
- * Says whether other machines reach a listener of this box; a box that none can reach sends nothing beyond
- * its own machine.
+ * Says whether other machines can reach any listener of this box. An unreachable box also sends nothing
+ * beyond its own machine.
  */
 export const isReachable = (addresses: ListenAddresses, { listen }: Config): boolean =>
   [...Object.values<Listen | undefined>({ ...addresses }), listen.lpd, listen.raw].some(

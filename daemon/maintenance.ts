@@ -1,4 +1,5 @@
-// Periodic maintenance: copies outbox rows to the ledger, verifies the ledger and deletes expired records.
+// Periodic maintenance: copies new ledger rows from the store's outbox to the ledger, verifies the ledger,
+// and deletes expired records from the store.
 import type { BoxAccounting } from "./accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "./books/index.ts";
 import type { Clock } from "./runtime/clock.ts";
@@ -12,7 +13,10 @@ import { trimStore } from "./trimming.ts";
 /** Hourly verification is enough: it is cheap even on an SD card, and nobody edits the ledger by hand. */
 const verifyEveryMs = 60 * 60_000;
 
-/** How often expired records are deleted. They may outlive their day by a few minutes. */
+/**
+ * How often expired records are deleted from the store. A record may thus stay for a few minutes after it
+ * expires.
+ */
 const trimEveryMs = 10 * 60_000;
 
 interface MaintenanceParts {
@@ -81,8 +85,9 @@ async function trim({ accounting, books, clock, together }: MaintenanceParts): P
 }
 
 /**
- * Logs and returns the violated invariants of the state. Pass the replicated state, because a cut-off box's
- * local view includes only its own credit.
+ * Logs and returns the invariants that the state violates. Pass the replicated state, not the box's local
+ * view: while a box is cut off from the cluster, its local view includes only the credit set aside for that
+ * box.
  */
 export function findStateContradictions(
   replica: Parameters<typeof createRecordReader>[0],

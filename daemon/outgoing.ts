@@ -43,8 +43,8 @@ interface GuardDeps {
 }
 
 /**
- * Builds the guard from the cluster's state and the settings. Listeners with a dynamic port register it when
- * they open.
+ * Builds the guard that blocks outgoing connections to forbidden addresses, from the cluster's state and the
+ * settings. A listener with a dynamic port registers that port with the guard when it opens.
  */
 function createGuard({ accounting, config: { listen, cluster, printers } }: GuardDeps): Guard {
   const boxes = (): HostAndPort[] =>

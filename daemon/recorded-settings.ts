@@ -1,5 +1,5 @@
-// Copies those of a box's settings that belong in the replicated state: a standalone box's identity and
-// currency, and the notification defaults that a cluster shares.
+// Copies some of a box's settings into the replicated state: the identity and currency of a standalone box,
+// and the notification defaults that all boxes of a cluster share.
 import type { Config } from "../config/index.ts";
 import type { BoxAccounting } from "./accounting.ts";
 import type { BoxId } from "./domain/ids.ts";
@@ -43,8 +43,8 @@ export async function recordSettings({
 }
 
 /**
- * Records the notification defaults, but only the `changed` ones, because the others may have been set at
- * another box.
+ * Writes the notification defaults named in `changed` to the replicated state. The other defaults are left
+ * alone, because they may have been set at another box.
  */
 export async function recordNotices(
   { accounting, box, config }: SettingsRecord,
@@ -81,15 +81,15 @@ function mergeChangedNotices(
 }
 
 /**
- * How long saving a setting waits for it to be recorded. A timeout is no error, since the setting is already
- * in effect.
+ * How long saving a setting waits for the setting to reach the replicated state. A timeout is no error, since
+ * the setting is already in effect on this box.
  */
 const recordTimeoutMs = 2_000;
 const retryDelayMs = 10_000;
 
 /**
- * Records each settings change, retrying until it succeeds or is refused. A non-voting box may not change
- * shared settings.
+ * Writes each settings change to the replicated state, retrying until the write succeeds or is refused. A
+ * non-voting box may not change shared settings.
  */
 export function recordSettingsChanges(
   settings: Pick<BoxSettings, "follow">,

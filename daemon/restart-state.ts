@@ -48,11 +48,11 @@ export function createRestartControl(clock: Pick<Clock, "after">): RestartContro
 export interface RestoreDecision {
   /** The paths to put in place, relative to the data directory. */
   readonly places: readonly string[];
-  /** True if the backup is from another box, so this box's held documents lose their owners. */
+  /** True if the backup was made on another box. The documents held on this box then lose their owners. */
   readonly ofAnother: boolean;
   /**
-   * Set if the restore was requested in the console. It then counts only once the box has started with the
-   * backup.
+   * Set if the restore was requested in the console. Such a restore counts as done only once the box has
+   * started with the backup's data.
    */
   readonly asked?: RestoreRequest;
 }

@@ -79,7 +79,9 @@ export interface SettingsChange {
 
 export type SettingsRefusal = Refusal & { readonly misfits?: readonly SettingProblem[] };
 
-/** Validates the settings and returns each problem prefixed with the file that causes it. */
+/**
+ * Validates the settings and returns the problems, each prefixed with the name of the file that causes it.
+ */
 const listProblems = ({ config, written }: LayeredConfig, { judge }: SettingsSources): string[] =>
   judge(config).map(({ setting, sentence }) =>
     [written.get(setting)?.file, sentence].filter((part) => part !== undefined).join(": "),
@@ -147,7 +149,7 @@ export class BoxSettings {
   readonly #configText: string | undefined;
   #ownText: string | undefined;
   #latest: LayeredConfig;
-  /** The box's own file without the changes that wait for the next start. */
+  /** The content of the box's own settings file, without the changes that wait for the next start. */
   #inForce: { readonly text: string | undefined; readonly settings: OwnSettings };
   #queue: Promise<unknown> = Promise.resolve();
   readonly #followers: ((changed: readonly string[]) => Promise<unknown>)[] = [];

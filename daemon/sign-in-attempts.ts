@@ -34,8 +34,8 @@ export class SignInAttempts {
   }
 
   /**
-   * Runs `check` unless a subject is locked. If it returns undefined, the failure is recorded durably and
-   * "sign-in-failed" is returned.
+   * Runs `check` unless one of the rate-limited subjects (such as the user or the box) is locked out. If
+   * `check` returns undefined, the failure is recorded durably and "sign-in-failed" is returned.
    */
   async attempt<T>(
     subjects: readonly RateLimitSubject[],
@@ -72,7 +72,10 @@ export class SignInAttempts {
     }
   }
 
-  /** Waits while the attempts in progress would lock a subject if they all failed. */
+  /**
+   * Waits as long as the sign-in attempts in progress would, if they all failed, lock out one of the
+   * rate-limited subjects (such as the user).
+   */
   async #enter(subjects: readonly RateLimitSubject[]): Promise<Refusal | undefined> {
     for (;;) {
       const until = this.#lockedUntil(subjects, false);

@@ -50,14 +50,15 @@ export interface TrimmingParts {
   readonly accounting: Pick<BoxAccounting, "trim" | "query">;
   readonly books: Pick<Books, "findCommand">;
   readonly clock: Pick<Clock, "now" | "sleep">;
-  /** Revision that every ledger of the cluster has reached. */
+  /** The store revision up to which every box of the cluster has copied rows into its ledger. */
   readonly allHave?: number;
 }
 
 /**
- * Deletes obsolete records and returns the counts. A wrong clock is harmless, because an idempotency record
- * goes only once a repeat can be detected without it: the ledger has the command's row or, for a release, the
- * job is gone. Records of other commands that left no row are kept.
+ * Deletes obsolete records and returns how many were deleted. A command's stored result (its idempotency
+ * record) is deleted only once a repeat of the command can be detected without it: the ledger has the
+ * command's row or, for a release, the job is gone. A wrong clock is therefore harmless. The stored results
+ * of other commands that wrote no ledger row are kept.
  */
 export async function trimStore({
   accounting,
@@ -85,8 +86,8 @@ export async function trimStore({
     ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
     breathe,
   );
-  // Keep old quota accounts that still have pages reserved or set aside for a box, because those count in
-  // their original period.
+  // Keep an old quota account while it still has pages reserved or set aside for a box, because those pages
+  // count in the quota period of that account.
   const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
   const isFormer = (account: Account): boolean =>
     isQuotaAccount(account.id) &&
@@ -136,8 +137,8 @@ async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
 async function trimPayments({ accounting, books, clock, allHave }: Required<TrimmingParts>): Promise<void> {
   const isOld = isOldAt(clock.now());
   const breathe = (): Promise<void> => clock.sleep(0);
-  // Keep open payments much longer: their provider has not confirmed them, as after restoring an old backup,
-  // and must be asked first.
+  // Keep open payments much longer. Their provider has not confirmed the outcome (for example after an old
+  // backup was restored), and must be asked before they are deleted.
   const retentionMs = (state: PaymentState): number =>
     state === "open" || state === "pending"
       ? reversalWindowMs
@@ -157,7 +158,8 @@ async function trimPayments({ accounting, books, clock, allHave }: Required<Trim
       booked.reinstatements !== payment.reinstatements
     )
       return false;
-    // Older ledger rows lack the provider's reference, which is needed to check for disputes.
+    // Ledger rows from older versions lack the provider's payment reference, which is needed to check for
+    // disputes. Keep the payment's record in that case, until the payment can no longer be reversed.
     return booked.reference === payment.reference || isOld(payment.at, reversalWindowMs);
   };
   await accounting.trim(
@@ -169,7 +171,8 @@ async function trimPayments({ accounting, books, clock, allHave }: Required<Trim
 }
 
 /**
- * Deletes visits without money once none of their payments can be reversed: first the account, then the user.
+ * Deletes visitors who have no money left, once none of their payments can be reversed. The account is
+ * deleted first, then the user.
  */
 async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();

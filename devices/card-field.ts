@@ -1,4 +1,5 @@
-// Tracks the cards in a polled reader's field, so that a card left lying there counts only once. Pure.
+// Tracks the cards within range of a polled contactless reader, so that a card left lying on the reader
+// counts only once. Pure.
 import type { DropReason } from "./drop-reason.ts";
 
 /** A card's identifier in hexadecimal digits, or the reason why it has none. */

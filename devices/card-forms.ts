@@ -1,5 +1,5 @@
-// Finds out how a reader formats card numbers, by trying the common formats until one yields a number that
-// the site knows. Pure.
+// Finds out how a card reader formats card numbers, by trying the common formats until one yields the number
+// of a card that is already registered. Pure.
 import { type CardRules, parseCardNumber } from "./card-number.ts";
 
 /** The conversion rules that differ from a reader's defaults; prefix and suffix are not included. */
@@ -24,7 +24,10 @@ const plainRules: CardRules = {
   dropParity: false,
 };
 
-/** After cutting characters or dropping bits, a number with fewer digits could match by chance. */
+/**
+ * Minimum digits of a card number after characters were cut or bits dropped. A shorter number could match a
+ * known card by chance.
+ */
 const minDigitsAfterCut = 6;
 const maxCut = 8;
 const maxForms = 3;
@@ -39,7 +42,7 @@ export function findCardForms(text: string, isKnown: (number: string) => boolean
   for (const form of commonForms(text)) {
     const result = parseCardNumber(text, { ...plainRules, written: "hex", ...form });
     if (!("number" in result) || (shortens(form) && result.number.length < minDigitsAfterCut)) continue;
-    // A simpler form gave the same number.
+    // A simpler card format already gave the same number.
     if (triedNumbers.has(result.number)) continue;
     triedNumbers.set(result.number, isKnown(result.number));
     if (triedNumbers.get(result.number)) found.push(form);

@@ -119,8 +119,8 @@ function convertNumber(bare: string, rules: CardRules): CardNumberResult {
 const numberDigits = 5;
 
 /**
- * Checks that the facility code fits one byte and the number two. A larger number would be mistaken for
- * another card's.
+ * Checks that the facility code fits in one byte and the card number in two bytes. A larger number would be
+ * mistaken for another card's.
  */
 const isFacility = (bare: string): boolean =>
   Number(bare.slice(0, -numberDigits)) <= 0xff && Number(bare.slice(-numberDigits)) <= 0xffff;

@@ -1,4 +1,5 @@
-// The options that all readers share: how the reader writes a card's number, and how the box should.
+// The options that all card readers share: the format in which the reader sends a card's number, and the
+// format to which the box converts it.
 import { z } from "zod";
 import type { CardRules } from "./card-number.ts";
 

@@ -21,8 +21,8 @@ export interface ReaderContext {
 }
 
 /**
- * Starts polling, and resolves after the first poll. That poll's cards are ignored, so that a card forgotten
- * on the reader does not print when the box or the reader restarts.
+ * Starts polling a card reader, and resolves after the first poll. Cards found by the first poll are ignored,
+ * so that a card forgotten on the reader does not start a print when the box or the reader restarts.
  */
 export async function pollCards(
   reader: PolledReader,
@@ -65,7 +65,7 @@ export async function pollCards(
   };
 }
 
-/** Runs the rest of a driver's opening, and closes the device if that fails. */
+/** Runs the remaining steps of opening a device, and closes the device if they fail. */
 export const closeOnFailure = (device: Closable, opening: () => Promise<Closable>): Promise<Closable> =>
   opening().catch(async (error: unknown) => {
     await device.close();

@@ -9,7 +9,10 @@ import type { DeviceFault } from "./faults.ts";
 export type CashPosition = Readonly<Record<string, number>>;
 
 export interface CashTaken {
-  /** The counters after this money, so that it is never reported again. */
+  /**
+   * The device's counters after this money was inserted. They are stored so that the same money is never
+   * reported again.
+   */
   readonly position: CashPosition;
   /** The value of each coin or note that was inserted. */
   readonly amounts: readonly number[];
@@ -40,7 +43,7 @@ export interface CashControls {
   readonly takesMoney: boolean;
   /** Hoppers that answer, each with coins of one value. */
   readonly hoppers: readonly Hopper[];
-  /** The fault of one device on the bus, if any. The other devices keep working. */
+  /** The fault of one of the cash devices that share the bus, if any. The other devices keep working. */
   readonly trouble: DeviceFault | undefined;
 }
 

@@ -9,8 +9,8 @@ export interface CardPayReports {
 }
 
 /**
- * The methods throw DeviceFault if the adapter is lost. The controls of the next connection show what became
- * of the sale.
+ * Controls a bank card reader. The methods throw DeviceFault if the connection to the reader's adapter is
+ * lost. After reconnecting, the new controls show what became of the sale.
  */
 export interface CardPayControls {
   /** The adapter answers. */

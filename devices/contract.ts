@@ -105,13 +105,13 @@ export interface SimulatedActs {
 }
 
 /**
- * The ports that a driver can get. The supervisor locates a port, the driver opens it, and the supervisor
- * watches it and has it reopened.
+ * The kinds of connection (ports) that a driver can be given. The device supervisor finds the port, and the
+ * driver opens it. The supervisor then watches the port, and has the driver reopen it if it is lost.
  */
 export interface Ports {
   readonly serial: {
     open(settings: SerialSettings, onData: (bytes: Uint8Array) => void): Promise<SerialLine>;
-    /** Looks up what is known of the hardware behind the line. */
+    /** Looks up what is known about the hardware at the other end of the serial line. */
     identify?(): Promise<Partial<FoundPort>>;
   };
   readonly hid: {
@@ -127,11 +127,14 @@ export interface Ports {
     open(onData: (bytes: Uint8Array) => void): Promise<Closable>;
   };
   /**
-   * Contacts behind an I/O module. It connects on the first request, and one failed request does not count as
-   * losing the device.
+   * Relays and input contacts that are wired to an I/O module. The connection is made on the first request,
+   * and one failed request does not count as losing the device.
    */
   readonly contacts: { open(): IoModule };
-  /** A simulated person, whose actions are triggered by commands. */
+  /**
+   * The port of simulated devices. Commands stand in for a person's actions, such as presenting a card or
+   * inserting a coin.
+   */
   readonly hand: {
     open(acts: SimulatedActs): Promise<Closable>;
   };
@@ -166,7 +169,7 @@ export interface DriverReports {
 export interface DriverDeclaration<K extends DeviceKind, T extends Transport, O extends z.ZodType> {
   readonly name: string;
   readonly kind: K;
-  /** Transport to its hardware. */
+  /** The kind of connection through which the driver reaches its hardware. */
   readonly over: T;
   /**
    * USB ids of supported hardware, used if the settings name neither a port nor ids. If empty, the settings

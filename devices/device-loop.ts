@@ -69,7 +69,10 @@ export class SupervisedDevice {
 
   async #open(): Promise<void> {
     const { planned, transports, timers } = this.#parts;
-    /** An attempt ends only once, when the device is lost or the box stops. Later reports are ignored. */
+    /**
+     * The state of one attempt to open and use the device. An attempt ends only once, when the device is lost
+     * or the box stops. Whatever the driver reports after that is ignored.
+     */
     const attempt: { over: boolean; fault?: DeviceFault } = { over: false };
     const onLost = (fault: DeviceFault): void => {
       if (attempt.over) return;
@@ -126,7 +129,8 @@ export class SupervisedDevice {
       display,
       cash: {
         position: () => cash.position(),
-        // Reject if the attempt is over: the next attempt recovers this money from the device's counters.
+        // Reject inserted money that is reported after this connection to the device has ended. The next
+        // connection recovers that money from the device's counters.
         taken: (taken) =>
           isLive() ? cash.taken(taken) : Promise.reject(new DeviceFault("gone", this.#condition.name)),
         backAsked: () => void (isLive() && cash.backAsked()),
@@ -160,8 +164,8 @@ export class SupervisedDevice {
   }
 
   /**
-   * Sets the condition; no fault means ready. Only changes are reported, not every retry, and "gone" and
-   * "absent" count as the same.
+   * Sets the device's condition; no fault means ready. Listeners are told only about changes, not about every
+   * retry. The faults "gone" and "absent" count as the same condition.
    */
   #setCondition(fault?: DeviceFault): void {
     if (this.#closed) return;

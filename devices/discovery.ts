@@ -74,14 +74,14 @@ export interface UnusedDevice {
   readonly port?: string;
 }
 
-/** A planned device, with the path that its port currently resolves to. */
+/** A device from the settings, with the path that its port currently resolves to. */
 export interface PlacedDevice extends PlannedDevice {
   readonly at?: string;
 }
 
 /**
- * Lists the plugged-in devices of one transport that could be a reader or a keypad and that match no planned
- * device.
+ * Lists the plugged-in devices of one connection type that could be a card reader or a keypad, and that match
+ * no device in the settings.
  */
 export function findUnusedDevices(
   found: readonly (FoundPort & { readonly keyboard?: boolean })[],
@@ -143,8 +143,8 @@ export function findMatchingPcscReaders(
 }
 
 /**
- * Lists the PC/SC readers that match no planned device. Many have no serial number, so two of the same model
- * are listed with their USB sockets.
+ * Lists the PC/SC readers that match no device in the settings. Many readers have no serial number, so two of
+ * the same model are listed with their USB sockets.
  */
 export function findUnusedPcscReaders(
   found: readonly FoundPcscReader[],

@@ -130,7 +130,10 @@ export const quietMs = 100;
 /** After this long, input is accepted even if the device never pauses. */
 export const maxSettleMs = 2_000;
 
-/** Returns a function that says, for each report, whether the settling time is over. */
+/**
+ * Returns a function to call for each HID report. It says whether the time after opening in which input is
+ * dropped is over.
+ */
 export function createSettlingCheck(timers: Timers): () => boolean {
   const openedAt = timers.monotonic();
   let lastReportAt = openedAt;

@@ -4,7 +4,7 @@ import type { DeviceSettings, Driver, PreparedDriver } from "./contract.ts";
 import { listDrivers } from "./registry.ts";
 import { stableNamesFolder } from "./transport/port-path.ts";
 
-/** One device under its name on this box, such as hall/serial-line. */
+/** A configured device, with the name that it has on this box, such as hall/serial-line. */
 export interface NamedDevice {
   readonly name: string;
   readonly settings: DeviceSettings;
@@ -81,8 +81,8 @@ const isNetworked = ({ over }: Driver): boolean => over === "network" || over ==
 const hasCable = (driver: Driver): boolean => driver.over !== "hand" && !isNetworked(driver);
 
 /**
- * Says whether two settings could mean the same hardware. Such devices would be assigned in whatever order
- * they answer.
+ * Says whether the settings of two devices could match the same piece of hardware. Which device got which
+ * hardware would then depend on the order in which the hardware answers.
  */
 function sameHardware(a: DeviceSettings, b: DeviceSettings): boolean {
   if (a.address !== undefined || b.address !== undefined) return a.address === b.address;

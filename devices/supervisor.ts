@@ -29,13 +29,13 @@ import { resolveDevicePath } from "./transport/port-path.ts";
 import { loadSerial, type Serial } from "./transport/serial.ts";
 
 /**
- * Callbacks for input, with the device's name. Card numbers and keys are for the terminal alone: never log
- * them.
+ * Callbacks for input from devices; each receives the device's name. Card numbers and key presses must go
+ * only to the terminal: never log them.
  */
 export interface DeviceEvents {
   /**
-   * Offers a reader's raw text before it is converted to a number. Return true to consume it, as is done
-   * while the reader's profile is being learnt.
+   * Offers a card reader's raw text before it is converted to a card number. Return true to consume the text,
+   * as the box does while it is learning the reader's profile.
    */
   text?(device: string, text: string): boolean;
   /** Reports a card. Resolves when the terminal has handled it. */
@@ -86,8 +86,8 @@ export interface Devices {
 }
 
 /**
- * Builds a device's payment reports. Only the receiver for the device's own kind is created; the others throw
- * if called.
+ * Builds the callbacks through which a device reports payments. Only those for the device's own kind of
+ * payment work; the others throw if called.
  */
 function buildPaymentReports(
   { name, driver: { kind } }: PlannedDevice,
@@ -220,8 +220,8 @@ async function handleReaderText(
 }
 
 /**
- * Native libraries, loaded by the first device that needs one; a failed loading is tried again with the
- * device.
+ * Returns the transports that use native libraries. Each library is loaded when a device first needs it. If
+ * loading fails, it is tried again when that device is retried.
  */
 function nativeTransports(
   timers: Timers,

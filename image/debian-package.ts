@@ -61,8 +61,8 @@ async function listProductPackages(): Promise<readonly string[]> {
   const lock = JSON.parse(await readFile(join(project, "node_modules/.package-lock.json"), "utf8")) as {
     readonly packages: Readonly<Record<string, LockedPackage>>;
   };
-  // A checkout works without the optional card reader libraries, but a box could never install a missing one,
-  // so require them all.
+  // The card reader libraries are optional in a checkout. The Debian package requires them all, because a box
+  // could never install a missing one later.
   const missing = Object.keys(about.optionalDependencies).filter(
     (name) => !name.startsWith("node-linux-") && lock.packages[`node_modules/${name}`] === undefined,
   );

@@ -92,8 +92,8 @@ async function buildOwnPackage(): Promise<string> {
 }
 
 /**
- * Loads or creates the key that signs updates. Boxes trust whoever holds the private key, and without it no
- * box of this image can be updated.
+ * Loads or creates the key that signs updates. Boxes trust any update signed with the private key. If that
+ * key is lost, boxes installed from this image can never be updated.
  */
 async function loadSigningKey(): Promise<ReturnType<typeof createPrivateKey>> {
   const file = values.key ?? join(work, "update-key.pem");

@@ -72,8 +72,8 @@ export async function bundleProgram(
     await bundle.close();
   };
   await write({ main: join(root, entry), ...others });
-  // Bundle the helpers separately, or shared chunks would make the daemon's start read more files. Sort them,
-  // because they are found in a different order each time.
+  // Bundle the worker threads and helper programs separately from the daemon: shared chunks would make the
+  // daemon read more files at startup. Sort them, because each build discovers them in a different order.
   await write(Object.fromEntries([...helpers].sort()));
   for (const file of readdirSync(folder)) escapeNonAscii(join(folder, file));
   return join(folder, "main.js");

@@ -1,5 +1,5 @@
-// Provides the compiled parts of a package: this checkout's own or, for the other processor, the same
-// versions installed under `.image/`.
+// Provides the processor-specific binaries for Quoin's Debian package. For this machine's processor they come
+// from the checkout. For the other processor, the same versions are installed under `.image/`.
 import { execFileSync } from "node:child_process";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
-// Vite plugin that splits each translation catalogue per app: the texts of the first view load with the page,
-// and the rest right after.
+// Vite plugin that splits each language's translations per app. The texts that the app's first screen needs
+// load with the page, and the rest load right after.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Plugin } from "vite";
@@ -27,8 +27,9 @@ export function catalogueParts(): Plugin {
 }
 
 /**
- * Returns the translation keys of one app (admin, portal or kiosk). `first` are those in its statically
- * imported sources; `rest` are all others under the top-level prefixes that it uses.
+ * Returns the translation keys of one app (admin, portal or kiosk). `first` holds the keys named in the app's
+ * statically imported source files. `rest` holds all other keys under the top-level key prefixes that the app
+ * uses.
  */
 export function splitCatalogueKeys(app: string): {
   readonly first: readonly string[];

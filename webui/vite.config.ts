@@ -24,8 +24,8 @@ const firstViewChunk = { name: "first", tags: ["$initial" as const], priority: 1
 const commonChunk = { name: "common", minShareCount: 2 };
 
 /**
- * Returns the build config of one page. Pages are built separately, because a joint build makes a chunk per
- * combination of importers, about ninety per page.
+ * Returns the build config of one page. Pages are built separately, because a joint build creates a chunk for
+ * each combination of modules that import shared code, about ninety chunks per page.
  */
 export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   configFile: false,

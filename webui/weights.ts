@@ -52,7 +52,8 @@ function measureWeight(face: string, entry: Chunk, chunks: ReadonlyMap<string, C
     for (const name of chunk.imports) include(chunks.get(name));
   };
   include(entry);
-  // Every page also loads its first-view translations. Count the French ones, which are longer.
+  // Every page also loads the translations for its first screen. Count the French ones, which are longer than
+  // the English.
   const isFirstCatalogue = (chunk: Chunk | undefined): boolean =>
     chunk?.facadeModuleId?.endsWith(`words/fr.ts?first=${face}`) ?? false;
   const catalogueChunk = [...chunks.values()].find(isFirstCatalogue);

@@ -1,5 +1,6 @@
-// Checks that the ledger ends at the accounts' current balances. A lost or outdated ledger still has a valid
-// hash chain, so only this comparison shows that rows are missing.
+// Checks that the last balance of each account in the ledger equals that account's current balance in the
+// state. A ledger that is empty or outdated still has a valid hash chain, so only this comparison reveals
+// missing rows.
 import type { Account } from "../domain/account.ts";
 import type { AccountId } from "../domain/ids.ts";
 import { isMoneyRow, type Row } from "../domain/ledger.ts";
@@ -47,8 +48,9 @@ function* rowsSinceVerification(
 }
 
 /**
- * Describes the first account that differs from the ledger, or returns undefined if all match. `newerRows`
- * are applied on top of the positions in `ends`; rows already counted there are skipped.
+ * Describes the first account that differs from the ledger, or returns undefined if all match. `ends` holds
+ * each account's row counter and balance according to the ledger. `newerRows` are added to these, except for
+ * rows that `ends` already includes.
  */
 export function findAccountMismatch(
   accounts: Iterable<Account>,
@@ -60,7 +62,8 @@ export function findAccountMismatch(
     advancedPositions.get(account) ?? ends.get(account) ?? { n: 0, balance: 0 };
   for (const row of newerRows) {
     for (const { account, n, balance } of isMoneyRow(row) ? row.legs : []) {
-      // Only the next row in an account's sequence advances its position, so a missing row is still detected.
+      // Apply a ledger row only if its number is the next one for this account, so that a missing row is
+      // still detected.
       if (n !== undefined && balance !== undefined && n === endOf(account).n + 1)
         advancedPositions.set(account, { n, balance });
     }

@@ -31,8 +31,8 @@ export function listAlerts(books: BooksFile, query: AlertQuery, limit: number): 
 /** Sums the alerts of a period by device. Alerts that are still active count up to `now`. */
 export function sumDeviceAlerts(books: BooksFile, query: AlertQuery, now: number): DeviceAlertSums {
   const coverage = readCoverage(books, query);
-  // With `upTo`, active alerts count up to that row's time instead of `now`, so every box returns the same
-  // sums.
+  // If the query ends at a given ledger row (`upTo`), count active alerts up to that row's time instead of
+  // `now`. Every box then returns the same sums.
   const to = Math.min(query.to, query.upTo === undefined ? now : coverage.at);
   const period = { from: query.from, to };
   const found = readAlerts(books, query, coverage.upTo);
@@ -97,8 +97,8 @@ function readCoverage(books: BooksFile, { upTo = Number.MAX_SAFE_INTEGER }: Aler
   const selectOne = (sql: string): Record<string, unknown> | undefined =>
     books.guard(() => books.database.prepare(sql).get(upTo));
   const last = selectOne("SELECT seq, at FROM row WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
-  // Alerts have been recorded for as long as job reports, so the earliest of either marks the start of
-  // coverage.
+  // Alerts and per-job report data were introduced together. So the earliest of either shows since when
+  // alerts have been recorded.
   const times = [
     selectOne("SELECT at FROM job_report WHERE seq <= ? ORDER BY seq LIMIT 1")?.["at"],
     selectOne("SELECT since AS at FROM alert WHERE began <= ? ORDER BY began LIMIT 1")?.["at"],

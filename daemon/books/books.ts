@@ -20,8 +20,8 @@ import { beginAlertSql, endAlertSql, insertReportSql, prepareReports, prepareSch
 import { parseSealedRow, serializeSealedRow, unsealRowTitle } from "./sealed-rows.ts";
 
 /**
- * How far the store's outbox has been copied into the ledger. Revisions are comparable only within one
- * incarnation of the store.
+ * How far the store's outbox has been copied into the ledger. Revision numbers are comparable only within one
+ * incarnation of the store; a restore or recovery starts a new one.
  */
 export interface CopyPosition {
   readonly incarnation: string;
@@ -33,7 +33,10 @@ export class BooksFile {
   readonly #file: string;
   /** Encrypts and decrypts job titles with the key of the data directory that holds this file. */
   readonly #titles: TitleSeal;
-  /** Selects an action's rows by id prefix. Prepared once because it runs for every command. */
+  /**
+   * Selects the ledger rows that one action wrote, by the prefix of their ids. Prepared once because it runs
+   * for every command.
+   */
   readonly byAct: StatementSync;
   readonly #insertRow: StatementSync;
   readonly #insertLeg: StatementSync;
@@ -44,7 +47,10 @@ export class BooksFile {
   #seq = 0;
   #hash: Uint8Array = initialChainHash;
   #isSalted = false;
-  /** Cached copy position. It is read before every command, and this object is its only writer. */
+  /**
+   * Caches how far the outbox has been copied into the ledger. The value is read before every command, and
+   * only this object writes it.
+   */
   #copyPosition: CopyPosition | undefined;
 
   /** Throws the Fault data-damaged, with a readable message, if the file is damaged. */
@@ -120,8 +126,8 @@ export class BooksFile {
   }
 
   /**
-   * Whether the last row is salted, i.e. the chain covers hashes of its personal fields. If so, all later
-   * rows are salted too.
+   * Whether the last ledger row is salted, meaning that the hash chain covers hashes of its personal fields
+   * instead of their text. If so, all later rows are salted too.
    */
   get isSalted(): boolean {
     return this.#isSalted;
@@ -166,9 +172,9 @@ export class BooksFile {
   }
 
   /**
-   * Deletes the fields returned by `due` from rows `first` to `last`, keeping their hashes, and returns the
-   * number of rows changed. Unsalted rows and rows that cannot be decrypted are skipped. The old text stays
-   * in the write-ahead log until {@link emptyLog}.
+   * Deletes personal fields from ledger rows `first` to `last`; `due` says which fields for each row. The
+   * fields' hashes are kept. Returns the number of rows changed. Unsalted rows and rows that cannot be
+   * decrypted are skipped. The old text stays in the write-ahead log until {@link emptyLog}.
    */
   deleteDue(
     first: number,
@@ -226,8 +232,8 @@ export class BooksFile {
   #insert(input: Row): void {
     if (hasReservedFields(input))
       throw this.#createDamageFault(`row ${input.id} has a field that no row has`);
-    // Copying a store can reorder its outbox, so an unsalted row may follow a salted one. Salt it, so that
-    // every row after the first salted one is salted.
+    // Every ledger row after the first salted one must be salted. An unsalted row can still arrive later,
+    // because copying a store may reorder its outbox, so add a salt to it here.
     const row = this.#isSalted && !isSalted(input) ? addDerivedSalt(input, toCanonicalJson(input)) : input;
     const json = toCanonicalJson(row);
     const seq = this.#seq + 1;

@@ -16,7 +16,10 @@ export interface Takings {
   readonly paidIn: number;
 }
 
-/** Lists the paper use that job rows record for these printers after `from` (ms since 1970), oldest first. */
+/**
+ * Lists the paper that jobs used on these printers after `from` (ms since 1970), according to the ledger,
+ * oldest first.
+ */
 export function listPrintedPaper(
   books: BooksFile,
   printers: readonly string[],

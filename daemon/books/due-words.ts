@@ -8,7 +8,10 @@ import { daysAgo, type Retention } from "../domain/retention.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { PersonalField } from "./personal-words.ts";
 
-/** Allowed clock skew between the box that created a user id and the box that wrote the user's first row. */
+/**
+ * Allowed clock difference between the box that created a user's id and the box that wrote the first ledger
+ * row about that user.
+ */
 export const maxClockSkewMs = 10 * 60_000;
 
 /**
@@ -57,7 +60,10 @@ const maxPhraseWords = 3;
 /** Looks up erased users by id, login or name. */
 export class ErasedPeople {
   readonly #byId = new Map<UserId, number>();
-  /** Maps a salt, then the hash of a login or name, to the periods in which an erased user had it. */
+  /**
+   * The periods in which a login or name belonged to a user who has since been erased. Keyed first by salt,
+   * then by the salted hash of the login or name.
+   */
   readonly #marks = new Map<string, Map<string, readonly Span[]>>();
   readonly #cache = new Map<string, readonly Span[]>();
 
@@ -131,8 +137,8 @@ export function findFieldsDueForDeletion(
   if ("title" in row && isOlder("titles")) add("title");
   if (isOlder(row.kind === "audit" ? "log" : isPosted(row) ? "money" : "history"))
     add("by", "login", "named", "title", "reason", "subject", "detail", "stopper");
-  // If the row has a user id, match on the id and not on its login, which may have belonged to someone else
-  // before or since.
+  // If the ledger row has a user id, identify its user by that id and not by the login. The same login may
+  // have belonged to someone else earlier or later.
   const ownLogin = "user" in row && row.user !== undefined && "login" in row ? row.login : undefined;
   if ("user" in row && erased.has(row.user, row.at)) {
     add("login", "named", "title", "reason");

@@ -1,4 +1,5 @@
-// Opens the ledger, the permanent record of all rows. Only the Keeper writes to it.
+// Opens the ledger, the permanent record of jobs, money movements and other events. Only the `Keeper` class
+// writes to it.
 import type { AccountId, BoxId, CommandId, JobId, PaymentId, RowId, TillName } from "../domain/ids.ts";
 import type { JobRow, MoneyRow, Row, TillRow } from "../domain/ledger.ts";
 import { BooksFile } from "./books.ts";
@@ -77,7 +78,10 @@ export interface Books {
   statement(account: AccountId, options: StatementOptions): readonly MoneyRow[];
   /** Returns a till's rows, newest first. */
   tillRows(till: TillName, query: TillRowsQuery): readonly (MoneyRow | TillRow)[];
-  /** Returns the range of rows in a year's archive; `from` is inclusive, `to` exclusive. */
+  /**
+   * Returns the range of ledger rows that belong in a year's archive. The year starts at `from` (inclusive)
+   * and ends at `to` (exclusive).
+   */
   archive(from: number, to: number, year: string): ArchiveSpan;
   archiveRows(first: number, last: number): Iterable<ArchiveRow>;
   balances(): readonly AccountSum[];

@@ -26,8 +26,8 @@ export interface KeeperOptions {
   readonly books: BooksFile;
   readonly outbox: Outbox;
   /**
-   * The store's current incarnation. Revisions from another incarnation cannot be compared with its
-   * revisions.
+   * Id of the store's current incarnation, which changes with a restore or recovery. Revision numbers from
+   * different incarnations cannot be compared.
    */
   readonly incarnation: string;
   readonly clock: Clock;
@@ -37,13 +37,14 @@ export interface KeeperOptions {
 /** Rows per SQLite transaction: about 20 ms on the main thread, and one disk flush. */
 const rowsPerTransaction = 1_000;
 /**
- * Minimum delay for batching rows, which saves one blocking disk flush per row. The rows are already durable
- * in the outbox, and no user opens a statement this quickly.
+ * Minimum time to collect ledger rows into one batch, which avoids a blocking disk flush for each row. The
+ * delay is harmless: the rows are already durable in the outbox, and no user opens an account statement this
+ * quickly.
  */
 const minBatchDelayMs = 50;
 /**
- * Under load the batching delay grows to four times the last run's duration, up to half a second, because
- * every run costs a flush and an outbox scan.
+ * Under load, the delay between batches grows to four times as long as the last copy into the ledger took, up
+ * to half a second. Each copy costs a disk flush and a scan of the outbox.
  */
 const batchDelayFactor = 4;
 const maxBatchDelayMs = 500;
@@ -129,7 +130,10 @@ export class Keeper {
     while (this.#running) await this.#running;
   }
 
-  /** Schedules a copy run, unless a timer (including a retry timer) is already pending. */
+  /**
+   * Schedules the next copy from the outbox to the ledger, unless a timer (including a retry timer) is
+   * already pending.
+   */
   #wakeAfter(ms: number): void {
     if (this.#closed || this.#cancelTimer !== undefined) return;
     this.#cancelTimer = this.#options.clock.after(ms, () => this.wake());
@@ -174,8 +178,8 @@ export class Keeper {
         { incarnation, revision: last.revision },
       );
       for (const listener of this.#listeners) listener(last.revision);
-      // The rows are now in the ledger. After a crash before the trim, the next run skips them as duplicates
-      // and trims them.
+      // The rows are now in the ledger, so remove them from the outbox. If the box crashes first, the next
+      // copy skips them as duplicates and removes them then.
       await outbox.trimRows(rows);
       if (this.#closed) return;
     }

@@ -37,15 +37,15 @@ export interface LedgerReader
     > {
   readonly rowCount: number;
   /**
-   * Calls a listener once the ledger holds the rows up to a revision, shortly after the state does. Returns a
-   * function that unsubscribes.
+   * Calls a listener whenever the ledger has received all rows up to a store revision, which is shortly after
+   * that revision is committed. Returns a function that unsubscribes.
    */
   readonly follow: Keeper["follow"];
   /** One JSON row a line, oldest first. */
   dump(): Iterable<string>;
   readonly verify: Verifier["run"];
   readonly mistakes: BookReview["mistakes"];
-  /** VAT that a correcting entry added to a row. */
+  /** Returns the VAT that later corrections added to a ledger row. */
   correctedVat(row: RowId): readonly Vat[];
   /** The verification under way, and the result of the last. */
   verification(): {
@@ -79,7 +79,7 @@ export interface OpenLedger {
   readonly books: Books;
   readonly keeper: Keeper;
   readonly verifier: Verifier;
-  /** The worker thread that serves lists. */
+  /** The worker thread that runs ledger searches for list pages, as opposed to reports. */
   readonly reading: ThreadedReader;
 }
 

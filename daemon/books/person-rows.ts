@@ -10,8 +10,8 @@ import { maxClockSkewMs } from "./due-words.ts";
 const maxRows = 50_000;
 
 /**
- * Lists the rows about a user, oldest first. Audit rows are matched by `logins`, but only since the user was
- * created, because another user may have had a login before.
+ * Lists the ledger rows about a user, oldest first. Audit rows are matched by `logins`, but only from the
+ * user's creation on, because another user may have had the same login earlier.
  */
 export function listPersonRows(books: BooksFile, user: UserId, logins: readonly string[]): Row[] {
   const selectOwnRows = (kind: string): string =>
@@ -36,8 +36,8 @@ export interface FormerPerson {
 }
 
 /**
- * Finds the last user whose money moved under this login. Returns undefined if there is none or their names
- * were deleted.
+ * Finds the most recent user who had this login, according to the ledger's money rows. Returns undefined if
+ * there is none, or if that user's names were deleted from the ledger.
  */
 export function findFormerPerson(books: BooksFile, login: string): FormerPerson | undefined {
   const found = books.guard(() =>

@@ -74,8 +74,8 @@ export function toHashedForm(row: KeptRow): unknown {
 }
 
 /**
- * Returns a field's salt and value, which together prove that the row's hash covers the value. Undefined if
- * the field is empty or the row unsalted.
+ * Returns the salt and value of one personal field of a ledger row. Together they prove that the row's hash
+ * was computed from this value. Returns undefined if the field is empty or the row has no salt.
  */
 export function getFieldProof(
   row: KeptRow,
@@ -117,8 +117,9 @@ export function withoutPersonalFields(row: KeptRow, fields: readonly PersonalFie
 }
 
 /**
- * Salts an unsalted row that follows a salted one. The salt is derived from the row's text so that all boxes
- * agree; anyone with that text can therefore test guesses at a deleted value.
+ * Adds a salt to a ledger row that has none but follows a salted row. The salt is derived from the row's
+ * text, so that all boxes compute the same one. The drawback is that anyone who has that text can test
+ * guesses at a deleted value.
  */
 export const addDerivedSalt = (row: Row, json: string): Row => ({
   ...row,
@@ -126,14 +127,15 @@ export const addDerivedSalt = (row: Row, json: string): Row => ({
 });
 
 /**
- * Whether an incoming row has a `words` or `sealed` field. These are reserved for hashes and encrypted data,
- * so such a row could pass for another one.
+ * Whether an incoming ledger row has a `words` or `sealed` field. These names are reserved for hashes and
+ * encrypted data, so a row that used them could pass for a different row.
  */
 export const hasReservedFields = (row: object): boolean => "words" in row || "sealed" in row;
 
 /**
- * Hashes the login in an API action id (`http.LOGIN.KEY`). The key stays readable so that callers can find
- * the row, unless it contains a name from the row.
+ * Replaces the login in an API action id (`http.LOGIN.KEY`) with its hash. KEY, the idempotency key, stays
+ * readable so that callers can find the ledger row. If KEY contains a name that occurs in the row, it is
+ * hashed too.
  */
 export function anonymizeActionId(actionId: string, row: object): string {
   const at = actionId.lastIndexOf(".");
@@ -147,8 +149,8 @@ export function anonymizeActionId(actionId: string, row: object): string {
 }
 
 /**
- * Returns the ids under which an action's rows may be stored: login hashed, login and key hashed, and plain
- * (before feature level 2).
+ * Returns the three ids under which an action's ledger rows may be stored: with the login hashed, with login
+ * and idempotency key hashed, and unhashed (before feature level 2).
  */
 export const listStoredActionIds = (actionId: string): readonly string[] => [
   ...new Set([

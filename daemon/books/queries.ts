@@ -106,7 +106,10 @@ export function findArchiveSpan(books: BooksFile, from: number, to: number, year
   };
 }
 
-/** A row in the form that is hashed. For till rows, `who` holds the salt and the cashier's name. */
+/**
+ * A ledger row in the form that the hash chain covers. For a till's row, `who` holds the cashier's name and
+ * the salt of that name.
+ */
 export interface ArchiveRow {
   readonly seq: number;
   readonly hash: string;
@@ -152,7 +155,10 @@ export function readChainHash(books: BooksFile, seq: number): string | undefined
   return row && Buffer.from(row.hash as Uint8Array).toString("hex");
 }
 
-/** Returns an account's rows, newest first. The legs on the user's account carry the running balance. */
+/**
+ * Returns the ledger rows of an account, newest first. In each row, the leg (debit or credit) on the user's
+ * account carries the running balance.
+ */
 export function readStatement(
   books: BooksFile,
   account: AccountId,
@@ -230,7 +236,10 @@ export function sumBalances(books: BooksFile): AccountSum[] {
   }));
 }
 
-/** SQL list of the ids of the rows that would close a job's review: its refund and its approval. */
+/**
+ * SQL list of the ids that a job's refund row and approval row would have in the ledger. If either row
+ * exists, the job no longer awaits review.
+ */
 const reviewClosingIds = [
   `'${refundCommandId("" as ReservationId)}' || row.reservation`,
   `'${chargeApprovalId("" as JobId)}' || json_extract(row.json, '$.job')`,
@@ -247,7 +256,9 @@ export interface EndedJobsQuery {
   readonly users?: readonly UserId[];
   /** Only jobs whose report attributes match all of these. */
   readonly facts?: JobFacts;
-  /** Only jobs with a saving of this cause, or of any cause. */
+  /**
+   * Only jobs that recorded a saving with this cause. The filter can also ask for a saving with any cause.
+   */
   readonly saved?: SavingFilter;
   /** Only jobs that still await an administrator's review. */
   readonly review?: boolean;
@@ -416,8 +427,9 @@ export function findJobsByNumber(books: BooksFile, box: BoxId, number: number): 
  * Returns an action's rows in order. Empty if the action never happened or its rows are still in the outbox.
  */
 export function findActionRows(books: BooksFile, act: string): Row[] {
-  // Row ids are `<action>/<index>`, and "0" is the character after "/". The statement accepts only a numeric
-  // index, so action `a` does not match the rows of action `a/b`.
+  // Ledger row ids have the form `<action>/<index>`. "0" is the character after "/", so this range holds all
+  // ids that start with `<action>/`. The SQL statement also requires a numeric index, so that action `a` does
+  // not match the rows of action `a/b`.
   const found = books.guard(() => books.byAct.all(`${act}/`, `${act}0`, act.length + 2));
   return found.map(({ json }) => books.row(json));
 }
@@ -432,8 +444,8 @@ export function findCommand(books: BooksFile, id: CommandId): Row[] {
 }
 
 /**
- * Returns the box's highest job number within the last `recentJobs` job rows. A job with a higher number
- * cannot have ended much earlier than those.
+ * Returns the highest job number that this box issued among the ledger's last `recentJobs` jobs. Older jobs
+ * need not be searched, because numbers increase and the highest belongs to a job that ended recently.
  */
 export function findHighestJobNumber(books: BooksFile, box: BoxId, recentJobs: number): number {
   const found = books.guard(() =>

@@ -33,8 +33,8 @@ import {
 } from "./reports.ts";
 
 /**
- * Keys of the cached sums: the job report keys, plus the total of all jobs, jobs without report data, and
- * money transactions.
+ * What the cached sums are grouped by: any grouping of a job report, the total of all jobs, jobs without
+ * report data, or money transactions.
  */
 type CacheKey = ReportKey | "total" | "unknown" | "transaction";
 
@@ -196,9 +196,10 @@ export class ReportSumsFile {
   }
 
   /**
-   * Fills the table `part` with cached sums of whole months, then adds or subtracts ledger rows to fit the
-   * period's exact ends. This reads at most half a month at each end, and only a few hours if the period
-   * starts with a local month. Without `key`, only ledger rows are used.
+   * Fills the table `part` with the sums of a period. Starts from the cached sums of whole months, then adds
+   * or subtracts single ledger rows to match the period's exact start and end. That reads at most half a
+   * month of rows at each end, and only a few hours' worth if the period starts on the first of a month in
+   * local time. Without `key`, the cache is not used.
    */
   #fillPart(
     key: CacheKey | undefined,
@@ -268,8 +269,8 @@ export class ReportSumsFile {
   }
 
   /**
-   * Returns the last row counted in the cache. Clears the cache if that row's hash differs, as it may in a
-   * ledger restored from a backup or another box.
+   * Returns the last ledger row that the cached sums include. Clears the cache if that row now has a
+   * different hash, as it may after the ledger was restored from a backup or another box.
    */
   #readLastCountedRow(): number {
     const { database } = this.#books;
@@ -304,7 +305,10 @@ const nearestMonth = (at: number): number => {
   return at - startOfMonth(month) <= startOfMonth(month + 1) - at ? month : month + 1;
 };
 
-/** Span number of the first quarter, chosen so that quarter numbers never collide with month numbers. */
+/**
+ * Cached sums are stored under a span number, which stands for a month or a quarter. Quarters are numbered
+ * from here, so that they never collide with months.
+ */
 const firstQuarter = 1_000_000;
 const quarterOf = (month: number): number => firstQuarter + Math.floor(month / 3);
 

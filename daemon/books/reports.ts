@@ -27,7 +27,10 @@ export const sumFields = Object.keys(noSums) as readonly (keyof ReportSums)[];
 export const sumColumnsSql = sumFields.map((field) => `coalesce(sum(${field}), 0) AS ${field}`).join(", ");
 
 const buildA4SidesSql = (place: number): string => `coalesce(json_extract(sizes, '$.a4[${place}]'), 0)`;
-/** SQL for a job's saving of one cause. Most jobs save nothing, so '{}' is not parsed. */
+/**
+ * Builds the SQL for what a job saved through one cause, as an amount or in sheets. Most jobs save nothing,
+ * so the empty JSON '{}' is not parsed.
+ */
 const buildSavingSql = (cause: SavingCause, part: "amount" | "sheets" = "amount"): string =>
   `iif(saved = '{}', 0, coalesce(json_extract(saved, '$."${cause}".${part}'), 0))`;
 /**
@@ -47,8 +50,8 @@ const buildPaperOnlySql = (sides: string): string => `iif(service IN ('scan', 'f
 const joinJobOfChargeSql = `LEFT JOIN row AS job ON job.id = 'job.' || json_extract(charge.json, '$.job') || '/0'
   LEFT JOIN job_report ON job_report.seq = job.seq`;
 /**
- * SQL condition: the job's row already includes this charge. False for an order finished after a jam, or a
- * second print at a cut-off box.
+ * SQL condition: this charge is already included in the ledger row of its job. That is not so for a
+ * print-room order finished after a jam, or for a second print of the job at a box that was cut off.
  */
 const isInJobRow =
   "coalesce(job.reservation IS charge.reservation AND json_extract(job.json, '$.charged') > 0, 0)";
@@ -59,8 +62,9 @@ const chargeColumnsSql = `${buildChargeFieldSql("user")}, printer, ${buildCharge
   coalesce(groups, '[]'), 0, 0, 0, 0, 0, 0, 0, 0`;
 
 /**
- * Builds the SQL table `facts`: the period's jobs, refunds, and charges not included in a job's row. A refund
- * counts at its own date, under its charge's department and activity.
+ * Builds the SQL table `facts`, which holds the period's jobs, its refunds, and the charges that no job's
+ * ledger row includes. A refund counts on the date of the refund, under the department and activity of the
+ * original charge.
  */
 const buildFactsSql = (by: IndexColumn): string => `WITH facts AS (
   SELECT user, printer, department, activity, format, source, groups, mono + color > 0 AS jobs, ${buildPaperOnlySql("mono")} AS mono,
@@ -212,7 +216,10 @@ export const computeReport = (books: BooksFile, query: SumsQuery): ReportResult 
     };
   });
 
-/** Returns one page of lines, sorted by page count descending, and one sum for all the lines after it. */
+/**
+ * Returns one page of a report's lines, those with the most printed pages first, and one sum for all the
+ * remaining lines.
+ */
 function paginateLines(
   lines: readonly ReportLine[],
   { most: maxLines, skip = 0 }: Pick<SumsQuery, "most" | "skip">,

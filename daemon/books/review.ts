@@ -102,8 +102,9 @@ export class BookReview {
   }
 
   /**
-   * Returns the VAT rate that a rule's audit row set. If retention has deleted the row's text, use the rate
-   * of the next payment that records one reliably, or else the rate in the state.
+   * Returns the VAT rate that was set by the rule change in this audit row. The row's text may have been
+   * deleted after its retention period. Then the rate is taken from the next payment that records one
+   * reliably, or else from the state.
    */
   async #rateOfRule(seq: number, { subject, detail = "", at }: AuditRow): Promise<number | undefined> {
     if (subject === "print") return undefined;

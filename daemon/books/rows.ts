@@ -23,8 +23,9 @@ export function toCanonicalJson(value: unknown): string {
 export const initialChainHash: Uint8Array = new Uint8Array(32);
 
 /**
- * SHA-256 of the previous hash and the row's hashed text, so that changing, removing or inserting a row
- * breaks all later hashes. `json` is the whole row's text, used for unsalted rows.
+ * Computes a ledger row's chain hash: the SHA-256 of the previous row's hash and this row's text (see
+ * `toHashedText`). Changing, removing or inserting a row therefore breaks all later hashes. `json` is the
+ * row's full text, which is hashed if the row has no salt.
  */
 export const computeChainHash = (previousHash: Uint8Array, row: KeptRow, json: string): Uint8Array =>
   hash("sha256", Buffer.concat([previousHash, Buffer.from(toHashedText(row, json))]), "buffer");

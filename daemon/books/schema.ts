@@ -1,5 +1,5 @@
-// The ledger's SQLite schema. Each row is stored once as JSON; its legs are repeated in a table of their own
-// for sums and statements.
+// The ledger's SQLite schema. Each ledger row is stored once as JSON. Its legs (the amounts posted to each
+// account) are repeated in a separate table, for sums and account statements.
 import type { DatabaseSync } from "node:sqlite";
 import { Fault } from "../runtime/faults.ts";
 
@@ -33,8 +33,8 @@ const migrations: readonly string[] = [
      incarnation TEXT NOT NULL,
      revision INTEGER NOT NULL
    );`,
-  // Finds a reservation's earlier rows, to check that it is settled only once and ends only one job without
-  // keeping them all in memory.
+  // Index for finding the earlier ledger rows of a reservation. Verification uses it to check that a
+  // reservation is settled only once and ends only one job, without keeping all reservations in memory.
   "CREATE INDEX row_reservation ON row (reservation, kind) WHERE reservation IS NOT NULL;",
   // Indexes for ended jobs: by number, by user, and those for review.
   `CREATE INDEX row_job_number ON row (json_extract(json, '$.number'), seq) WHERE kind = 'job';
@@ -54,16 +54,16 @@ const migrations: readonly string[] = [
  */
 export const isOrderChargeSql = "kind = 'charge' AND substr(id, 1, 6) = 'order.'";
 /**
- * SQL condition for charges that their job's row may not include. Order charges are matched by id because
- * older versions did not flag them `standalone`.
+ * SQL condition for charges that may be missing from the ledger row of their job. Charges for print-room
+ * orders are matched by id, because older versions did not flag them `standalone`.
  */
 export const mayBeStandaloneChargeSql =
   "kind = 'charge' AND (substr(id, 1, 6) = 'order.' OR json_extract(json, '$.standalone'))";
 
 /**
- * Creates the report and alert tables; jobs from before feature level 2 have no report data. This is not a
- * numbered migration because, until that level is active, a box may roll back to a version that does not know
- * these tables.
+ * Creates the tables for reports and alerts. Jobs from before feature level 2 have no report data. This is
+ * not a numbered migration, because until that level is active a box may be rolled back to a version that
+ * does not know these tables.
  */
 export function prepareReports(database: DatabaseSync): void {
   database.exec(`CREATE TABLE IF NOT EXISTS job_report (

@@ -1,5 +1,5 @@
-// Encrypts the document title in rows stored on disk. The salts are encrypted with it, since they would allow
-// guessing the title from its hash.
+// Encrypts the document title in ledger rows on disk. The row's salts are encrypted along with the title,
+// because with them the title could be guessed from its hash.
 import type { TitleSeal } from "../runtime/title-seal.ts";
 import { isSalted, type KeptRow } from "./personal-words.ts";
 import { toCanonicalJson } from "./rows.ts";

@@ -27,8 +27,8 @@ interface Gap {
   readonly from: number;
   readonly to: number;
   /**
-   * The mistake to report, on the receipt after the gap. Undefined if that receipt itself records the skipped
-   * numbers.
+   * The mistake to report on the first receipt after the gap. Undefined if that receipt itself records that
+   * the numbers were skipped.
    */
   readonly mistake: BookMistake | undefined;
 }

@@ -96,7 +96,8 @@ export class VatReview {
   }
 
   /**
-   * Only online payments were ever written without their VAT, so only they fall back to the period's rate.
+   * If a payment records no VAT rate, use the rate in force at the time, but only for online payments. No
+   * other kind was ever written without its VAT.
    */
   #rateOf({ seq, row }: Entry): number | undefined {
     return row.vat?.permille ?? (row.means === "online" ? this.#rateAt(seq) : undefined);

@@ -22,11 +22,14 @@ export type Verification =
 /** Result of a verification. Its size depends on the number of accounts, not of rows. */
 export interface VerifiedBooks {
   readonly verdict: Verification;
-  /** Counters and balances of the users' accounts after the last row. */
+  /**
+   * For each user's account, the number of ledger rows posted to it and its balance, as of the last row
+   * verified.
+   */
   readonly ends: ReadonlyMap<AccountId, AccountPosition>;
 }
 
-/** An account's counter and balance after a row. */
+/** The number of ledger rows posted to an account so far, and the resulting balance. */
 export interface AccountPosition {
   readonly n: number;
   readonly balance: number;

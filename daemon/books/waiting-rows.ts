@@ -1,12 +1,13 @@
-// Restores the order of outbox rows when a store is copied. The copy starts new revisions, so the order by
-// revision is lost.
+// Restores the order of the ledger rows in the outbox when a store is copied. They are normally ordered by
+// revision, but the copy has new revision numbers.
 import type { AccountId } from "../domain/ids.ts";
 import { isMoneyRow, type Row } from "../domain/ledger.ts";
 import type { OutboxRow } from "../state/keys.ts";
 
 /**
- * Sorts rows by time, but keeps each account's rows in counter order, because rows from an offline journal
- * are booked later than their timestamp. Pass all the outbox rows.
+ * Sorts ledger rows by time, but keeps the rows of each account in the order of their sequence numbers. The
+ * two orders can differ, because a row from a cut-off box's journal is booked later than its timestamp. Pass
+ * all rows of the outbox.
  */
 export function sortInAccountOrder(waiting: readonly OutboxRow[]): readonly Row[] {
   const byTime = waiting.toSorted((a, b) => a.at - b.at || a.index - b.index);

@@ -9,9 +9,9 @@ import { keys, type Records } from "../state/keys.ts";
 import type { Engine } from "./engine.ts";
 
 /**
- * A consistent snapshot of state and ledger. The ledger is cut at the state's revision, because after a
- * restore a later row would collide with a new row of the same id. Rows not yet in the ledger are in the
- * state's outbox; rows in both are deduplicated by id.
+ * A consistent snapshot of state and ledger. It omits ledger rows that are newer than the state's revision,
+ * because after a restore they would collide with new rows of the same id. Rows not yet in the ledger are in
+ * the state's outbox. Rows that are in both are deduplicated by id.
  */
 export interface BackupSnapshot {
   /** How many ledger rows to include, counted from the first. */
@@ -48,8 +48,8 @@ export async function takeSnapshot(
     return { rows, journals: [], state: dumpStore(store, (await store.status()).revision) };
   }
   for (let waitedMs = 0; waitedMs < catchUpTimeoutMs; waitedMs += retryDelayMs) {
-    // Count the ledger's rows before reading the store. The check below then makes sure that no row was
-    // trimmed from the outbox that the ledger lacked.
+    // Count the ledger's rows before reading the store. The check below then makes sure that every row
+    // already removed from the outbox is among those counted.
     const { rows } = books;
     const copyPosition = books.file.readCopyPosition();
     const { revision, items } = await store.range(keys.trimmed, { limit: 1 });

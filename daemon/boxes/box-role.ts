@@ -33,7 +33,10 @@ export interface StoredRole {
   readonly role: "voter" | "observer";
   readonly node: string;
   readonly step?: Step;
-  /** The store incarnation that the step starts; for "observe", the one that has ended. */
+  /**
+   * The id of the store incarnation that `step` will start. For the step "observe", the id of the incarnation
+   * that has ended.
+   */
   readonly incarnation?: string;
   /** Who requested the step. */
   readonly by?: Actor;

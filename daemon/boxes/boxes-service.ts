@@ -130,7 +130,8 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
     },
 
     setRole: async (name, role, by) => {
-      // Wait for this box's own role change to be recorded: that request was answered before the restart.
+      // Wait until this box's own last change of role is recorded in the state. The request for that change
+      // was answered before the box restarted, so it may not be recorded yet.
       if (engine.role !== "alone") await waitForRole(parts, box, engine.role);
       const found = findMember(name);
       if (isRefusal(found)) return found;

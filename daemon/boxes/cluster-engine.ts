@@ -80,8 +80,8 @@ export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> 
   if (voter) {
     const relay = new Relay({
       store: voter.store,
-      // Relay the state and the outbox rows, which every box needs for its ledger, but not the idempotency
-      // records.
+      // Send observers the state, and the outbox rows that every box needs for its ledger. Leave out the
+      // records that detect repeated commands.
       shows: (key) => /^\/(q\/|k\/row\/|k\/trimmed$)/.test(key),
       isVoter: (node) => voters().includes(node),
       executor,
@@ -163,8 +163,8 @@ function createIdentityHolder(first: NodeIdentity, peers: Peers): Pick<ClusterAc
 }
 
 /**
- * Looks up a box's addresses and fingerprints in the state; the list from joining counts only for boxes
- * without a record there.
+ * Looks up a box's addresses and certificate fingerprints in the state. If the state has no record of that
+ * box, falls back to the details saved when this box joined the cluster.
  */
 const createBoxLookup =
   (replica: Pick<Replica, "get">, boxesFromJoin: readonly KnownBox[]) =>
@@ -256,7 +256,9 @@ function createNeighbours({ parts, peers, replica, executor, own, voter }: Clust
   });
 }
 
-/** A shorter loss of connection is taken for a leader election, not for being cut off. */
+/**
+ * A box counts as cut off after this long without a connection. A shorter loss may be just a leader election.
+ */
 const cutOffAfterMs = 3_000;
 
 function watchLink(

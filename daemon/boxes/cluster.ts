@@ -34,10 +34,13 @@ export interface Cluster {
   passOver(box: string, by: Actor): Promise<Refusal | undefined>;
   remove(box: string, reason: string, by: Actor): Promise<Refusal | undefined>;
   /**
-   * Frees the allowances and reservations of a box that is not expected back soon. `freed` is in
-   * ten-thousandths of the currency unit.
+   * Makes credit spendable again that is set aside or reserved for a box that is not expected back soon.
+   * `freed` is in ten-thousandths of the currency unit.
    */
   free(box: string, reason: string, by: Actor): Promise<{ readonly freed: number } | Refusal>;
-  /** Makes this voter continue without the others. `name` is the box's name, typed as a confirmation. */
+  /**
+   * Makes this voter continue as the cluster's only voter, without the other boxes. `name` is this box's
+   * name, which the administrator types as a confirmation.
+   */
   recover(name: string, by: Actor): Promise<Refusal | undefined>;
 }

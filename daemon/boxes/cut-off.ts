@@ -1,5 +1,5 @@
-// Keeps a cluster member working while it is cut off, by passing commands through `daemon/offline/`, which
-// decides what may be done alone.
+// Keeps a cluster member working while it cannot reach the cluster. Commands pass through `daemon/offline/`,
+// which decides which of them the box may carry out alone.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AmbiguousOutcome, type FollowedProjection, StoreUnavailable } from "../../cluster/index.ts";
@@ -46,8 +46,8 @@ export interface EngineAccess {
 
 interface LateCallbacks {
   /**
-   * Whether the job's document has left this box, or was handed to another box that has not reported the
-   * result yet.
+   * Whether the job's document is no longer on this box, or was handed to another box that has not yet
+   * reported whether it printed.
    */
   isAway: (job: JobId) => boolean;
   /** Total price of a user's held jobs. */
@@ -55,8 +55,8 @@ interface LateCallbacks {
 }
 
 /**
- * Opens access to the state: through the offline journal in a cluster or if a restore left a journal, and
- * directly otherwise.
+ * Opens access to the state. Commands go through the offline journal if this box is in a cluster, or if a
+ * restore left a journal behind. Otherwise they go directly to the store.
  */
 export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   const { data, box, engine, propose, decide, clock, shutdown, failed } = parts;
@@ -94,8 +94,8 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
 }
 
 /**
- * Exposes since when the box is cut off and why it has halted, and lets it be resumed. A box without a
- * journal is never cut off.
+ * Reports since when the box has been cut off from its cluster and why it has stopped printing, and lets
+ * printing be resumed. A box without an offline journal is never cut off.
  */
 export const createCutOffStatus = ({ offline }: Pick<EngineAccess, "offline">): CutOff =>
   offline
@@ -116,7 +116,8 @@ function toStoreFault(error: unknown): unknown {
 }
 
 /**
- * Requests allowances for users whose held jobs are stored on this box, since they are likely to print here.
+ * Asks the cluster to set credit aside for this box (allowances) for each user whose held jobs are stored
+ * here, since those users are likely to print here.
  */
 export function prefetchAllowances(
   { offline, late }: EngineAccess,

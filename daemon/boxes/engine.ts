@@ -34,7 +34,10 @@ export interface DecisionParts {
   readonly decide: Decide;
   /** ms since 1970. */
   readonly now: () => number;
-  /** Whether the local ledger has every row trimmed from the store. No command is decided until it does. */
+  /**
+   * Whether this box's ledger has every row that was already removed from the store's outbox. No command is
+   * decided until it does.
+   */
   readonly knowsPast?: () => boolean;
 }
 
@@ -61,7 +64,10 @@ export interface ClusterAccess {
   /** The `host:port` at which other boxes reach this one. */
   readonly address: string;
   readonly voters: () => readonly string[];
-  /** The status that this box reports to the others. Filled in as its components start. */
+  /**
+   * The status that this box reports to the other boxes. The fields are filled in as the box's components
+   * start.
+   */
   readonly own: { status: () => OwnStatus; mayStandIn: boolean; hasStrayed?: () => boolean };
 }
 
@@ -89,8 +95,8 @@ export interface Engine {
 }
 
 /**
- * Executes a command. `sessionToken` is the requesting browser's token, by which an observer proves who
- * asked; it is never stored.
+ * Executes a command. `sessionToken` is the requesting browser's token. A box that does not vote passes it on
+ * to prove which user asked. It is never stored.
  */
 export type Propose = (command: Command, sessionToken?: string) => Promise<DecidedOutcome<Outcome>>;
 

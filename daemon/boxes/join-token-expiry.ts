@@ -1,5 +1,5 @@
-// Expires join tokens with a monotonic timer, so that setting the wall clock back cannot revive them. Tokens
-// from before a restart have no timer and are ended at once.
+// Expires join tokens with a monotonic timer, so that setting the wall clock back cannot make them valid
+// again. Tokens from before a restart have no timer and are revoked at once.
 import type { Accounting } from "../accounting.ts";
 import { isJoinTokenValid, joinTokenMs } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";

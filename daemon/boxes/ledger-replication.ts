@@ -1,5 +1,6 @@
-// Replicates the ledger so that every box has all rows in the same order. Rows are trimmed from the outbox
-// once all voters have acknowledged them; a box that missed some first fetches them from a voter's ledger.
+// Replicates the ledger, so that every box has all ledger rows in the same order. A row is removed from the
+// store's outbox once all voters have confirmed that their ledgers hold it. A box that missed removed rows
+// first fetches them from a voter's ledger.
 import { type Peers, type Replica, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
 import type { CopyPosition } from "../books/books.ts";
@@ -27,11 +28,11 @@ export interface LedgerReplicationParts {
   readonly log: Log;
 }
 
-/** Interval between progress reports, each of which costs a commit. */
+/** Interval at which a voter reports how far its ledger has got. Each report costs a commit. */
 export const ackIntervalMs = 1_000;
 /**
- * Trimming stops waiting for a voter that is silent this long, provided two others have the rows. It fetches
- * them when it returns.
+ * If a voter is silent this long, ledger rows are removed from the outbox without its confirmation, provided
+ * that two other voters have them. The silent voter fetches the rows when it returns.
  */
 const silentVoterTimeoutMs = 24 * 60 * 60_000;
 const minLedgerCopies = 2;
@@ -40,7 +41,10 @@ const rowsPerTrim = 256;
 
 interface TransferHeader extends CopyPosition {
   readonly rows: number;
-  /** The sender's chain hash at the requester's last row, to check that both ledgers agree. */
+  /**
+   * The hash that the sending box's ledger has at the last row of the requesting box's ledger. It shows
+   * whether the two ledgers agree up to there.
+   */
   readonly hash?: string;
 }
 
@@ -53,8 +57,8 @@ export class LedgerReplication {
   #ackedRevision = 0;
   #fetching: Promise<void> | undefined;
   /**
-   * True if this ledger diverged from the cluster's, because it has rows from an incarnation that a recovery
-   * replaced.
+   * True if this box's ledger has diverged from the cluster's: it has rows that were lost when the cluster
+   * was recovered.
    */
   hasStrayed = false;
 
@@ -71,7 +75,8 @@ export class LedgerReplication {
   }
 
   /**
-   * The revision up to which this ledger has every row, or -1 if its position is from another incarnation.
+   * Returns the store revision up to which this box's ledger has every row. Returns -1 if the ledger's
+   * recorded position belongs to another incarnation of the store.
    */
   #getCopiedRevision(): number {
     const position = this.#parts.books.file.readCopyPosition();
@@ -83,16 +88,16 @@ export class LedgerReplication {
   }
 
   /**
-   * Whether this ledger has every row trimmed from the outbox. Only then can it be used to detect repeated
-   * commands (state/decide/repeat).
+   * Whether this box's ledger has every row that was already removed from the outbox. Only then can the
+   * ledger be used to detect repeated commands (state/decide/repeat).
    */
   isComplete(): boolean {
     return this.#hasFullScope && this.#getCopiedRevision() >= this.#getTrimmedRevision();
   }
 
   /**
-   * Whether the replica has the key scope of this box's role. A newly promoted voter starts with only the
-   * shared keys.
+   * Whether this box's copy of the state has all the store keys that its role needs. A newly promoted voter
+   * at first has only the keys that observers receive.
    */
   get #hasFullScope(): boolean {
     return this.#parts.replica.scope === (this.#parts.store ? "all" : "shared");
@@ -114,20 +119,22 @@ export class LedgerReplication {
   }
 
   async *#outbox(batchSize: number, pause: () => Promise<void>, after: () => number) {
-    // The outbox cannot be read until the replica has its full scope; the Keeper is notified then.
+    // The outbox cannot be read until this box's copy of the state has all the keys that its role needs. The
+    // Keeper is notified when it does.
     if (!this.#hasFullScope) return;
     for (let isComplete = false; !isComplete; ) {
       await this.complete();
       isComplete = true;
       for await (const rows of this.#parts.accounting.outbox(batchSize, pause, after())) {
-        // Rows may have been trimmed before the cluster waited for this box, so this batch could have gaps.
-        // If so, fetch them and start over.
+        // This batch could have gaps, because rows may have been removed from the outbox before the cluster
+        // began to wait for this box. If so, fetch the missing rows and start over.
         isComplete = this.isComplete();
         if (!isComplete) break;
         yield rows;
       }
     }
-    // No rows are pending, so advance the copy position to spare the other boxes waiting for this one.
+    // The outbox has no rows to copy, so record that the ledger is up to date. The other boxes then need not
+    // wait for this one.
     const { revision } = this.#parts.replica;
     if (this.#getCopiedRevision() < revision && this.isComplete() && this.#countPendingRows() === 0)
       this.#parts.books.file.append([], { incarnation: this.#incarnation, revision });
@@ -154,8 +161,8 @@ export class LedgerReplication {
   }
 
   /**
-   * On a voter, acknowledges how far this ledger has got. The executor also trims the rows that all voters
-   * have.
+   * On a voter, tells the cluster up to which revision this box's ledger is complete. If this box is the
+   * executor, it also removes from the outbox the rows that all voters have.
    */
   async tell(): Promise<void> {
     const { store, node, isExecutor } = this.#parts;
@@ -170,7 +177,10 @@ export class LedgerReplication {
     if (isExecutor()) await this.#trim(store);
   }
 
-  /** Whether the outbox still has rows up to this revision. If not, an acknowledgement is pointless. */
+  /**
+   * Whether the outbox still has ledger rows up to this revision. If not, there is no point in reporting that
+   * this box has copied them.
+   */
   #hasRowsUpTo(copiedRevision: number): boolean {
     for (const { revision } of this.#parts.replica.scan("/k/row/"))
       if (revision <= copiedRevision) return true;
@@ -195,7 +205,10 @@ export class LedgerReplication {
     }
   }
 
-  /** The lowest revision acknowledged by the voters that trimming waits for. */
+  /**
+   * Returns the revision up to which all voters have confirmed their ledgers, leaving out silent voters that
+   * are no longer waited for.
+   */
   allHave(): number {
     const { replica, voters, node, seenAt, clock } = this.#parts;
     const acks = voters().map((box) => ({
@@ -251,8 +264,8 @@ export class LedgerReplication {
   async #appendFetchedRows(lines: AsyncGenerator<string>, header: TransferHeader): Promise<void> {
     const { books, clock } = this.#parts;
     let rows: Row[] = [];
-    // Intermediate batches are stored with an empty incarnation, so that a partial transfer is not mistaken
-    // for a valid position.
+    // Store each batch before the last with an empty incarnation id. If the transfer breaks off, the ledger
+    // is then not mistaken for being complete up to some revision.
     const flush = async (upTo: CopyPosition): Promise<void> => {
       books.file.append(rows, upTo);
       rows = [];

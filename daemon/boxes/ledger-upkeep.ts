@@ -21,7 +21,8 @@ interface Parts {
   readonly log: Log;
   readonly shutdown: Shutdown;
   /**
-   * `isKnown` is set by this module. It tells whether this box's ledger has all rows trimmed from the outbox.
+   * This module sets `isKnown`. It tells whether this box's ledger has all rows that were already removed
+   * from the store's outbox.
    */
   readonly past: { isKnown: () => boolean };
 }

@@ -50,8 +50,8 @@ export interface MembershipChanges {
   removed(box: BoxRecord): Promise<undefined>;
   recover(by: Actor): Promise<Refusal | undefined>;
   /**
-   * Makes this box an observer after it finds that it lost its vote. `endedIncarnation` is the incarnation it
-   * voted in, if the cluster has moved to a new one.
+   * Makes this box an observer after it finds that it is no longer a voter. If the cluster has since moved to
+   * a new incarnation of the store, `endedIncarnation` is the id of the old one.
    */
   observe(endedIncarnation?: string): Promise<undefined>;
   /** Changes the role of this box, at a voter's request. */

@@ -9,7 +9,7 @@ export interface Health {
   /** The newest revision it has applied. */
   readonly revision: number;
   readonly version: string;
-  /** Entries of its journal that the ledger does not hold yet. */
+  /** Number of entries in that box's offline journal that are not in the ledger yet. */
   readonly undrained: number;
   /** Whether that box is currently the executor. */
   readonly executor: boolean;
@@ -17,7 +17,7 @@ export interface Health {
   readonly halt?: Halt | undefined;
   /** That box's clock, in ms since 1970. Older versions do not send it. */
   readonly at?: number;
-  /** Able and allowed to replace a lost voter. */
+  /** Whether that box is able and allowed to replace a lost voter. */
   readonly mayStandIn?: boolean;
   /** Earlier incarnations of the state, ended by a recovery (see Meta in state/keys). */
   readonly former?: readonly string[];
@@ -31,7 +31,7 @@ export interface NeighbourStatus {
   readonly health?: Health;
   /** How many revisions that box was behind this one at its last answer. */
   readonly behind?: number;
-  /** Time of its last answer, ms since 1970. */
+  /** When that box last answered, in ms since 1970. */
   readonly at?: number;
   /** How far that box's clock is ahead of this one's, in ms. */
   readonly aheadMs?: number;
@@ -43,7 +43,7 @@ export interface NeighbourStatus {
 
 export interface NeighboursParts {
   readonly boxes: () => readonly string[];
-  /** Revision of this box itself. */
+  /** Returns the newest store revision that this box has applied. */
   readonly revision: () => number;
   readonly fetchHealth: (box: string) => Promise<Health>;
   readonly clock: Pick<Clock, "now" | "after">;

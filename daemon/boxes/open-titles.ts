@@ -6,8 +6,8 @@ import { featureLevelOf, sealedTitlesFrom } from "../state/levels.ts";
 import type { Decide, Engine } from "./engine.ts";
 
 /**
- * Keys of the records that hold document titles. Other records, such as printers, have a `title` that is not
- * secret.
+ * Matches the store keys of records that hold document titles. Other records, such as printers, have a
+ * `title` that is not secret.
  */
 const titleKeyPattern = /^\/(?:q\/(?:job|message|order)\/|q\/mail-orders$|k\/(?:row|receipt)\/)/;
 
@@ -30,8 +30,8 @@ export const createTitleTexts = ({ replica }: Pick<Engine, "replica">, titles: T
 });
 
 /**
- * Wraps an engine so that titles are encrypted on write and decrypted for the replica's readers and for
- * decisions. `store.range` still returns them encrypted.
+ * Wraps an engine so that document titles are encrypted when they are written. They are decrypted for code
+ * that reads this box's copy of the state or decides commands. `store.range` still returns them encrypted.
  */
 export function withOpenTitles(engine: Engine, { seal, open }: TitleTexts): Engine {
   const { replica, store } = engine;

@@ -14,8 +14,8 @@ import { keys } from "../state/keys.ts";
 export interface HeldCredit {
   readonly setAside: Money;
   /**
-   * Amount reserved for releases whose result the box has not reported, excluding reservations covered by its
-   * allowances.
+   * Amount reserved for print jobs whose result the box has not reported. Excludes reservations made against
+   * credit that is already set aside for that box.
    */
   readonly open: Money;
   /** Quota set aside for the box, summed over all units (sides, sheets and spending limits). */

@@ -111,7 +111,8 @@ async function moveStoreToEtcd({ data, serve, log }: StepParts, place: StoredRol
     try {
       const moved = await moveToEtcd({ from: store, to: voter.store, incarnation });
       log.info("the store moved to etcd", { keys: moved.keys, digest: moved.digest });
-      // Append the outbox rows to the ledger now, because the copy in etcd has lost their order.
+      // Append the outbox's rows to the ledger now, because their order was lost when the store was copied to
+      // etcd.
       const titles = new TitleSeal(data);
       const waiting = Array.from(
         store.projection.scan("/k/row/"),
@@ -145,8 +146,9 @@ async function completeJoin(parts: StepParts, place: StoredRole): Promise<Stored
 }
 
 /**
- * Turns a voter into an observer. If its incarnation has ended, its ledger may have rows that the cluster
- * lacks, so it is kept as books-before.sqlite and a new one is started.
+ * Turns a voter into an observer. If the cluster was recovered into a new incarnation, this box's ledger may
+ * have rows that the cluster lacks. That ledger is then kept as books-before.sqlite, and a new one is
+ * started.
  */
 async function becomeObserver(parts: StepParts, place: StoredRole): Promise<StoredRole> {
   const { data, log } = parts;
@@ -175,8 +177,8 @@ async function eraseBox({ data }: StepParts): Promise<undefined> {
 }
 
 /**
- * Recovers the cluster from this box's data alone. The new incarnation tells other boxes that their
- * remembered revisions are invalid.
+ * Recovers the cluster from this box's data alone. The store gets a new incarnation id, which tells other
+ * boxes that the revision numbers they remember are invalid.
  */
 async function recoverAlone(parts: StepParts, place: StoredRole): Promise<StoredRole> {
   const { data, log } = parts;
@@ -195,9 +197,11 @@ async function recoverAlone(parts: StepParts, place: StoredRole): Promise<Stored
       incarnation,
     });
     log.warn("this box goes on alone", { incarnation, by: by.name });
-    // etcd's revision numbers continue, so the ledger keeps its copy position.
+    // etcd's revision numbers continue, so the revision up to which the ledger is complete stays valid. Only
+    // the incarnation id changes.
     setLedgerIncarnation(data, incarnation);
-    // Discard the old incarnation's replica, so that it is reloaded before any command is decided.
+    // Discard this box's copy of the state from before the recovery, so that it is reloaded before any
+    // command is decided.
     await rm(join(data, "projection"), { recursive: true, force: true });
   } finally {
     await voter.close();
@@ -239,8 +243,8 @@ async function decideOnStore(
 }
 
 /**
- * Moves the ledger's copy position to a new incarnation and appends `rows`. `revision` defaults to the
- * current position.
+ * Appends `rows` to the ledger, and records that the ledger is complete up to `revision` of the store's new
+ * incarnation. `revision` defaults to the one recorded so far.
  */
 function setLedgerIncarnation(
   data: string,

@@ -1,4 +1,5 @@
-// Passes the keys for cards, codes and PINs to a joining box, which could not sign users in without them.
+// Passes the secret keys that protect card numbers, codes and PINs to a joining box, which could not sign
+// users in without them.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeDirectory, replaceFile } from "../runtime/files.ts";
@@ -15,7 +16,10 @@ export async function readUserSecretKeys(data: string): Promise<Record<string, s
   );
 }
 
-/** Replaces this box's own, still unused, keys for users' secrets with the cluster's. */
+/**
+ * Installs the cluster's keys for protecting users' secrets. They replace this box's own keys, which have not
+ * been used yet.
+ */
 export async function writeUserSecretKeys(
   data: string,
   keys: Readonly<Record<string, string>>,

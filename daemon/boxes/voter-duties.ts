@@ -82,8 +82,9 @@ export function startVoterDuties({
 }
 
 /**
- * Makes this box an observer if it was removed as a voter, or if another box recovered the cluster without it
- * (whatever its own etcd says). An observer does the same if its ledger has rows that the recovery lost.
+ * Makes this box an observer if it was removed as a voter, or if another box recovered the cluster without
+ * it, even if its own etcd still counts it as a voter. A box that is already an observer takes the same step
+ * if its ledger has rows that were lost in the recovery.
  */
 async function followRecoveredCluster(
   { neighbours, replica, voter, own }: ClusterAccess,

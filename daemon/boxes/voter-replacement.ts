@@ -1,5 +1,5 @@
-// Replaces a voter that has been silent for 15 minutes with an observer, while there is still a quorum.
-// Another failure could otherwise stop the cluster.
+// Promotes an observer to replace a voter that has been silent for 15 minutes. This is done while there is
+// still a quorum, because one more failure could stop the cluster.
 import type { Accounting } from "../accounting.ts";
 import type { BoxRecord } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";

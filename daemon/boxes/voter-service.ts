@@ -27,7 +27,7 @@ export interface JoinAnswer {
   readonly boxes: readonly KnownBox[];
   /** The keys that protect cards, codes and PINs, as a map from file name to base64 content. */
   readonly keys: Readonly<Record<string, string>>;
-  /** The name on the box's invitation, if it differs from its own. */
+  /** The name that the joining box was invited under, if it differs from the box's current name. */
   readonly name?: string;
 }
 
@@ -165,7 +165,10 @@ async function admitBox(
   return { certificate, welcome: { currency, boxes, keys: await readUserSecretKeys(data), ...assignedName } };
 }
 
-/** Serves a voter's request that this box change its role; an observer's is refused. */
+/**
+ * Handles requests from other boxes that this box change its role. Only a voter may ask; a request from an
+ * observer is refused.
+ */
 export function serveRoleChange(
   { peers }: ClusterAccess,
   accounting: Pick<Accounting, "query">,

@@ -33,7 +33,8 @@ export class ProblemAnswer extends Error {
 
 /**
  * The box could not be reached. `how` is `silent` (nothing answers), `gone` (the answer broke off),
- * `meanwhile` (it vanished and the operation may have happened) or `stranger` (another server answers).
+ * `meanwhile` (the box vanished during the request, which may have been carried out) or `stranger` (a server
+ * that is not a box answers).
  */
 export class BoxUnreachable extends Fault {
   readonly how: "silent" | "gone" | "meanwhile" | "stranger";

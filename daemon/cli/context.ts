@@ -106,7 +106,10 @@ export class Context {
     return new Client(this.target, this.language, this.io.clock, ms);
   }
 
-  /** Says whether the box is reached by its data directory, so that the files there are its own. */
+  /**
+   * Says whether the command talks to the box over the local socket in its data directory. If so, the files
+   * in that directory belong to the same box.
+   */
   get local(): boolean {
     return "socketPath" in this.target;
   }

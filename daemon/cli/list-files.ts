@@ -1,4 +1,5 @@
-// For commands that send a list from a file: reads the file, and reports what the box left out.
+// Helpers for commands that import a list from a file: reading the file, and reporting the columns and rows
+// that the box skipped.
 import { readFile } from "node:fs/promises";
 import { type Language, say } from "../words/index.ts";
 import { type Context, UsageError } from "./context.ts";

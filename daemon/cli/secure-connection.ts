@@ -1,5 +1,5 @@
-// Opens a TLS connection to a box. Its certificate is checked before anything is sent: by an authority that
-// this machine knows, or by the fingerprint that was given.
+// Opens a TLS connection to a box. Before anything is sent, the box's certificate must either be signed by an
+// authority that this machine trusts, or match the fingerprint that the user gave.
 import { isIP, type Socket } from "node:net";
 import { connect } from "node:tls";
 import { Fault } from "../runtime/faults.ts";

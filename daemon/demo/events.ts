@@ -52,8 +52,8 @@ export type DemoEvent = PrintedDocument | ForgottenDocument | DemoPayment | Past
 
 export const historyDays = 365;
 /**
- * The recent days, in which viewers inspect individual jobs, get full activity. Earlier days have fewer jobs,
- * and holidays.
+ * Number of recent days that get the full number of jobs, because people who try the demo look at individual
+ * jobs there. Earlier days have fewer jobs, and include holidays.
  */
 const recentDays = 30;
 const holidays = [
@@ -124,8 +124,9 @@ function createSeededRandom(seed: number): () => number {
 }
 
 /**
- * Generates the year's events in order, up to `now`. `midnight` is today's local midnight and `weekday`
- * today's (Sunday is 0). `holidaysOf` is the date from which holidays are counted back; it defaults to today.
+ * Generates the year's events in order, up to `now`. `midnight` is the start of today in local time, and
+ * `weekday` is today's day of the week (Sunday is 0). `holidaysOf` is the date from which holidays are
+ * counted back; it defaults to today.
  */
 export function generateDemoEvents(
   now: number,

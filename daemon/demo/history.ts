@@ -57,8 +57,8 @@ export interface HistoryParts {
   readonly midnight: number;
   readonly weekday: number;
   /**
-   * A fixed date from which holidays are counted back. If set, free credit starts today, so the history is
-   * the same whenever it is generated.
+   * A fixed date from which school holidays are counted back. If it is set, the pupils' free credit also
+   * starts only today. The history is then the same on whichever day it is generated.
    */
   readonly holidaysOf?: number;
   /** Password of all users. */
@@ -66,7 +66,7 @@ export interface HistoryParts {
   readonly uriOf: (printer: SchoolPrinter) => string;
 }
 
-/** Every this many jobs, the user also makes some copies. */
+/** After one print job in this many, the user also makes some photocopies. */
 const copiedEvery = 6;
 const operator: Actor = { kind: "operator", name: "bernard" };
 const float = money(500_000);

@@ -1,5 +1,6 @@
-// Writes the demo's history: a box without listeners that executes commands with past timestamps. It uses the
-// same store and decision logic as the real box that later starts on its data, so the ledger verifies.
+// Writes the demo's history, using a box that opens no network ports and executes commands with past
+// timestamps. It uses the same store and command logic as a real box. The real box that later starts on this
+// data can therefore verify the ledger.
 import { join } from "node:path";
 import { createExecutor, openEmbeddedStore, type ReadKey } from "../../cluster/index.ts";
 import { anonymizeActionId } from "../books/index.ts";

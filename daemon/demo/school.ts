@@ -133,7 +133,10 @@ const simulationCards = [...schoolMembers].sort(
 
 export interface SchoolPrinter {
   readonly name: string;
-  /** The query string of the simulated printer's URI, which turns features off and sets toner levels. */
+  /**
+   * The query string of the simulated printer's URI. Its parameters turn printer features off and set toner
+   * levels.
+   */
   readonly query: string;
   readonly price: string;
   readonly jammed?: true;
@@ -145,7 +148,10 @@ export const schoolPrinters: readonly SchoolPrinter[] = [
   { name: "profs", query: "?yellow=7", price: "default", jammed: true },
 ];
 
-/** Ten-thousandths of a euro; sizes in permille of A4. */
+/**
+ * The school's price list. Amounts are in ten-thousandths of a euro, and paper sizes in thousandths of an A4
+ * sheet.
+ */
 export const schoolPrices = [
   { name: "default", mono: 500, color: 2000, sizes: { a3: 2000 } },
   { name: "noir", mono: 400, color: 400, sizes: { a3: 2000 } },

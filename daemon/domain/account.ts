@@ -1,5 +1,5 @@
-// An account's balance, reservations and spendable credit. The balance is granted money plus the user's own
-// money; negative own money is a debt, which granted money never pays off.
+// An account's balance, reservations and spendable credit. The balance is the sum of free credit granted to
+// the user and the user's own money. Negative own money is a debt, and granted credit never pays it off.
 import { assert } from "./bug.ts";
 import {
   addGrants,
@@ -21,19 +21,19 @@ export interface Account extends GrantedMoney {
   readonly balance: Money;
   /** Sum of the open reservations on this account. */
   readonly reserved: Money;
-  /** Sum of the allowances that boxes have not yet reported as spent or returned. */
+  /** Total credit set aside for boxes (allowances) that they have not yet reported as spent or returned. */
   readonly allowances: Money;
   readonly overdraft: Money;
   /**
-   * How far a limited account is beyond its overdraft, after a payment reversal or printing at a cut-off box.
-   * Absent if it is not.
+   * The amount by which a limited account exceeds its overdraft. This can happen after a payment is reversed,
+   * or after printing at a box that was cut off. Absent if the account is within its limit.
    */
   readonly owed?: Money;
   /** Number of rows posted to this account. Rows are numbered without gaps, so a gap reveals a lost row. */
   readonly n: number;
   /**
-   * Money taken by downward corrections, starting with the first one that took from a grant. An upward
-   * correction restores it (see `correction.ts`).
+   * The own money and granted credit that downward corrections have removed, counted from the first
+   * correction that removed granted credit. An upward correction puts it back (see `correction.ts`).
    */
   readonly corrected?: { readonly own: Money; readonly grants: readonly Grant[] };
   /**
@@ -43,7 +43,10 @@ export interface Account extends GrantedMoney {
   readonly writtenOff?: { readonly amount: Money; readonly at: number };
   /** The day on which the next regular grant is due. If absent, it is due now. */
   readonly nextGrant?: string;
-  /** Marks a cut-off box's view of the account, which is limited to that box's allowance. Never stored. */
+  /**
+   * Set on the version of the account that a cut-off box works with, which holds only the credit set aside
+   * for that box. Never stored.
+   */
   readonly lent?: true;
 }
 
@@ -59,8 +62,8 @@ export const openAccount = (id: AccountId, limited: boolean): Account => ({
 });
 
 /**
- * Credit that is neither reserved nor set aside for boxes, including the overdraft. Negative only for
- * unlimited accounts, or by the amount `owed`.
+ * Credit that is neither reserved nor set aside for boxes, including the overdraft. It can be negative for an
+ * unlimited account. For a limited account it is negative only by the amount `owed`.
  */
 export const availableCredit = ({ balance, reserved, allowances, overdraft }: Account): number =>
   balance - reserved - allowances + overdraft;
@@ -83,7 +86,7 @@ export function reserve(account: Account, amount: Money): Account | Refusal {
   return { ...account, reserved: money(account.reserved + amount) };
 }
 
-/** Releases a reservation of `reserved` and charges `captured` of it. */
+/** Ends a reservation of the amount `reserved`, and charges the part of it given by `captured`. */
 export function capture(account: Account, reserved: Money, captured: Money): Account {
   assert(captured >= 0 && captured <= reserved, `captured ${captured} of ${reserved} reserved`);
   assert(account.reserved >= reserved, `account ${account.id} holds less than it reserved`);
@@ -92,8 +95,9 @@ export function capture(account: Account, reserved: Money, captured: Money): Acc
 }
 
 /**
- * Posts `amount` to the account. Incoming money is own money and pays off debt first. A charge uses granted
- * money first, unless `pocket` is "own": then any shortfall in own money is owed.
+ * Posts `amount` to the account. A positive amount counts as the user's own money and pays off any debt
+ * first. A charge is taken from granted credit first. With `pocket` set to "own", it is taken only from own
+ * money, and any shortfall becomes a debt.
  */
 export function postAmount(account: Account, amount: Money, pocket: "granted" | "own" = "granted"): Account {
   const moved = { ...account, balance: money(account.balance + amount), n: account.n + 1 };
@@ -115,15 +119,24 @@ export const ownMoney = (account: Pockets): Money => money(Math.max(0, ownBalanc
 /** The user's debt, which granted money does not reduce. Never negative. */
 export const debtOf = (account: Pockets): Money => money(Math.max(0, 0 - ownBalance(account)));
 
-/** Own balance minus the reservations and allowances that granted money does not cover. May be negative. */
+/**
+ * The user's own money that is not tied up. Reservations and allowances count against granted credit first,
+ * and the rest is subtracted here. May be negative.
+ */
 export const freeOwnBalance = (account: Account): Money =>
   money(ownBalance(account) - Math.max(0, account.reserved + account.allowances - (account.granted ?? 0)));
 
-/** Credits `amount` in one row: `parts` go to grants, the rest to own money. */
+/**
+ * Credits `amount` as one ledger row. The amounts in `parts` are added to granted credit, and the rest to the
+ * user's own money.
+ */
 export const addMoney = (account: Account, amount: Money, parts: readonly Grant[]): Account =>
   parts.length === 0 ? postAmount(account, amount) : addGrants(postAmount(account, amount), parts);
 
-/** Debits `amount` in one row: `parts` come from grants, the rest from own money. */
+/**
+ * Debits `amount` as one ledger row. The amounts in `parts` are taken from granted credit, and the rest from
+ * the user's own money.
+ */
 export const takeMoney = (account: Account, amount: Money, parts: readonly Grant[]): Account =>
   removeGrants(postAmount(account, money(0 - amount), "own"), parts);
 

@@ -8,8 +8,8 @@ export type CodeMake = (typeof codeMakes)[number];
 export interface PrinterAccounting {
   readonly make: CodeMake;
   /**
-   * If set, jobs carry the payer's copier code, and the printer's own code is used only for jobs without a
-   * payer.
+   * If set, each job carries the copier code of whoever pays for it. The printer's own code is then used only
+   * for jobs without a payer.
    */
   readonly payers?: true;
   /** The printer's own {@link CodeSecret}, encrypted. */

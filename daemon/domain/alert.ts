@@ -35,7 +35,7 @@ export interface Alert extends AlertFacts {
   readonly until?: number;
 }
 
-/** Says whether two facts are about the same alert of a device. */
+/** Says whether `a` and `b` describe the same alert on a device. */
 export const isSameAlert = (a: AlertFacts, b: AlertFacts): boolean =>
   a.cause === b.cause && a.supply === b.supply;
 
@@ -81,7 +81,7 @@ export interface DeviceAlerts {
   readonly counts: Readonly<Record<AlertCause, number>>;
   /** Total downtime in ms. */
   readonly outMs: number;
-  /** Amount that a box charged against its allowances while it was cut off. */
+  /** Amount that a box charged while it was cut off from its cluster, out of the credit set aside for it. */
   readonly charged?: number;
 }
 

@@ -2,15 +2,18 @@
 import type { AccountId, BoxId } from "./ids.ts";
 import { applyPermille, currencyUnit, type Money, money, zero } from "./money.ts";
 
-/** What a box's journal has recorded against one account's allowance. The totals only ever grow. */
+/**
+ * The totals that a box's offline journal has recorded for the credit set aside for that box from one
+ * account. The totals only ever grow.
+ */
 export interface AllowanceUse {
   /** Charged for prints. */
   readonly spent: Money;
   /** Returned to the account unspent. */
   readonly returned: Money;
   /**
-   * Paid in at the box while it was cut off. Spendable there at once, but elsewhere only after it is
-   * returned.
+   * Money paid in at the box while it was cut off. It can be spent at that box at once, but at other boxes
+   * only after that box has returned it to the account.
    */
   readonly paidIn: Money;
 }
@@ -20,7 +23,10 @@ export const noAllowanceUse: AllowanceUse = { spent: zero, returned: zero, paidI
 export interface Allowance extends AllowanceUse {
   readonly box: BoxId;
   readonly account: AccountId;
-  /** Epoch of the box. An allowance of an earlier epoch belongs to the account again. */
+  /**
+   * The box's epoch number when the allowance was made. Once the box has a later epoch, the allowance is void
+   * and its credit belongs to the account again.
+   */
   readonly epoch: number;
   /** Total set aside for the box so far. Only the executor increases it. */
   readonly granted: Money;
@@ -55,7 +61,7 @@ export const outstandingAllowance = ({
 export const allowancePolicy = {
   least: money(currencyUnit),
   most: money(5 * currencyUnit),
-  /** Share of the credit that may be spent at the box, in permille. */
+  /** The share of a user's credit that may be spent at the box, in permille. */
   share: 250,
 } as const;
 

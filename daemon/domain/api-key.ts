@@ -10,8 +10,8 @@ const roleScopes = [
   "auditor",
 ] as const satisfies readonly Role[];
 /**
- * `read` allows viewing everything without changes. `counting` is for computers that report their own direct
- * printing.
+ * The scopes that an API key can have. `read` allows viewing everything without changes. `counting` is for
+ * computers that print directly to a printer and report those jobs.
  */
 export const keyScopes = ["read", "people", "jobs", "money", "counting", ...roleScopes] as const;
 export type KeyScope = (typeof keyScopes)[number];
@@ -34,7 +34,10 @@ export const maxApiKeys = 100;
 /** Prefix of every key's token, so that secret scanners can recognise a leaked one. */
 export const keyPrefix = "quoin_";
 
-/** Prefix of a key's actor name. It cannot clash with a login, because logins have no colon. */
+/**
+ * Prefix of the name under which an API key's actions are recorded. It cannot clash with a login, because
+ * logins have no colon.
+ */
 const actorPrefix = "key:";
 /** Returns the actor name under which an API key's actions are recorded. */
 export const actorOfKey = (name: string): string => `${actorPrefix}${name}`;

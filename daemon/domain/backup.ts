@@ -1,6 +1,6 @@
 // Backup files and their restore, as the command line and other features see them.
 
-/** Path of the key of a backup that was made without a passphrase. */
+/** Returns the path of the key file that decrypts a backup made without a passphrase. */
 export const recoveryKeyPath = (file: string): string => `${file}.key`;
 
 /** Options of the restore. */
@@ -8,8 +8,8 @@ export interface RestoreInput {
   /** Prompts for the passphrase. Called only if the backup is encrypted and has no key file next to it. */
   readonly passphrase: () => Promise<string | undefined>;
   /**
-   * The fingerprint of the authority that must have signed the backup. It overrides the one that this box
-   * knows.
+   * The fingerprint of the certificate authority that must have signed the backup. If given, it is used
+   * instead of the authority that this box already trusts.
    */
   readonly authority?: string;
 }

@@ -3,8 +3,9 @@
 import type { PackedFacts, Ticket } from "./document.ts";
 
 /**
- * Returns the length of the shortest run of pages that repeats throughout the document and ends with a blank
- * back. `blanks` lists the blank pages, numbered from 1.
+ * Detects a file that holds several copies of a document, each ending with a blank back. Returns the length
+ * in pages of the shortest such sequence that repeats throughout the file. `blanks` lists the blank pages,
+ * numbered from 1.
  */
 export function findBlankBacks(pages: string, blanks: readonly number[]): number | undefined {
   const isBlank = new Set(blanks);
@@ -17,15 +18,15 @@ export function findBlankBacks(pages: string, blanks: readonly number[]): number
 }
 
 /**
- * Whether the driver's blank pages still fall on the backs of copies when the document is printed with this
- * ticket.
+ * Whether the blank pages that the driver inserted still end up as the back of each copy's last sheet, given
+ * these print options (sides, pages per side and page ranges).
  */
 export const hasBlankBacks = ({ driver }: PackedFacts, { sides, numberUp, pageRanges }: Ticket): boolean =>
   driver?.blankBackEvery !== undefined && sides !== "one-sided" && numberUp === 1 && pageRanges === undefined;
 
 /**
- * Returns the page facts to charge by: a file of several copies with blank backs is billed as those copies
- * without the blanks.
+ * Returns the description of a document's pages that its price is based on. If the file holds several copies,
+ * each padded with a blank back, the blank pages are left out.
  */
 export function toBilledFacts(facts: PackedFacts, ticket: Ticket): PackedFacts {
   const { blankBackEvery: length, ...driver } = facts.driver ?? {};

@@ -28,7 +28,10 @@ export interface BookMistake {
   readonly receipt?: string;
 }
 
-/** The content of a correcting entry: VAT to be added, or the receipt whose number it explains. */
+/**
+ * The content of a ledger entry that corrects an earlier row. It gives either the VAT to add, or the receipt
+ * whose missing or duplicate number the entry explains.
+ */
 export type BookCorrection = { readonly row: RowId } & (
   | { readonly vat: readonly Vat[] }
   | { readonly receipt: string }

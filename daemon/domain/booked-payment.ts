@@ -16,7 +16,10 @@ import type { Payment } from "./payment.ts";
 type RowReader = (act: CommandId) => readonly Row[];
 type Reversals = Pick<Payment, "reversed" | "reversedByHand" | "reinstatements">;
 
-/** Placeholder contract for payment rows from before feature level 3, which name none. */
+/**
+ * Stands in for the payment provider contract in ledger rows from before feature level 3, which do not name
+ * one.
+ */
 export const noContract = "" as ContractName;
 
 const amountOf = ({ legs }: MoneyRow): number => legs[0]?.amount ?? 0;
@@ -45,8 +48,8 @@ export function readBookedPayment(id: PaymentId, readRows: RowReader): Payment |
 }
 
 /**
- * Merges a payment's record in the store, if there is one, with the ledger's data. The record wins because it
- * is never older.
+ * Merges a payment's record in the store, if there is one, with what the ledger says about the payment. The
+ * store's record wins, because it is never older than the ledger's data.
  */
 export function completePayment(
   id: PaymentId,
@@ -79,8 +82,8 @@ export function withReversedTotal(
 }
 
 /**
- * Returns the round number under which a reversed total is booked. Each decrease starts a new round, so round
- * and total together are unique.
+ * Returns the round number under which a payment's reversed total is booked. A new round starts whenever that
+ * total decreases. The same total may recur, but the pair of round and total is unique.
  */
 export const reversalRound = (
   { reversed = money(0), reinstatements = 0 }: Reversals,

@@ -30,17 +30,23 @@ export interface BoxRecord {
   readonly revoked?: readonly string[];
   /** Set once an administrator has allowed the box to become a voter. */
   readonly promoted?: true;
-  /** The box that votes in place of this one since it was lost. Cleared when this box reports again. */
+  /**
+   * The box that took over this box's vote after this box stopped answering. Cleared when this box reports
+   * again.
+   */
   readonly standIn?: BoxId;
   /** `host:port` where other boxes reach it. */
   readonly addresses?: readonly string[];
   readonly version?: string;
   /**
-   * Fingerprints of the keys that protect cards, codes, PINs and passwords, by file name. The first one
-   * reported is kept.
+   * Fingerprints of the secret keys that protect cards, codes, PINs and passwords, by file name. For each
+   * file, the first fingerprint that the box reported is kept.
    */
   readonly keys?: Readonly<Record<string, string>>;
-  /** Feature level of its code (`daemon/state/levels.ts`), as it reported last. */
+  /**
+   * The feature level that the box's software supports (`daemon/state/levels.ts`), as the box last reported
+   * it.
+   */
   readonly level?: number;
   /** Total overdraft that all users together may run up at this box during one outage. None if absent. */
   readonly overdraft?: Money;
@@ -79,8 +85,8 @@ export function formatLoggedJobNumber(number: number, box: BoxRecord | undefined
 }
 
 /**
- * Returns the feature level at which a box holds the cluster back, or undefined if upgrades do not wait for
- * it.
+ * Returns the highest feature level that the cluster can reach while it waits for this box. Returns undefined
+ * if upgrades do not wait for this box.
  */
 export const blockingLevelOf = (box: BoxRecord): number | undefined =>
   countsForUpgrade(box) ? box.level : undefined;

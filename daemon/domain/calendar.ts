@@ -71,8 +71,8 @@ export const firstDayOfPreviousSpan = (span: Span, first: string): string =>
   firstDayOfSpan(span, toDateString(toDayNumber(first) - 1));
 
 /**
- * Returns the first day of the span after the one that starts on `first`. Adding the maximum length always
- * lands inside that next span.
+ * Returns the first day of the span (day, week, month, term or year) after the one that starts on `first`.
+ * Adding the span's maximum length to `first` always gives a date inside that next span.
  */
 export const firstDayOfNextSpan = (span: Span, first: string): string =>
   firstDayOfSpan(span, addDays(first, maxDaysInSpan[span]));
@@ -99,8 +99,8 @@ export interface Period {
 }
 
 /**
- * Returns the preceding period for comparisons: the same days of the preceding months if the period starts on
- * the 1st, else the same number of days.
+ * Returns the preceding period, for comparisons. If the period starts on the 1st of a month, that is the same
+ * days of the preceding months. Otherwise it is the same number of days just before the period.
  */
 export function previousPeriod({ from, to }: Period): Period {
   if (!from.endsWith("-01"))

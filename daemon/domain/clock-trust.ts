@@ -46,8 +46,8 @@ export const clockToleranceMs = 5 * 60_000;
 const maxPowerOffMs = 400 * 24 * 60 * 60_000;
 
 /**
- * Decides whether the clock is trusted (by the network, an earlier anchor or the hardware clock), and if not,
- * why.
+ * Decides whether the clock is trusted, and if not, why. It can be confirmed by a time server, by an earlier
+ * confirmation since boot (`anchor`), or by the hardware clock.
  */
 export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockFacts): ClockTrust {
   const trustBy = (by: ClockSource): ClockTrust => ({ trusted: true, by, anchor: { ...reading, by } });
@@ -67,15 +67,16 @@ export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockF
 }
 
 /**
- * Returns the period to use when the state is in `current` and the clock says `due`. It never goes back, and
- * advances only if the clock is trusted. Every period change goes through here.
+ * Chooses between the period recorded in the state (`current`) and the period that the clock shows (`due`).
+ * The result never goes back, and advances only if the clock is trusted. Every change of period goes through
+ * this function.
  */
 export const resolveCurrentPeriod = (current: number, due: number, trust: ClockTrust): number =>
   due > current && trust.trusted ? due : current;
 
 /**
- * Whether data may be deleted by age. An unconfirmed clock suffices if it has not jumped and the box booted
- * within a plausible time of its `last` row.
+ * Whether the clock is reliable enough to delete data by its age. An unconfirmed clock is good enough if it
+ * has not jumped, and the box booted within a plausible time of its last ledger row (`last`).
  */
 export const mayJudgeAge = (
   trust: ClockTrust,

@@ -3,7 +3,7 @@
 export interface ClusterBoxView {
   readonly id: string;
   readonly name: string;
-  /** Where the box is installed, from the invitation list. */
+  /** The box's location, from its invitation. */
   readonly place?: string;
   readonly role: "alone" | "voter" | "observer";
   /** True for the box that served this request. */
@@ -27,11 +27,11 @@ export interface ClusterBoxView {
   readonly behind?: number;
   /** Number of the box's offline journal entries not yet in the ledger. */
   readonly undrained?: number;
-  /** Sum of the box's allowances over all accounts. */
+  /** Total credit set aside for this box to spend while it is cut off, over all accounts. */
   readonly setAside?: number;
   /** Total overdraft that all users together may run up at this box in one outage. */
   readonly overdraft?: number;
-  /** Amount reserved at this box for releases whose result it has not reported. */
+  /** Amount reserved for print jobs at this box whose result the box has not reported. */
   readonly open?: number;
   /**
    * A voter's store, in bytes: the file's size, the part in use, and the limit at which writes are refused.
@@ -60,16 +60,16 @@ export interface ClusterView {
   /** A sentence for people that says what currently works on this box and what has to wait. */
   readonly sentence: string;
   /**
-   * Money at risk on unreachable boxes, in ten-thousandths: their allowances and the largest possible
-   * overdraft.
+   * Money that unreachable boxes could spend, in ten-thousandths of the currency unit: the credit set aside
+   * for them, and the largest overdraft that they may allow.
    */
   readonly exposure: { readonly setAside: number; readonly overdraft: number };
   readonly boxes: ClusterBoxView[];
 }
 
 /**
- * Only a box that is alone or cut off may take over: a page that was left open must not split a cluster whose
- * voters are back.
+ * Whether this box may take over the cluster: only if it is standalone or cut off. Otherwise a web page left
+ * open during an outage could split the cluster after its voters are back.
  */
 export const mayTakeOver = ({ role, cutOffSince }: ClusterView): boolean =>
   role === "alone" || cutOffSince !== undefined;

@@ -3,7 +3,10 @@
 export const trialResults = ["failed", "proven", "unproven"] as const;
 export type TrialResult = (typeof trialResults)[number];
 
-/** The result that each note implies. A note's text is in the translations under `contracts.trial.`. */
+/**
+ * Maps each note that a contract test can produce to its result: failed, proven or unproven. The notes' texts
+ * are in the translations under `contracts.trial.`.
+ */
 export const resultsOfTrialNotes = {
   "page-ordered": "proven",
   "page-read": "proven",

@@ -71,7 +71,7 @@ export interface ConversionSpec {
   readonly target: TargetFormat;
   /** Convert to greyscale, even if pages have colour. */
   readonly gray: boolean;
-  /** Ascending and without overlaps. */
+  /** The pages to print, as ranges in ascending order without overlaps. */
   readonly pageRanges?: NonNullable<Ticket["pageRanges"]>;
   /** Layout of several pages on one side. Requires `sheet`. */
   readonly layout?: Layout;
@@ -92,7 +92,10 @@ export interface ConversionSpec {
   readonly rasterType?: RasterType;
   /** Lines in each strip of PCLm. */
   readonly stripHeight?: number;
-  /** The number of sides that the result must have; otherwise the print would differ from what is charged. */
+  /**
+   * The number of printed sides that the converted document must have. Any other number would differ from
+   * what is charged.
+   */
   readonly impressions: number;
 }
 
@@ -103,13 +106,14 @@ export interface Layout {
   /** Set if the pages are landscape. */
   readonly across?: true;
   /**
-   * Page numbers in layout order, with 0 for a blank. If absent, the pages of the ranges follow in sequence.
+   * Page numbers in the order in which they are laid out, with 0 for a blank. If absent, the selected pages
+   * are laid out in ascending order.
    */
   readonly order?: readonly number[];
 }
 
 export interface PrintPlan {
-  /** Ticket as it is printed and charged. */
+  /** The print options with which the job is actually printed and charged. */
   readonly ticket: Ticket;
   /** The ticket that is sent to the printer. */
   readonly told: Ticket;
@@ -183,8 +187,8 @@ function listMissingFeatures(request: PrintRequest): readonly Feature[] {
 /** Whether a document that the printer accepts should still be converted if the box can do so. */
 function gainsByConversion(request: PrintRequest): boolean {
   const { ticket, facts, format, able: capabilities } = request;
-  // Never convert a JPEG for this reason: printers scale it to the paper anyway, and multiple copies should
-  // look like a single one.
+  // Do not convert a JPEG that the printer accepts. Printers scale it to the paper anyway, and it should look
+  // the same whether one copy is printed or several.
   if (format === "image/jpeg") return false;
   // Printers crop pages that are larger than the paper, or ask for other paper. Convert unless the user chose
   // cropping.
@@ -192,8 +196,8 @@ function gainsByConversion(request: PrintRequest): boolean {
     (ticket.scaling === "none" || ticket.scaling === "fill") &&
     capabilities.scalings?.includes(ticket.scaling) === true;
   if (isOnOtherPaper(ticket, facts)) return !isCutOnPurpose;
-  // Printers support page ranges and layouts only for formats that they render. Older job records lack the
-  // raster's details.
+  // Printers support page ranges and several pages per side only for formats that they render themselves, not
+  // for rasters. Job records from older versions lack the raster's details.
   if (
     isRaster(format) &&
     (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)
@@ -224,8 +228,9 @@ function checkCollation(plan: PrintPlan, capabilities: Capabilities): PrintPlan 
 }
 
 /**
- * Plans a document in a printer language (PCL), which sets its own copies and sides and so works even over
- * LPD. Copies are left to the printer if it can make them, so that they come out together.
+ * Plans printing a document in a printer language (PCL). Such a document carries its own copy count and
+ * duplex setting, so these work even over LPD. The printer makes the copies if it can, so that they come out
+ * together.
  */
 function planPassThrough(
   requested: Ticket,
@@ -286,21 +291,22 @@ function canConversionProvide(feature: Feature, request: PrintRequest): boolean 
 }
 
 /**
- * Ghostscript renders all copies before the first is sent. Above this many sides, one job per copy starts
- * printing sooner.
+ * Maximum number of sides for which all copies go into one converted document. Ghostscript renders every copy
+ * before the first is sent, so above this, one job per copy starts printing sooner.
  */
 const maxDrawnRepeats = 500;
 
 /**
- * Returns how many copies to write into the document: all or one. All only if the printer cannot make copies,
- * each starts on a new sheet, and there is no finishing (one staple would bind them all).
+ * Returns how many copies to write into the converted document: all of them, or one. All are written only if
+ * the printer cannot make copies and each copy starts on a new sheet. The job must also have no finishing,
+ * since one staple would bind all copies together.
  */
 function countEmbeddedCopies({ ticket, facts, able: capabilities }: PrintRequest, format: string): number {
   const copies = copiesOf(facts, ticket);
   if (copies === 1 || maxCopiesOf(capabilities, format) > 1 || finishesOf(ticket).length > 0) return 1;
   const sides = impressionsInCopy(facts, ticket);
-  // An odd number of duplex sides would make copies share a sheet, except for a single side, which is sent
-  // one-sided.
+  // In duplex, an odd number of sides would make two copies share a sheet. A document of one side is the
+  // exception, because it is sent one-sided.
   if (capabilities.duplex && sidesOf(facts, ticket) !== "one-sided" && sides % 2 === 1 && sides > 1) return 1;
   if (isRaster(format)) return sides * copies <= maxDocumentPages ? copies : 1;
   return sides * copies <= maxDrawnRepeats && !ticket.uncollated ? copies : 1;
@@ -326,9 +332,9 @@ function chooseTarget(request: PrintRequest): TargetFormat | undefined {
 }
 
 /**
- * Picks one paper size when pages of mixed or unusual sizes (slides, Letter on an A4 printer) are laid out
- * together or rendered. They are printed and charged on the most common page size, or else the printer's
- * default paper.
+ * Picks one paper size for a document whose pages have mixed or unusual sizes (slides, or Letter on an A4
+ * printer). This applies when several pages share a side, or when the box renders the pages. The job is
+ * printed and charged on its most common page size, or else on the printer's default paper.
  */
 function withSinglePaperSize(request: PrintRequest): Ticket {
   const { ticket, facts, able: capabilities } = request;
@@ -346,7 +352,8 @@ function withSinglePaperSize(request: PrintRequest): Ticket {
     hasUnusualSize ||= sheet !== size || size === "other";
     if (size !== "other") sides.set(sheet, (sides.get(sheet) ?? 0) + count);
   }
-  // Each page has its own paper, or all pages share a standard size.
+  // No paper needs choosing if pages of mixed sizes each get their own sheet, or if all pages have the same
+  // standard size.
   if (sides.size > 1 ? !isLaidOut : !hasUnusualSize) return ticket;
   const [commonestSize] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
   const usual = [
@@ -408,8 +415,8 @@ function planLayout(request: PrintRequest, target: TargetFormat): Layout | undef
     const order = bookletOrder(chosen.length).map((n) => chosen[n - 1] ?? 0);
     return { numberUp, pages: order.length, ...across, order };
   }
-  // Do the layout here when copies are written into the document, or the printer would fill a copy's last
-  // side with the next copy's first pages.
+  // If the copies are written into the document, the box must also place the pages on the sides itself.
+  // Otherwise the printer would fill a copy's last side with the next copy's first pages.
   const printerLaysOut =
     capabilitiesForFormat(capabilities, target).numberUp?.includes(numberUp) &&
     !isStreamed(target) &&

@@ -4,13 +4,17 @@ import type { Money } from "./money.ts";
 import type { SizeClass } from "./paper.ts";
 
 /**
- * How a copier is counted: by its SNMP counters, its own user codes, or its coin-box interface. With `none`
- * it is only listed, and its scans are recognised by its address.
+ * How a copier's pages are counted: by its SNMP counters, by its own user codes, or by its coin-box
+ * interface. With `none`, its pages are not counted; the copier is only listed, and its scans are recognised
+ * by its network address.
  */
 export const copierInterfaces = ["counters", "codes", "coin-box", "none"] as const;
 export type CopierInterface = (typeof copierInterfaces)[number];
 
-/** How well a copier is controlled, as shown in the console. Never claims more than a trial has shown. */
+/**
+ * How much control the box has over a copier, as shown in the console. It never claims more than a test with
+ * real copies (a trial) has shown.
+ */
 export const copierControls = ["locked", "own-codes", "counted", "none"] as const;
 export type CopierControl = (typeof copierControls)[number];
 
@@ -45,15 +49,15 @@ export interface Copier {
 }
 
 /**
- * What a copier's counters can distinguish. `copies` means copies from prints; `sizes` means the paper sizes
- * of copies.
+ * What a copier's counters can tell apart. `copies` means that photocopies are counted separately from
+ * prints. `sizes` means that photocopies are counted by paper size.
  */
 export const counterFeatures = ["copies", "color", "sizes", "scans", "faxesSent", "faxesReceived"] as const;
 export type CounterFeature = (typeof counterFeatures)[number];
 
 /**
- * Evidence for a profile: a recording of a real device, public programs that read the same counters, or
- * nothing.
+ * The evidence that a copier profile reads the right counters: a recording of a real device, public programs
+ * that read the same counters, or none.
  */
 export const profileProofs = ["recording", "programs", "none"] as const;
 export type ProfileProof = (typeof profileProofs)[number];
@@ -63,7 +67,7 @@ export interface FoundCounters {
   /** Name of the maker's SNMP table that answered. Absent for an imported file. */
   readonly layout?: string;
   readonly features: readonly CounterFeature[];
-  /** Profile that would count more than the one in use. */
+  /** Another copier profile that could read more of this copier's counters than the profile in use. */
   readonly betterProfile?: string;
 }
 
@@ -79,7 +83,7 @@ export const countedSizes = [
 ] as const satisfies readonly SizeClass[];
 export type CountedSize = (typeof countedSizes)[number];
 
-/** The price categories whose counters a trial page can advance. */
+/** The price categories that a page made during a copier trial can be counted under. */
 export const trialPrices = ["copy", "copy-color", "a3", "scan", "fax"] as const;
 export type TrialPrice = (typeof trialPrices)[number];
 
@@ -100,8 +104,8 @@ export interface TrialResult {
   /** Other price categories whose counters the same pages advanced. */
   readonly alsoMoved?: readonly TrialPrice[];
   /**
-   * For part `a3`: how far the counter of all copies advanced. `counted` then refers to the large-paper
-   * counter.
+   * For the A3 part of the trial: how far the copier's total copy counter advanced. `counted` is then how far
+   * its large-paper counter advanced.
    */
   readonly total?: number;
 }
@@ -118,8 +122,8 @@ export interface CopierTrial extends TrialResult {
 }
 
 /**
- * How much one large side adds to the total copy counter and to its size's counter. Dealers configure each as
- * 1 or 2.
+ * How much one side on large paper adds to the copier's total copy counter, and to the counter for that paper
+ * size. Dealers set each to 1 or 2.
  */
 export interface LargeSteps {
   readonly total: number;
@@ -127,8 +131,8 @@ export interface LargeSteps {
 }
 
 /**
- * Returns the counter steps that an A3 trial measured, or undefined if they are not 1 or 2. Paper sizes are
- * then ignored.
+ * Returns how much one A3 side added to the copier's counters in a trial. Returns undefined unless each step
+ * is 1 or 2; the copier's paper sizes are then ignored.
  */
 export function largeStepsOf({ made, counted, total = 0 }: TrialResult): LargeSteps | undefined {
   const steps = { total: total / made, size: counted / made };
@@ -188,8 +192,8 @@ export type CopierReview =
   | "copied-unchecked";
 
 /**
- * Which per-code counters the operator has reset on the copier since the last imported file: all, or only
- * those that are now lower.
+ * Says which of the copier's counters for user codes the operator has reset since the last counter file was
+ * imported: all of them, or only those that are now lower than before.
  */
 export const codeResets = ["all", "lower"] as const;
 export type CodeReset = (typeof codeResets)[number];

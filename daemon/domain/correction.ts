@@ -1,5 +1,5 @@
-// Splits a credit correction between own and granted money, so that a downward correction and its reversal
-// never turn granted money into own money.
+// Splits a correction of a balance between the user's own money and free credit granted by the site. This
+// ensures that lowering a balance and raising it again never turns granted credit into own money.
 import { type Account, ownMoney } from "./account.ts";
 import {
   addGrants,

@@ -17,8 +17,8 @@ export interface CountedPrint {
   readonly impressions: number;
   readonly twoSided?: true;
   /**
-   * Ids under which an earlier, shorter version of the log reported this job. `impressions` includes their
-   * pages.
+   * The job ids that this print had when an earlier, shorter version of the log was imported. `impressions`
+   * includes the pages already counted under those ids.
    */
   readonly earlier?: readonly JobId[];
 }
@@ -43,5 +43,8 @@ export const maxCountedPerCommand = 50;
 /** Older prints are not counted, because they would change reports issued long ago. */
 export const maxCountedAgeMs = 400 * 86_400_000;
 
-/** How far the sender's clock or time zone may be ahead. Such a print is booked at the current time. */
+/**
+ * How far a print's timestamp may lie in the future, because of the sender's clock or time zone. Such a print
+ * is booked at the current time.
+ */
 export const maxAheadMs = 86_400_000;

@@ -83,8 +83,8 @@ export interface RasterFacts {
 export interface DocumentFacts {
   readonly pages: readonly Page[];
   /**
-   * Copies that the file itself requests. Multiplies the ticket's copies until `mergeDocumentSettings` moves
-   * them into the ticket.
+   * Number of copies that the file itself requests. It is multiplied by the ticket's number of copies, until
+   * `mergeDocumentSettings` merges it into the ticket.
    */
   readonly copiesInside: number;
   /** The duplex setting that the file itself requests. */
@@ -94,7 +94,10 @@ export interface DocumentFacts {
   readonly mediaInside?: string;
   /** Set if most pages are landscape, which changes the layout of several pages on a side. */
   readonly across?: true;
-  /** Width and height in points of pages that are of no named size, where they share one. */
+  /**
+   * Width and height in points of the pages that have no standard paper size. Set only if all those pages are
+   * the same size.
+   */
   readonly odd?: PaperSize;
   /** Set if the pages were counted without rendering. A charge based on this count is not verified. */
   readonly estimated?: true;
@@ -119,8 +122,8 @@ export interface DocumentCommands {
 /** Document facts as stored, with one character per page so that a long document fits in a 64 KB record. */
 export type PackedFacts = Omit<DocumentFacts, "pages"> & {
   /**
-   * The duplex setting, if it came from the file and not from the client. A printer without duplex then
-   * prints the job anyway.
+   * The duplex setting, if it came from the file and not from the client. In that case a printer without
+   * duplex still prints the job.
    */
   readonly ownSides?: Sides;
   /** Present if the job's queue may pass the file to the printer unconverted. */
@@ -130,15 +133,15 @@ export type PackedFacts = Omit<DocumentFacts, "pages"> & {
 };
 
 /**
- * Extra facts about a document from a raw queue or a queue tied to a driver (see
- * `daemon/domain/original.ts`).
+ * Extra facts about a document that may go to the printer unconverted, because its queue is raw or is tied to
+ * a printer driver (see `daemon/domain/original.ts`).
  */
 export interface OriginalFacts {
   /** Name of the queue's driver; absent for a raw queue. */
   readonly driver?: string;
   /** The ticket that results from the file's own commands. */
   readonly own: Ticket;
-  /** The job's ticket when it arrived at a raw queue, which ignores its clients' options. */
+  /** The print options that the client sent to a raw queue. Such a queue does not apply them. */
   readonly sent?: Ticket;
   /** Set if the pages could not be counted. The job is then recorded as one side. */
   readonly uncounted?: true;
@@ -273,16 +276,16 @@ export function bookletOrder(pages: number): readonly number[] {
 }
 
 /**
- * Returns the job's effective duplex setting. In older records a raster's own setting wins, except in a
- * booklet.
+ * Returns the job's effective duplex setting. In job records from older versions, the setting in a raster's
+ * page headers overrides the ticket, unless the job is a booklet.
  */
 export const sidesOf = (facts: PackedFacts, ticket: Ticket): Sides =>
   (isBooklet(ticket) ? undefined : facts.sidesInside) ?? ticket.sides;
 
 /**
- * Merges the file's own copies, duplex and paper settings into the ticket; the client's choices win. From
- * then on only the ticket counts and the file's commands are stripped, except that PCL keeps selecting its
- * own paper.
+ * Merges the file's own copies, duplex and paper settings into the ticket; where they conflict, the client's
+ * choices win. From then on only the ticket counts, and those commands are stripped from the file. The
+ * exception is PCL, which keeps selecting its own paper.
  */
 export function mergeDocumentSettings(
   ticket: Ticket,
@@ -350,8 +353,8 @@ export function impressionsInCopy(facts: PackedFacts, ticket: Ticket): number {
 export type Tally = readonly (Impression & { readonly count: number })[];
 
 /**
- * Cache of tallies, because every list that shows a job prices it again. Packed facts are immutable, so they
- * can be the key.
+ * Caches each document's counts of sides by size and colour, because every list that shows a job prices it
+ * again. Packed facts are immutable, so they can be the cache key.
  */
 const tallies = new WeakMap<PackedFacts, Map<string, Tally>>();
 /**

@@ -14,7 +14,10 @@ export const driverOptions = [
 ] as const;
 export type DriverOption = (typeof driverOptions)[number];
 
-/** Keys of the warnings shown before printing when one of these options, or job storing, will be dropped. */
+/**
+ * Translation keys of the warnings shown before printing when a driver option will be dropped. Storing the
+ * job on the printer counts as such an option.
+ */
 export const driverOmissions = [
   ...driverOptions.map((option) => `driver-${option}` as const),
   "driver-storing",
@@ -46,14 +49,17 @@ export interface DriverSettings {
    */
   readonly needsServer?: true;
   /**
-   * Set if a PCL 5 document requests its copies itself, so that PJL's `QTY` would multiply them. In other
-   * languages both numbers mean the same copies.
+   * Set if a PCL 5 document requests its copies itself. A copy count in the PJL header (`QTY`) would then
+   * multiply them. In other printer languages, the two counts mean the same copies.
    */
   readonly copiesInDocument?: true;
   /**
    * Set if CUPS filters have already put the copies into the file, although CUPS also requests them by IPP.
    */
   readonly copiesIncluded?: true;
-  /** Each copy has this even number of pages, and its last one is blank. */
+  /**
+   * Set if the file holds several copies that each end with a blank page. The value is the number of pages
+   * per copy, which is even.
+   */
   readonly blankBackEvery?: number;
 }

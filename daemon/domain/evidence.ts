@@ -1,5 +1,5 @@
-// Evidence: what a printer reports about a job, and how many sides that proves. A missing count is never a
-// count of zero.
+// Interprets what a printer reports about a job (the evidence), to decide how many sides were provably
+// printed. A missing page count is never treated as zero.
 import type { Actor } from "./actor.ts";
 
 /**
@@ -45,7 +45,10 @@ export interface EvidenceProfile {
   readonly countsBlankBacks: boolean;
   /** Set if the printer reports sheets as impressions. */
   readonly inSheets?: true;
-  /** With `perCopy`: set if the sheet count proved that all copies were printed. */
+  /**
+   * For a printer that counts only one copy (`perCopy`): set if its sheet count proved that it printed all
+   * copies in the calibration.
+   */
   readonly copiesProven?: true;
   /** Set if calibration did not show a second copy being printed, so the box makes all copies itself. */
   readonly singleCopies?: true;
@@ -67,7 +70,10 @@ export interface ExpectedPages {
   readonly duplex: boolean;
   /** Number of A3 impressions, which some printers count twice. Defaults to 0. */
   readonly large?: number;
-  /** Set if the copies' blank backs are real pages in the document, which the printer may count. */
+  /**
+   * Set if the blank back at the end of each copy is a real page in the document, which the printer may
+   * therefore count.
+   */
   readonly drawnBacks?: true;
 }
 
@@ -95,8 +101,8 @@ export function judgeEvidence(
   counting: CountingProfile | undefined,
 ): Verdict {
   if (!evidence.sent) return { impressions: 0, verified: true, none: true };
-  // A calibration of the job counter does not apply to the SNMP lifetime counter, which may count
-  // differently.
+  // The calibration measured the printer's per-job page count. It does not apply to the SNMP lifetime
+  // counter, which may count differently.
   const isOtherCounter =
     evidence.source === "snmp" && counting !== "none" && (counting?.source ?? "snmp") !== "snmp";
   const profile = counting === "none" || isOtherCounter ? undefined : counting;
@@ -137,8 +143,9 @@ export function judgeEvidence(
 }
 
 /**
- * Whether a completed job without a count is normal for this printer, and so not worth flagging for review.
- * This includes lifetime counters, which are unusable while others make copies.
+ * Whether it is normal for this printer to complete a job without a page count, so that the job need not be
+ * flagged for review. It is normal for printers read by their lifetime counter, which is unusable while
+ * someone else makes copies.
  */
 const isMissingCountNormal = ({ source }: Evidence, counting: CountingProfile | undefined): boolean =>
   counting === undefined ? source === "quote" : counting === "none" || counting.source === "snmp";
@@ -153,9 +160,9 @@ interface CountEvidence {
 }
 
 /**
- * Returns what a count proves, or undefined if it is absent, negative, or 0 for a completed job or an
- * uncalibrated printer. Trusting that 0 would make jobs canceled at the panel free on printers whose counter
- * never moves.
+ * Returns how many sides a printer's count proves. Returns undefined if the count is absent or negative. A
+ * count of 0 is also rejected if the job completed or the printer is uncalibrated. Trusting it would make
+ * jobs canceled at the panel free on printers whose counter never moves.
  */
 function interpretCount(
   evidence: Evidence,
@@ -219,8 +226,8 @@ const countFewestSides = (all: number, large: number): number =>
   all <= 2 * large ? Math.ceil(all / 2) : all - large;
 
 /**
- * Subtracts one blank back for each finished copy from a count. This is exact for collated copies, and never
- * too high for uncollated ones, whose blanks come last.
+ * Subtracts from a printer's count the blank back of each finished copy. The result is exact for collated
+ * copies. For uncollated copies, whose blank backs come last, it is never too high.
  */
 function withoutBlanks(all: number, expected: ExpectedPages, counted: boolean): number {
   if (!counted || countBlankBacks(expected) === 0) return all;

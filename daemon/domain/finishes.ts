@@ -118,7 +118,7 @@ export const bindsSheets = (finish: Finish): boolean =>
 export const areCompatible = (finishes: readonly Finish[]): boolean =>
   new Set(finishes.map(kindOfFinish)).size === finishes.length;
 
-/** Short form of the finishes: staples and holes, without their position. */
+/** A simplified choice of finishes, which says only whether to staple and punch, not where. */
 export const finishings = ["none", "staple", "punch", "staple-punch"] as const;
 export type Finishing = (typeof finishings)[number];
 export type Finisher = "staple" | "punch";

@@ -1,5 +1,5 @@
-// A printer's capabilities for one document format. Many printers advertise 99 copies, but honour that only
-// for photos and print a raster once.
+// A printer's capabilities for one document format. They can differ by format: many printers advertise 99
+// copies but make them only for photos, and print a raster once.
 import type { EvidenceProfile } from "./evidence.ts";
 
 /** The capabilities that differ between formats. */
@@ -43,8 +43,8 @@ export const maxCopiesOf = (printer: FormatCapabilities, format: string): number
   printer.singleCopies ? 1 : capabilitiesForFormat(printer, format).copies;
 
 /**
- * Whether a calibration counted only one of two copies, without a sheet count to prove that both were
- * printed.
+ * Whether the printer's calibration left it unproven that it makes copies. That is so if it counted only one
+ * of the two test copies, and no sheet count showed that both were printed.
  */
 export const hasUnprovenCopies = (profile: EvidenceProfile | undefined): boolean =>
   profile?.perCopy === true && !profile.copiesProven;

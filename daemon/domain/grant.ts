@@ -13,8 +13,8 @@ export interface Grant {
 /** Granted part of an account's balance. */
 export interface GrantedMoney {
   /**
-   * Total granted money left; none if absent. Kept beside the list so that a cut-off box can simply subtract
-   * from it.
+   * Total granted money left; none if absent. It is stored separately from `grants` so that a box that is cut
+   * off can simply subtract from it.
    */
   readonly granted?: Money;
   /** The grants that make up `granted`, earliest expiry first. */
@@ -101,8 +101,9 @@ export function takeFromGrants(grants: readonly Grant[], amount: Money): readonl
 }
 
 /**
- * Returns the parts of a refund that go back to the grants that paid the charge. Refunds reverse the order of
- * spending, so own money comes first. `refundedBefore` sums earlier refunds of the same charge.
+ * Returns how much of a refund goes back to each grant that paid for the charge. A refund reverses the order
+ * of spending, so the user's own money is restored before any grant. `refundedBefore` is the sum of earlier
+ * refunds of the same charge.
  */
 export function splitRefundToGrants(
   taken: readonly Grant[],

@@ -1,5 +1,5 @@
-// Records how much regular grant a user has received for which days, so that a new plan only tops up the
-// difference.
+// Records how much recurring free credit a user has received for which days. When the user's grant plan
+// changes, only the difference is then added.
 import { daysBetween, firstDayOfNextSpan, firstDayOfSpan, type Span } from "./calendar.ts";
 import { currencyUnit, type Money, money } from "./money.ts";
 
@@ -14,13 +14,16 @@ export interface GrantedDays extends DayRange {
   readonly amount: Money;
   readonly span?: Span;
   /**
-   * The part of the amount that the user kept when their plan changed; it is attributed to the earliest days.
-   * Defaults to the whole amount.
+   * The part of `amount` that the user kept when their grant plan changed. It counts as granted for the
+   * earliest days of the range. Defaults to the whole amount.
    */
   readonly kept?: Money;
 }
 
-/** Maximum entries per record; beyond that the oldest two are merged. An unchanged plan needs only one. */
+/**
+ * Maximum number of day ranges recorded per user; beyond that the oldest two are merged. A grant plan that
+ * never changes needs only one.
+ */
 const maxEntries = 24;
 const cent = currencyUnit / 100;
 
@@ -45,7 +48,10 @@ export function sumGrantedForDays(record: readonly GrantedDays[], days: DayRange
   return money(sum);
 }
 
-/** Adds an entry to a record, and drops the entries that ended before any period containing `today`. */
+/**
+ * Adds a range of granted days to a user's list of such ranges. Drops the old ranges that no longer overlap
+ * any period containing `today`.
+ */
 export function addGrantedDays(
   record: readonly GrantedDays[],
   entry: GrantedDays,

@@ -4,7 +4,7 @@ import type { ProviderName, UserId } from "./ids.ts";
 export const providerKinds = ["cas", "oidc", "saml"] as const;
 export type ProviderKind = (typeof providerKinds)[number];
 
-/** The user fields against which a provider's name for a person can be matched. */
+/** The user fields that can be compared with the name sent by an identity provider, to find the user. */
 export const matchedFields = ["login", "email"] as const;
 
 export interface IdentityProvider {
@@ -45,8 +45,8 @@ export const providerSignInTimeoutMs = 15 * 60_000;
 export const signInReplayWindowMs = 2 * providerSignInTimeoutMs;
 
 /**
- * A provider's response that a voter has verified. The record prevents replay and holds the result until the
- * requesting browser collects it.
+ * An identity provider's sign-in response that a voter has verified. This record prevents the response from
+ * being replayed, and holds the result until the requesting browser collects it.
  */
 export interface ProvenSignIn {
   /** Hash of the token that the browser keeps. */

@@ -1,10 +1,11 @@
-// Name and id types. Random ids are UUIDv7 from `daemon/runtime/random.ts`. Derived ids concatenate their
-// subject's parts, which makes retries idempotent, keeps dumps readable and needs no hashing.
+// Types of names and ids. Random ids are UUIDv7 from `daemon/runtime/random.ts`. Derived ids are built by
+// joining the ids of what they refer to, such as `order.<order id>`. That makes retries idempotent, keeps
+// dumps readable and needs no hashing.
 
 declare const idBrand: unique symbol;
 type Id<Name extends string> = string & { readonly [idBrand]: Name };
 
-/** A scan's id, a UUIDv7. */
+/** The id of a box, a UUIDv7. */
 export type BoxId = Id<"box">;
 export type UserId = Id<"user">;
 export type JobId = Id<"job">;
@@ -81,8 +82,8 @@ export const reservationId = (job: JobId, box: BoxId, epoch: number, attempt: nu
 export const copyReservationId = (job: JobId): ReservationId => `copy.${job}` as ReservationId;
 
 /**
- * Reservation id for refunding a job that had no release, such as an order finished by hand or a print
- * imported from a log.
+ * Stands in for a reservation id when refunding a job that never had a reservation, such as a print-room
+ * order finished by hand or a print imported from a log.
  */
 export const unreservedChargeId = (job: JobId): ReservationId => `job.${job}` as ReservationId;
 
@@ -94,8 +95,8 @@ export const jobOfCharge = (id: ReservationId): JobId =>
 export const orderChargeCommandId = (order: OrderId): CommandId => `order.${order}` as CommandId;
 
 /**
- * Id of a reservation made while cut off. The journal sequence number distinguishes it from an online request
- * that got no answer.
+ * Builds the id of a reservation that a box makes while it is cut off. Adding the journal sequence number
+ * keeps it distinct from a reservation that the box requested from the cluster without getting an answer.
  */
 export const journalledReservationId = (id: ReservationId, sequence: number): ReservationId =>
   `${id}.${sequence}` as ReservationId;
@@ -150,5 +151,7 @@ export const receiptCorrectionCommandId = (row: RowId): CommandId => `receipt-co
 /** Id for an administrator's approval of a job's unverified charge. */
 export const chargeApprovalId = (job: JobId): string => `approval.${job}`;
 
-/** A row's id is the id of the action that wrote it, plus its index among that action's rows. */
+/**
+ * Builds a ledger row's id from the id of the action that wrote it and its index among that action's rows.
+ */
 export const rowId = (actionId: string, index: number): RowId => `${actionId}/${index}` as RowId;

@@ -42,8 +42,9 @@ export interface Sender {
 }
 
 /**
- * Returns whose spool limit a job counts against: the user if bound or proven, else the source address. A
- * forged user name thus uses up only the forger's limit.
+ * Returns whose spool limit a job counts against: the user's if the sender's identity is `bound` or `proven`,
+ * or else the source address's. Someone who forges a user name thus uses up only the limit of their own
+ * address.
  */
 export const spoolLimitKeyOf = ({ user, strength, address, visit }: Sender): string =>
   visit ? "visits" : user && hasStrength(strength, "bound") ? `user ${user}` : `address ${address}`;
@@ -85,16 +86,16 @@ export interface Job {
   readonly spoolBox: BoxId;
   /** A second box that stores the document, in case the spool box fails. */
   readonly copy?: BoxId;
-  /** Releases tried so far; the next reservation's attempt is one more. */
+  /** Number of attempts to print this job so far. The next reservation gets this number plus one. */
   readonly attempt: number;
   /**
-   * Set if the last attempt was automatic, sent nothing and was not stopped by a person. The box may then
-   * retry automatically.
+   * Set if the last attempt to print started automatically, sent nothing to the printer and was not stopped
+   * by a person. The box may then retry automatically.
    */
   readonly unsent?: true;
   /**
-   * Reservations of finished attempts. Their resolution keys are deleted from the store together with the
-   * job.
+   * The reservations of finished attempts to print. The store keys that record how they ended are deleted
+   * together with the job.
    */
   readonly resolved: readonly ReservationId[];
   /** The open reservation, if any. */
@@ -106,7 +107,7 @@ export interface Job {
   readonly heldByClient: boolean;
   /** Set once the owner has confirmed a print rule's prompt. */
   readonly agreed?: true;
-  /** The printer at which a rule refused the job and pointed to another printer. */
+  /** The printer at which a print rule refused the job and told the user to use another printer. */
   readonly turnedAway?: PrinterName;
   /** Activity that its owner chose, or the account or project named by the client (`job-account-id`). */
   readonly activity?: string;
@@ -133,8 +134,8 @@ export interface Job {
    */
   readonly holdUntil?: HoldPeriod;
   /**
-   * The print-room order that the job belongs to. Only the print room releases it, and the order is charged
-   * instead.
+   * The print-room order that the job belongs to. Only the print room can release the job, and the user pays
+   * for the order instead of the job.
    */
   readonly order?: OrderId;
   /** Set once the owner has been warned that the job will soon be deleted. */

@@ -38,7 +38,10 @@ export interface Leg {
   readonly account: AccountId;
   readonly currency: Currency;
   readonly amount: number;
-  /** Only on users' accounts: the account's row counter after this leg. `balance` is its balance then. */
+  /**
+   * Set only on users' accounts: the number of ledger rows posted to the account, including this one.
+   * `balance` is the account's balance afterwards.
+   */
   readonly n?: number;
   readonly balance?: number;
 }
@@ -75,11 +78,11 @@ export interface MoneyRow extends RowBase {
   readonly grants?: readonly Grant[];
   /** The quota accounts that a charge used or a refund restored, with the amount for each. */
   readonly quotas?: readonly { readonly account: AccountId; readonly amount: number }[];
-  /** Usage to count for a charge that has no job row. */
+  /** The usage to count against quotas, for a charge whose job has no ledger row of its own. */
   readonly counted?: CountedUse;
   /**
-   * Marks a charge that no job row includes, such as an order finished after a jam. Reports add it
-   * separately.
+   * Marks a charge that is not included in any job's ledger row, such as a print-room order finished after a
+   * jam. Reports add it separately.
    */
   readonly standalone?: true;
   /** Number of pages refunded; `colorPages` is how many of them were in colour. */
@@ -91,7 +94,10 @@ export interface MoneyRow extends RowBase {
   readonly moreVat?: readonly Vat[];
   /** Marks a pay-out of credit that was paid in without VAT, although payments now carry VAT. */
   readonly untaxed?: true;
-  /** The credit that a charge used whose VAT was already due at payment, by rate. */
+  /**
+   * The part of a charge that was paid with credit on which VAT was already due when it was paid in, by VAT
+   * rate.
+   */
   readonly prepaid?: readonly CreditPart[];
   /** How the money moved, if not in the usual way for this kind of row. */
   readonly means?: PaymentMeans;
@@ -158,8 +164,8 @@ export interface JobRow extends RowBase {
   readonly expected?: number;
   readonly sheets: number;
   /**
-   * Blank backs that a printer may count. `lone`: one-page copies sent as duplex, which some printers count
-   * twice. `drawn`: blank pages in the file, which all printers count.
+   * Blank backs that a printer may count. `lone`: the backs of one-page copies sent as duplex, for which some
+   * printers count two sides. `drawn`: blank pages in the file itself, which all printers count.
    */
   readonly blankBacks?: "lone" | "drawn";
   /** Set if the document could not be read; `impressions` is then a placeholder. */
@@ -245,8 +251,8 @@ export interface AuditRow extends RowBase {
   readonly reason?: string;
   readonly detail?: string;
   /**
-   * The faulty row that this entry corrects, by adding `vat` and `moreVat` to it or by explaining its
-   * `receipt` number.
+   * The faulty ledger row that this row corrects. The correction either adds `vat` and `moreVat` to that row,
+   * or explains that row's receipt number (`receipt`).
    */
   readonly corrects?: RowId;
   readonly vat?: Vat;
@@ -270,12 +276,13 @@ export interface AttemptRow extends RowBase {
   /** The printer's state-reason keywords, if it stopped. */
   readonly reason?: string;
   /**
-   * Always empty. Present because external programs sum the legs of every row that is not a job or an audit.
+   * Always empty. The field exists because external programs sum the `legs` of every ledger row other than
+   * job and audit rows.
    */
   readonly legs: readonly [];
 }
 
-/** Beginning of an alert, or with `until` its end. */
+/** Records that a device alert began or, if `until` is set, that it ended. */
 export interface AlertRow extends RowBase, Alert {
   readonly kind: "alert";
   readonly legs: readonly [];

@@ -1,5 +1,5 @@
-// The queue of mails and push messages that exactly one box of the cluster sends: user notifications and
-// incident alerts.
+// The queue of outgoing mails and push messages: notifications to users, and alerts about incidents. Each
+// entry is sent by exactly one box of the cluster.
 import type { BoxId, UserId } from "./ids.ts";
 import type { Message } from "./message.ts";
 
@@ -9,7 +9,7 @@ export type IncidentTexts = Readonly<Record<string, { readonly sentence: string;
 export type MailOrder = {
   readonly id: string;
   readonly at: number;
-  /** When a box claimed this entry and began sending its mails. */
+  /** When a box claimed this entry of the mail queue and began sending its mails. */
   readonly takenAt?: number;
 } & (
   | { readonly kind: "message" | "push"; readonly user: UserId; readonly message: Message }

@@ -30,7 +30,7 @@ export interface Message {
   readonly title?: string;
   /** The held job that the message is about. The message is removed with the job. */
   readonly job?: JobId;
-  /** Set if the user has received credit since this message reported a shortfall. */
+  /** Set if this message reported a lack of credit and the user has received credit since. */
   readonly credited?: true;
   /** The printer's display name. */
   readonly printer?: string;

@@ -21,8 +21,8 @@ export function money(amount: number): Money {
 export const zero = money(0);
 
 /**
- * Cap on a price line: 100 million currency units. Far above real prices, yet low enough for the sum over all
- * held jobs to stay a safe integer.
+ * Upper limit of one line in a price calculation: 100 million currency units. Far above real prices, yet low
+ * enough for the sum over all held jobs to stay a safe integer.
  */
 const maxLineAmount = 1_000_000_000_000n;
 

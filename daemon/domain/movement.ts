@@ -1,5 +1,5 @@
-// The kinds of money movement: every way in which a person's credit changes. Decisions write rows from this
-// table; statements, reports and webhooks tell rows apart by it.
+// The table of money movements: every way in which a person's credit can change. Commands use it to write
+// ledger rows. Statements, reports and webhooks use it to tell those rows apart.
 import type { AccountId, TillName } from "./ids.ts";
 import { tillAccount } from "./till.ts";
 
@@ -9,7 +9,10 @@ import { tillAccount } from "./till.ts";
 export type MoneyRowKind = "charge" | "refund" | "top-up" | "adjustment";
 
 interface MovementEntry {
-  /** `top-up` for money that comes in, which may bear VAT. A new kind is otherwise an `adjustment`. */
+  /**
+   * The `kind` stored in the ledger row. Use `top-up` for incoming money, which may bear VAT. Use
+   * `adjustment` for any other new movement.
+   */
   readonly kind: MoneyRowKind;
   /**
    * The contra account, or `till` for the account of the till involved. The pair of `kind` and this account
@@ -48,12 +51,12 @@ export const movements = {
 
 export type MovementName = keyof typeof movements;
 
-/** The movements whose entry has the given values. */
+/** The names of the movements whose entry in the `movements` table has the given field values. */
 export type MovementWith<Values> = {
   [N in MovementName]: (typeof movements)[N] extends Values ? N : never;
 }[MovementName];
 
-/** How the money moved, where the row's `kind` does not say it. */
+/** The means of payment, for ledger rows whose `kind` alone does not say how the money moved. */
 export type PaymentMeans = NonNullable<(typeof movements)[MovementName]["means"]>;
 
 export const paymentMeans: readonly PaymentMeans[] = Object.values(movements).flatMap(
@@ -67,7 +70,7 @@ export type MovementChoice =
   | { readonly movement: Exclude<MovementName, TillMovementName> }
   | { readonly movement: TillMovementName; readonly till: TillName };
 
-/** Returns the account on the other side of a movement. */
+/** Returns a movement's contra account: where the user's money comes from or goes to. */
 export const contraAccountOf = (choice: MovementChoice): AccountId =>
   "till" in choice ? tillAccount(choice.till) : (movements[choice.movement].account as AccountId);
 
@@ -76,7 +79,8 @@ export const contraAccountOf = (choice: MovementChoice): AccountId =>
  * matches both.
  */
 export function findMovement(kind: string, contraAccount: string): MovementName | undefined {
-  // A charge that credit does not cover has `suspense` as its second leg.
+  // Identify charges and refunds by kind alone. Their contra account varies: a charge that the user's credit
+  // does not cover has `suspense` there.
   if (kind === "charge" || kind === "refund") return kind;
   const [account] = contraAccount.split(".");
   return (Object.keys(movements) as MovementName[]).find(

@@ -57,7 +57,7 @@ export interface BackupFailure {
   readonly told?: string;
 }
 
-/** The plan with its progress: one record for all boxes. */
+/** The backup plan together with the results of recent backups. All boxes share this one record. */
 export interface NightlyBackup extends BackupPlan {
   /** When the plan was set, in ms since 1970. */
   readonly since: number;
@@ -96,8 +96,8 @@ export const isBackupRunning = ({ running }: Pick<NightlyBackup, "running">, now
   running !== undefined && Math.abs(now - running.at) < maxBackupDurationMs;
 
 /**
- * Whether another box is making the backup. This box's own marker is ignored, so that it can try again after
- * a restart.
+ * Whether another box is making the backup. A backup recorded as running on this box is ignored, so that this
+ * box can try again after a restart.
  */
 export const isBackupRunningElsewhere = (
   plan: Pick<NightlyBackup, "running">,

@@ -15,7 +15,10 @@ export interface OpenMoney {
   readonly payments: readonly Payment[];
 }
 
-/** Whether a live payment may still bring in money, or has done so without being credited. */
+/**
+ * Whether a real (not test) payment may still bring in money, or has brought in money that is not credited
+ * yet.
+ */
 export const isOpenPayment = (payment: Payment, now: number): boolean => {
   const { mode, state, settledAt } = payment;
   if (state === "doubt") return mode === "live" && settledAt === undefined;

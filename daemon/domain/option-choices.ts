@@ -83,7 +83,10 @@ export function listOfferedFinishes(printers: readonly OptionCapabilities[]): re
   );
 }
 
-/** Lists the values of an option that any of these printers has, without the unset one. */
+/**
+ * Lists the values of a print option that at least one of these printers supports, except the default value
+ * that means "not set".
+ */
 export function listOfferedValues(
   printers: readonly OptionCapabilities[],
   name: OptionName,
@@ -97,8 +100,8 @@ export function listOfferedValues(
 }
 
 /**
- * Lists the options that are worth showing for a ticket at these printers. A value that the ticket has is
- * listed, so that it can be removed.
+ * Lists the print options that are worth offering for a job at these printers. A value that the job's ticket
+ * already has is always listed, so that the user can remove it.
  */
 export function listOptionChoices(
   ticket: PrintOptions,

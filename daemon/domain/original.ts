@@ -1,6 +1,6 @@
-// Decides when a printer gets a driver's original file instead of a conversion, and which options a
-// conversion loses. Originals pass only on queues set up for them, because PostScript can render one page for
-// the box and 500 for the printer.
+// Decides when a printer gets the original file from a client's driver instead of a converted one, and which
+// options a conversion loses. Only queues set up for it pass originals on. The reason is that a PostScript
+// file can render one page when the box counts it, and 500 on the printer.
 import { defined } from "./defined.ts";
 import {
   type DocumentFormat,
@@ -31,18 +31,18 @@ export interface OriginalPlan {
   readonly gray?: true;
 }
 
-/** Facts that stand in for those of a document that could not be counted. */
+/** Placeholder facts (one page) for a document whose pages could not be counted. */
 const uncountedFacts: PackedFacts = { pages: "o", copiesInside: 1, engine: "none", estimated: true };
 
-/** Says whether a queue passes on documents that cannot be counted. */
+/** Says whether a queue sends a document to the printer even if its pages cannot be counted. */
 export const passesUncounted = ({ raw, driver, mode }: Queue): boolean =>
   raw === true || (Boolean(driver) && mode === "tracked");
 
 const unknownFormat = "application/octet-stream";
 
 /**
- * Whether a format is one that a client's own driver may send through the print server unchanged: the
- * driver's language, PCL, or an unknown vendor language.
+ * Whether a queue that is tied to a printer driver may pass this format on unchanged. It may for the driver's
+ * own language, for PCL, and for an unknown vendor language.
  */
 const isInDriverLanguage = ({ driver }: Queue, format: DocumentFormat): boolean =>
   driver ? [driver.language, unknownFormat, ...passThroughFormats].includes(format) : false;
@@ -75,7 +75,10 @@ export function formatAsOriginal(
     : undefined;
 }
 
-/** Adds the grey, finishes and paper type that a driver's file asks for, where the client chose nothing. */
+/**
+ * Adds to the ticket the greyscale, finishes and paper type that the printer driver wrote into the file.
+ * Options that the client chose itself are kept.
+ */
 export function withDriverSettings(ticket: Ticket, { driver = {} }: PackedFacts): Ticket {
   const { gray, finishes, paperType } = driver;
   const chosen = {
@@ -123,8 +126,8 @@ export function describeArrival(
     (found !== undefined && !(format === queue.driver.language && mayPassAsOriginal(format, found)))
   )
     return merged;
-  // The file's own settings win if the IPP attributes only repeat them, as a print server does, or are just
-  // the queue's defaults for driverless clients.
+  // Use the file's own settings in two cases: the IPP attributes only repeat them, as a print server's do, or
+  // the attributes are just the queue's defaults for driverless clients.
   const isPlain = client.numberUp === 1 && client.pageRanges === undefined;
   const fileDecides =
     found === undefined ||

@@ -16,8 +16,8 @@ export interface Overrun {
 }
 
 /**
- * Maximum length of the list, which is stored as one record. Each user has one entry, so only a miscounting
- * printer can fill it.
+ * Maximum number of overruns kept, since they are all stored in one record. Each user has at most one entry,
+ * so only a miscounting printer can reach the limit.
  */
 export const maxOverruns = 200;
 

@@ -167,9 +167,10 @@ const largePapers: readonly string[] = [
 ];
 
 /**
- * Picks substitute paper if the printer lacks a page size: the commonest page size, or for posters the next
- * larger (or largest) paper, or else the printer's default. Returns undefined if none is needed or the
- * printer's papers are unknown.
+ * Picks substitute paper if the printer lacks one of the document's page sizes. The first choice is the
+ * document's most common page size. For posters, the next is the next larger paper, or the printer's largest.
+ * The last resort is the printer's default. Returns undefined if no substitute is needed or the printer's
+ * papers are unknown.
  */
 export function chooseSubstitutePaper(
   pages: readonly PagesOfSize[],

@@ -25,18 +25,26 @@ export const paymentFindingKinds = [
 ] as const;
 export type PaymentFindingKind = (typeof paymentFindingKinds)[number];
 
-/** Holds only ids and amounts, so nothing in it has to be erased with a user. */
+/**
+ * An event that a payment provider reported but no box could book. It holds only ids and amounts, so nothing
+ * in it has to be deleted when a user is erased.
+ */
 export interface PaymentFinding {
   /** Derived from the payment or notification, so that repeats give the same finding. */
   readonly id: string;
   readonly kind: PaymentFindingKind;
   readonly contract: ContractName;
-  /** The id under which a credit would be booked: Quoin's own, or one derived from the provider's. */
+  /**
+   * The payment id under which the money would be credited: Quoin's own id, or one derived from the
+   * provider's id.
+   */
   readonly payment: PaymentId;
   /** The provider's own id. */
   readonly reference?: string;
   readonly user?: UserId;
-  /** The live amount paid, in the site's currency. Absent if unknown or none. */
+  /**
+   * The real money paid, in the site's currency. Absent if the amount is unknown or no real money was paid.
+   */
   readonly amount?: Money;
   /** Total that the provider has taken back. */
   readonly reversed?: Money;
@@ -49,10 +57,13 @@ export interface PaymentFinding {
 
 export type NewPaymentFinding = Omit<PaymentFinding, "at">;
 
-/** Above this limit, further notifications stay queued in the boxes' inboxes. */
+/**
+ * Maximum number of findings that may wait for an administrator. Above it, further provider notifications
+ * stay queued in the boxes' inboxes.
+ */
 export const maxPaymentFindings = 2_000;
 
-/** Makes the id of a finding about a payment, or about a notification by its digest. */
+/** Builds a finding's id. `subject` is the payment's id, or the digest of the provider's notification. */
 export const findingId = (subject: string, kind: PaymentFindingKind): string => `${subject}.${kind}`;
 
 /** Kinds of findings that are closed once their payment is credited. */

@@ -49,12 +49,15 @@ export interface Payment {
   readonly user: UserId;
   readonly amount: Money;
   readonly state: PaymentState;
-  /** The box that started the payment. It polls the provider most often. */
+  /**
+   * The box that started the payment. It polls the provider for the result more often than the other boxes
+   * do.
+   */
   readonly box: BoxId;
   /** When the payment was started, in ms since 1970. It can be paid until `until`. */
   readonly at: number;
   readonly until: number;
-  /** Provider's own id of it. */
+  /** The provider's own id for this payment. */
   readonly reference?: string;
   /** URL of the provider's checkout page. */
   readonly page?: string;
@@ -62,9 +65,12 @@ export interface Payment {
   readonly doubt?: PaymentDoubt;
   /** The amount that the provider reports, if it differs. */
   readonly reported?: Money;
-  /** Total that the provider has reversed since. */
+  /** Total amount of this payment that the provider has taken back, such as by refund or chargeback. */
   readonly reversed?: Money;
-  /** Reversed total that an administrator booked. No provider report can lower it. */
+  /**
+   * The total taken back as an administrator booked it by hand. No report from the provider can lower the
+   * total below this.
+   */
   readonly reversedByHand?: Money;
   /** Number of times that the reversed total went down. */
   readonly reinstatements?: number;
@@ -77,8 +83,9 @@ export interface Payment {
 }
 
 /**
- * Differences from a provider's statement. `not-here`: paid at the provider but not credited. `not-there`:
- * credited on a day that the statement covers, but missing from it.
+ * Ways in which our payments can differ from a provider's statement. `not-here`: paid at the provider but not
+ * credited here. `not-there`: credited here on a day that the statement covers, but missing from the
+ * statement.
  */
 export const differenceKinds = ["not-here", "not-there", "amount"] as const;
 
@@ -114,8 +121,8 @@ export function judgePayment(
 }
 
 /**
- * Whether a credited payment was canceled before capture: it is no longer paid and its whole amount was
- * reversed.
+ * Whether a payment that was already credited was then canceled before the provider collected the money. The
+ * provider then no longer reports it as paid, and has reversed the whole amount.
  */
 export const isPaymentUndone = (
   payment: Pick<Payment, "id" | "amount" | "mode" | "state">,

@@ -24,7 +24,10 @@ const rolesByPermission = {
   "printers.change": ["technician"],
   /** Queues and terminals, which printers of several sites share. */
   "queues.change": ["technician"],
-  /** Importing the print logs of computers that print directly, and their offers of a cheaper printer. */
+  /**
+   * Importing the print logs of computers that print directly to a printer, and those computers' suggestions
+   * of a cheaper printer.
+   */
   "prints.count": ["technician"],
   "prices.see": ["operator", "technician", "auditor"],
   "prices.change": [],
@@ -91,8 +94,8 @@ export const scopesGrantPermission = (
   });
 
 /**
- * The only permissions that a role limited to sites or departments can have: those about its users and
- * printers, and those that such work needs.
+ * The only permissions that a role can have if it is limited to some sites or departments. They concern the
+ * users and printers there, or are needed to manage them.
  */
 const scopedPermissions: ReadonlySet<Permission> = new Set<Permission>([
   "console.open",
@@ -116,8 +119,8 @@ const scopedPermissions: ReadonlySet<Permission> = new Set<Permission>([
 ]);
 
 /**
- * Actor names reserved for programs. A user with such a login gets no roles unless they are a full
- * administrator, because their commands would be mistaken for a program's.
+ * Names under which the actions of programs are recorded. A user with one of these as login gets no roles,
+ * unless they are a full administrator, because their commands would be mistaken for a program's.
  */
 export const programActorNames: ReadonlySet<string> = new Set(["cli", "api", "kiosk", "anonymous", "backup"]);
 
@@ -134,8 +137,8 @@ function rolesWith(user: User, permission: Permission): readonly Role[] {
 }
 
 /**
- * Whether a role is limited to some sites or departments. A department head always is, to the departments
- * they manage.
+ * Whether a role is limited to some sites or departments. A department head's role is always limited to the
+ * departments that they manage.
  */
 const isLimited = ({ scope }: User, role: Role): boolean => scope !== undefined || role === "department-head";
 
@@ -161,7 +164,7 @@ export function reachOf(user: User, permission: Permission, headed: readonly str
   return { sites, departments: [...departments, ...(roles.includes("department-head") ? headed : [])] };
 }
 
-/** Says whether a member is within a reach, by site or by department. */
+/** Says whether a person's site or department is among those that a permission covers (`reach`). */
 export const isWithinReach = (reach: Reach, { site, department }: Member): boolean =>
   reach === "everywhere" ||
   (site !== undefined && reach.sites.includes(site)) ||

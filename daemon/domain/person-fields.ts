@@ -1,5 +1,5 @@
-// The fields of a person's profile. The record, the API, the command line, imports, directories and forms
-// follow this table. PURE.
+// The table of fields in a person's profile. The stored user record, the API, the command line, imports,
+// directories and forms are all derived from it. Pure.
 
 /** Kinds of directory for which default attributes are known. */
 export const directoryPresets = ["active-directory", "openldap", "supann"] as const;
@@ -135,7 +135,7 @@ export const personFields = {
 type Table = typeof personFields;
 export type PersonFieldName = keyof Table;
 export type PersonValue<Name extends PersonFieldName> = ValueOfKind[Table[Name]["kind"]];
-/** The table's fields, as a record or a command holds them. */
+/** The values of the fields in `personFields`, as held by a user record or a command. */
 export type PersonProfile = { readonly [Name in keyof Table]?: PersonValue<Name> };
 
 /** Names of the fields whose entry in the table matches `Entry`. */

@@ -1,5 +1,5 @@
-// Calculates the price of a print. A price is a list of lines, so that each can be explained; one half-up
-// rounding for each line.
+// Calculates the price of a print. A price consists of separate lines, as on an invoice, so that each can be
+// explained. Each line is rounded once, half up.
 import { toBilledFacts } from "./blank-backs.ts";
 import { defined } from "./defined.ts";
 import {
@@ -42,8 +42,8 @@ export interface Prices {
   /** Prices at copiers. By default copies cost the same as prints, and scans and faxes are free. */
   readonly copier?: CopierPrices;
   /**
-   * Factors of groups on the whole price, in permille: `{ staff: 500 }`. For a user in several groups, the
-   * cheapest named here counts.
+   * Factors on the whole price for members of user groups, in permille: `{ staff: 500 }`. A user who is in
+   * several of these groups gets the lowest factor.
    */
   readonly groups?: Readonly<Record<string, number>>;
   /**
@@ -75,8 +75,8 @@ export interface PriceProfile extends Prices {
 export type PriceChange = Pick<PriceProfile, "name"> & Partial<Prices> & { readonly from?: number | "never" };
 
 /**
- * Returns the profile in force at a time, without scheduled prices. A scheduled change that has taken effect
- * increases the version, like any edit.
+ * Returns the price profile in force at a time, without any change scheduled for later. If a scheduled change
+ * has taken effect by then, the profile's version is one higher, as after any edit.
  */
 export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<PriceProfile, "next"> {
   if (!next || at < next.from) return profile;
@@ -86,8 +86,8 @@ export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<P
 }
 
 /**
- * Updates scheduled prices after the current ones changed from `previous` to `current`. Prices that the
- * schedule left unchanged follow the new values.
+ * Updates prices that are scheduled for a later date, after the current prices changed from `previous` to
+ * `current`. A scheduled price that was equal to its `previous` value takes the `current` value.
  */
 export function rebaseScheduledPrices<P extends Prices>(previous: Prices, current: Prices, scheduled: P): P {
   const rebase = <T>(part: (prices: Prices) => T): T =>
@@ -173,7 +173,7 @@ export interface PriceLine {
   readonly permille: number;
   /** The duplex factor in permille, if one applies. */
   readonly duplex?: number;
-  /** Set on a line for paper instead of impressions: the number of sheets. */
+  /** Set if this price line charges for paper instead of printed sides. Holds the number of sheets. */
   readonly sheets?: number;
   /** With `sheets`: the line is the surcharge for this paper type. */
   readonly paperType?: string;
@@ -304,7 +304,8 @@ export function quoteCheapestImpressions(
     counts = addToTally(counts, [impression], taken);
     left -= taken;
   }
-  // Count only the copies that must be complete, since each missing side may belong to a different copy.
+  // Charge finishing only for the copies that are certainly complete. In the worst case, each unprinted side
+  // is missing from a different copy.
   const whole = Math.max(0, copiesOf(facts, ticket) * (1 - copy.length) + k);
   const paper = paperOf(facts, ticket, sheetsOf(facts, ticket, k), whole);
   return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
@@ -313,8 +314,8 @@ export function quoteCheapestImpressions(
 const unitPrice = (impression: Impression, profile: UserPrices): Money =>
   impression.color ? profile.color : profile.mono;
 /**
- * Returns the size factor. A large size without its own factor uses the next smaller priced size's, and at
- * least that of `other`.
+ * Returns the price factor for a side's paper size. A large size without its own factor uses that of the next
+ * smaller size that has one, but never less than the factor for size `other`.
  */
 function sizeFactorOf({ size }: Impression, { sizes }: UserPrices): number {
   const own = sizes[size];

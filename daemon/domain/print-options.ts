@@ -63,7 +63,10 @@ export interface OptionCapabilities {
   readonly loaded?: readonly LoadedTray[];
 }
 
-/** IPP's names of the options without which a job is not printed. */
+/**
+ * IPP's names of the print options that a printer must support if a job requests them. Otherwise the job is
+ * not printed.
+ */
 export const optionFeatures = [
   "finishings",
   "media-source",
@@ -83,8 +86,8 @@ export const finishesAt = ({ finishes, finishings = {} }: OptionCapabilities = {
   finishes ?? Object.values(finishings).flatMap((number) => finishByNumber(number) ?? []);
 
 /**
- * Returns the size and special type of the paper in the ticket's tray, if the printer reports and accepts
- * them. Empty if the tray is listed with several papers.
+ * Returns the size and special type of the paper in the tray that the ticket selects, if the printer reports
+ * and accepts them. Returns an empty object if the printer reports several papers for that tray.
  */
 export function paperInTray(
   { tray }: PrintOptions,

@@ -207,13 +207,14 @@ export interface Queue {
   /** Minimum identity strength of a sender. A job below it has no owner until it is claimed. */
   readonly leastStrength: IdentityStrength;
   /**
-   * Addresses and networks of computers that authenticate their users, so that the user names they send count
-   * as `bound`. Older boxes preserve this field but treat the names as `named`.
+   * Addresses and networks of computers that authenticate their users. User names sent from there are
+   * trusted, with identity strength `bound`. Boxes with older software preserve this field, but treat such
+   * names as unverified (`named`).
    */
   readonly trustedComputers?: readonly string[];
   /**
-   * What a card does for users without a preference: `manual` (the default) lists their documents,
-   * `automatic` prints them.
+   * What tapping a card does for users who have set no preference: `manual` (the default) lists their
+   * documents, `automatic` prints them.
    */
   readonly release?: Exclude<ReleaseMode, "default">;
   /**
@@ -237,7 +238,7 @@ export interface Queue {
   readonly defaults?: QueueDefaults;
   /** The driver whose files are passed to the queue's printers unconverted. */
   readonly driver?: QueueDriver | false;
-  /** Documents pass byte for byte, also those that cannot be counted. */
+  /** If true, documents go to the printer byte for byte, even those whose pages cannot be counted. */
   readonly raw?: boolean;
   readonly version?: number;
 }
@@ -269,7 +270,10 @@ export interface TerminalScreen {
   readonly createdAt: number;
 }
 
-/** Features of a printer, by IPP's names; each changes the price, or was chosen by the user who pays. */
+/**
+ * Features that a job can require of a printer, by IPP's names. Each one either affects the price or was
+ * chosen by the paying user.
+ */
 export type Feature =
   | "document-format"
   | "copies"
@@ -282,8 +286,9 @@ export type Feature =
   | OptionFeature;
 
 /**
- * Capabilities assumed for a printer that was never queried: PDF, plus features whose absence is harmless or
- * obvious. Features that it might silently ignore are not assumed, since the print would not match the price.
+ * Capabilities assumed for a printer that was never queried. They include PDF, and features whose absence
+ * would be harmless or obvious. They exclude features that the printer might silently ignore, since the print
+ * would then not match the price.
  */
 export const defaultCapabilities: Capabilities = {
   makeModel: "",
@@ -336,8 +341,9 @@ function hasColorMode(color: ColorMode, { color: hasColor, colorModes }: Capabil
 }
 
 /**
- * Adapts a ticket to a printer; a monochrome printer prints and charges in black. Colour for black pages and
- * duplex for a single page are dropped, since many clients always request them.
+ * Adapts a ticket to a printer. On a monochrome printer the job is printed and charged in black. A request
+ * for colour is dropped if all pages are black, and one for duplex if there is only one page, since many
+ * clients always request both.
  */
 export function adaptTicketToPrinter(
   ticket: Ticket,
@@ -454,8 +460,8 @@ function listPaperOmissions(
 }
 
 /**
- * Swaps A4 and Letter if only the other one is loaded, because the printer would otherwise wait for paper and
- * block the jobs behind. Other sizes are never swapped.
+ * Swaps A4 for Letter, or the reverse, if only the other size is loaded. The printer would otherwise wait for
+ * paper and block later jobs. Other sizes are never swapped.
  */
 function preferLoadedPaper(
   sentMedia: string | undefined,

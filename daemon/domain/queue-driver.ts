@@ -1,4 +1,5 @@
-// The maker's driver to which a queue is tied.
+// Types for a queue that is tied to a printer maker's driver, whose files it passes to the printers
+// unconverted.
 import type { PrinterName } from "./ids.ts";
 
 /** The driver languages in which a box can count pages. */

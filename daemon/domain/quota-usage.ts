@@ -1,5 +1,5 @@
-// Tracks a quota owner's usage in every unit and kind of period, so that the usage is still known when a
-// quota changes its period, unit or size.
+// Tracks the usage of a user, department or activity that has a quota. Usage is counted in all units and for
+// all period lengths, so that it is still known when the quota's period, unit or size changes.
 import { addDays, firstDayOfNextSpan, firstDayOfSpan, type Span, spans } from "./calendar.ts";
 import type { AccountId } from "./ids.ts";
 import { type PrintUse, type QuotaOwner, type QuotaUnit, usedOf } from "./quota.ts";
@@ -19,25 +19,28 @@ export interface QuotaUsage {
   /** The latest day, week, month, term and school year in which something was counted. */
   readonly periods: Readonly<Partial<Record<Span, PeriodUse>>>;
   /**
-   * The quota account that each unit last used. It is kept across periods because it may still hold
-   * reservations or allowances.
+   * For each quota unit, the id of the quota account last used. The id is kept into later periods, because
+   * that account may still hold reservations or allowances.
    */
   readonly accounts: Readonly<Partial<Record<QuotaUnit, AccountId>>>;
   /** When the counters were migrated from a version without usage records, in ms since 1970. */
   readonly carriedAt?: number;
 }
 
-/** An owner whose quota counts a job, and the day to which the job counts. */
+/**
+ * A user, department or activity whose quota a job counts against, and the day on which the job is counted.
+ */
 export interface CountedQuota {
   readonly owner: QuotaOwner;
   readonly day: string;
   /**
-   * For units that a cut-off box charged to an earlier period's allowance: the day to count them on instead.
+   * For each quota unit, an earlier day on which to count the job instead. Set if a cut-off box took the
+   * usage from quota that was set aside for it in an earlier period.
    */
   readonly earlier?: Readonly<Partial<Record<QuotaUnit, string>>>;
 }
 
-/** Use of one job, and the quotas that counted it. */
+/** What one job used (sides, sheets and money), and the quotas that it was counted against. */
 export interface CountedUse {
   readonly use: QuotaUse;
   readonly quotas: readonly CountedQuota[];
@@ -68,7 +71,7 @@ const unitOf = (measure: Measure): QuotaUnit => (measure === "sheets" ? "pages" 
 
 export const countedDay = ({ day, earlier }: CountedQuota, unit: QuotaUnit): string => earlier?.[unit] ?? day;
 
-/** Returns `day`, or the last day of the period that ends before `next` if that is earlier. */
+/** Returns `day`, but no later than the day before `next`, which is the first day of the next period. */
 export const lastDayBefore = (next: string, day: string): string => (day < next ? day : addDays(next, -1));
 
 /**
@@ -100,7 +103,8 @@ export function addUse(usage: QuotaUsage, counted: CountedQuota, use: QuotaUse):
 }
 
 /**
- * Resets one unit's usage in the `span` that contains `day`. Longer periods keep the usage from before it.
+ * Resets the usage of one quota unit for the period (`span`) that contains `day`. Longer periods keep what
+ * was used before that period. For example, resetting a week leaves the month's earlier weeks counted.
  */
 export function forgetUse(usage: QuotaUsage, unit: QuotaUnit, span: Span, day: string): QuotaUsage {
   const first = firstDayOfSpan(span, day);

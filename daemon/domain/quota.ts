@@ -29,8 +29,8 @@ export interface Quota {
   /** Set if the last change also applies to the current period. */
   readonly now?: true;
   /**
-   * The terms and time of the last change that applied immediately. Later changes wait for the next period if
-   * the owner has already started this one.
+   * The limits and time of the last change to this quota that took effect immediately. Other changes wait for
+   * the next period, for any owner who has already used the quota in the current one.
    */
   readonly immediate?: Pick<Quota, "limits" | "sheets"> & { readonly at: number };
   readonly version?: number;
@@ -45,8 +45,8 @@ export interface QuotaAccount extends Account {
   /** Set if this period counts sheets instead of sides. */
   readonly sheets?: true;
   /**
-   * Identifies the quota that set the limit, and that quota's last immediate change. Absent in accounts from
-   * older versions.
+   * Identifies the quota that this account's limit came from, and the last change to that quota that took
+   * effect immediately. Absent in accounts from older versions.
    */
   readonly source?: { readonly quota: string; readonly change: string };
 }
@@ -93,8 +93,9 @@ export const openQuotaAccount = (id: AccountId, limit: number, next: string): Qu
 type QuotaTerms = Pick<QuotaAccount, "limit" | "sheets" | "source">;
 
 /**
- * Returns the terms for the period that ends before `next`. An account keeps its terms when its quota is
- * changed for later periods; a different quota, a different span or a change with `now` applies at once.
+ * Returns the limit that applies in the period that ends before `next`. If a quota is edited during a period,
+ * an existing quota account normally keeps its old limit. The new limit applies at once if the edit was made
+ * with `now`, if the period length changed, or if a different quota now applies.
  */
 export function termsOf(
   { unit, limit, quota }: UserLimit,
@@ -115,12 +116,13 @@ export function termsOf(
     return terms(limit, quota);
   if (account.source?.change === source.change) return terms(account.limit, account);
   if (immediate) return terms(immediate.limits[unit] ?? limit, immediate);
-  // Older versions did not record the source. A user may have changed groups since, so take the new limit; a
-  // department's quota is still the same one.
+  // Older versions did not record which quota the account's limit came from. A user may have changed groups
+  // since, so use the current limit. A department or activity still has the same quota, so keep the account's
+  // limit.
   return terms(owner.kind === "user" || owner.kind === "group" ? limit : account.limit, quota);
 }
 
-/** Returns the terms that apply immediately after a quota is changed. */
+/** Returns the limits that apply to the current period right after a quota is changed. */
 export function immediateTerms(
   before: Quota | undefined,
   after: Quota,
@@ -169,9 +171,9 @@ export interface QuotaLine {
   readonly unit: QuotaUnit | "sheets";
   readonly limit: number;
   readonly used: number;
-  /** Neither used nor set aside. */
+  /** The part of the limit that is neither used nor set aside. */
   readonly left: number;
-  /** Set aside for boxes, which may print it while they are cut off. */
+  /** The parts of the limit that are set aside for boxes, which may use them while they are cut off. */
   readonly aside: readonly { readonly box: BoxId; readonly amount: number }[];
   readonly span: Span;
   /** The day on which the quota resets. */
@@ -179,8 +181,8 @@ export interface QuotaLine {
 }
 
 /**
- * Returns a user's limits. Their own quota overrides all others; otherwise the most generous group applies
- * for each unit.
+ * Returns a user's limits. A quota set for the user overrides all group quotas. Otherwise, for each unit
+ * (pages, colour pages, money), the most generous of the user's groups applies.
  */
 export function limitsOf(own: Quota | undefined, groups: readonly Quota[]): readonly UserLimit[] {
   if (own) return limitsIn(own);
@@ -207,7 +209,10 @@ export const limitsIn = (quota: Quota): readonly UserLimit[] =>
     return limit === undefined ? [] : [{ unit, limit, quota }];
   });
 
-/** Size of a box's page allowance: enough for a few documents, but never most of what is left. */
+/**
+ * How many pages of a quota are set aside for a box: enough for a few documents, but never most of what is
+ * left.
+ */
 const pageAllowancePolicy = { least: 10, most: 100, share: 250 } as const;
 
 /**

@@ -52,8 +52,8 @@ export function chooseType(
 const textDpi = 300;
 
 /**
- * Chooses the resolution for a printer. A raster of `sourceDpi` keeps it if it can, and else gets a whole
- * multiple, which loses nothing.
+ * Chooses the resolution for a printer. If the document is already a raster at `sourceDpi`, that resolution
+ * is kept if the printer supports it. Otherwise a whole multiple of it is preferred, which loses no detail.
  */
 export function chooseDpi(format: string, printer: Capabilities, sourceDpi?: number): number {
   const ascending = supportFor(format, printer).dpi.toSorted((a, b) => a - b);
@@ -70,8 +70,8 @@ export const sheetBackFor = (format: string, printer: Capabilities): SheetBack =
   supportFor(format, printer).back ?? printer.backs?.["image/urf"] ?? "normal";
 
 /**
- * Whether to use Apple raster because the printer describes it fully but omits details of its PWG raster that
- * this job needs.
+ * Whether to send Apple raster instead of PWG raster. True if the printer fully describes its Apple raster
+ * support, but omits details of its PWG raster support that this job needs.
  */
 export function prefersUrf(printer: Capabilities, sides: Sides): boolean {
   if (!printer.formats.includes("image/urf")) return false;

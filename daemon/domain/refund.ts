@@ -13,8 +13,8 @@ import { divideRounded, type Money, money } from "./money.ts";
 import type { QuotaUse } from "./quota-usage.ts";
 
 /**
- * The ledger rows of one charge. A free job has no `charge`; a print at a cut-off box of a job that had
- * already ended has no `ending`.
+ * The ledger rows of one print: `charge` moved the money, and `ending` recorded the job's end. A free job has
+ * no `charge`. `ending` is absent if a cut-off box printed a job that had already ended elsewhere.
  */
 export interface ChargeRows {
   readonly charge?: MoneyRow;
@@ -30,7 +30,10 @@ export interface Refundable {
   readonly colorPages: number;
 }
 
-/** Returns what can be refunded, or undefined if the job has no owner, or printed and cost nothing. */
+/**
+ * Returns what can be refunded. Returns undefined if the job has no owner, or if it neither printed nor cost
+ * anything.
+ */
 export function refundableOf({ charge, ending }: ChargeRows): Refundable | undefined {
   const user = charge?.user ?? ending?.user;
   if (user === undefined) return undefined;
@@ -43,7 +46,7 @@ export function refundableOf({ charge, ending }: ChargeRows): Refundable | undef
   return paid === 0 && pages === 0 ? undefined : { user, paid, pages, colorPages };
 }
 
-/** Id by which the charge of an ended job is refunded. */
+/** Returns the id that identifies an ended job's charge when it is refunded. */
 export const chargeIdOf = ({ job, reservation }: Pick<JobRow, "job" | "reservation">): ReservationId =>
   reservation ?? unreservedChargeId(job);
 
@@ -60,8 +63,8 @@ export interface RefundedPages {
 }
 
 /**
- * Returns a refund's pages. `pages` defaults to the share that `amount` is of the price, and `colorPages` to
- * the same share of colour pages. Both round down.
+ * Returns how many pages a refund covers. By default, `pages` is the same share of the job's pages as
+ * `amount` is of its price, and `colorPages` is that share of its colour pages. Both round down.
  */
 export function refundedPages(
   whole: Refundable,
@@ -98,8 +101,8 @@ export function priceOfPages(rows: ChargeRows, whole: Refundable, pages: number,
 }
 
 /**
- * Returns how much a refund restores to quotas. Money that a quota counted but that was never charged is
- * restored in proportion to the pages.
+ * Returns how much usage a refund gives back to quotas. A quota may have counted money that was never charged
+ * to the user; that money is given back in proportion to the refunded pages.
  */
 export function refundedUse(
   counted: QuotaUse,

@@ -15,7 +15,7 @@ export type RefusalCode =
   | "approval-own" // administrators cannot approve their own actions
   | "already-claimed" // the box already has an administrator
   | "already-exists"
-  | "backup-not-made" // the scan failed; `detail` says why
+  | "backup-not-made" // the backup failed; `detail` says why
   | "backup-under-way"
   | "backup-unusable" // the backup cannot be restored; `detail` says why
   | "bad-input" // `field` is invalid; `detail` says how
@@ -28,9 +28,9 @@ export type RefusalCode =
   | "box-expected" // box `name` reported recently, so upgrades wait for it until `day`
   | "box-outdated" // the box's software is below the cluster's feature level
   | "box-removed" // the box was permanently removed from its cluster
-  | "box-silent" // identity provider `name` does not answer
+  | "box-silent" // box `name` does not answer
   | "box-takes-no-more" // the box may take in `most` money a day, of which `left` remains
-  | "browser-needed" // an authorised user's session is needed; the box's own request is not enough
+  | "browser-needed" // the request must come from an authorised user's browser session, not from a box alone
   | "card-awaited" // the card's owner must first confirm it on a web page
   | "card-ended" // the temporary card expired at `until`
   | "card-not-paid" // the card terminal did not approve the payment
@@ -79,7 +79,7 @@ export type RefusalCode =
   | "job-not-here" // the document is stored on another box
   | "job-not-printing" // the job is not printing, so it cannot be stopped
   | "job-prints-elsewhere" // the job is printing at a box that does not answer
-  | "job-not-possible" // the job's state forbids this, or this command id's `reservation` failed
+  | "job-not-possible" // the job's state forbids this, or the `reservation` made under this command id failed
   | "job-not-found"
   | "locked" // too many wrong attempts; locked until `until`
   | "mail-failed" // `detail` says why; `told` is the mail server's reply
@@ -88,7 +88,7 @@ export type RefusalCode =
   | "no-such-thing" // there is no `kind` called `name`
   | "copier-closed" // no signed-in user may use that copier function
   | "copier-elsewhere" // copier `name` is counted by box `box`
-  | "copier-silent" // identity provider `name` does not answer
+  | "copier-silent" // copier `name` does not answer
   | "copier-codes-lower" // the imported file's counters are below the last readings
   | "copier-codes-other" // the imported file's counters are far above the last readings
   | "copier-codes-unknown" // none of the imported file's `codes` belongs to a user
@@ -104,7 +104,7 @@ export type RefusalCode =
   | "password-wrong" // wrong document password
   | "pin-wrong" // wrong job PIN
   | "price-changed" // `total` is the new price; `effect` is the rules' new effect, if it changed
-  | "payment-credited" // the finding's payment is already credited
+  | "payment-credited" // the payment that this finding concerns is already credited
   | "payment-findings-full" // too many findings wait for an administrator
   | "payment-least" // the provider's minimum amount is `total`
   | "payment-off" // online payments are switched off
@@ -119,13 +119,14 @@ export type RefusalCode =
   | "provider-unknown-person" // provider `name` returned `login`, which matches no user
   | "public-name-needed" // the box needs a public host name for providers to redirect to
   | "printer-busy"
-  | "printer-not-calibrated" // the test page failed; `reason` says why
+  | "printer-not-calibrated" // calibration failed; `reason` says why
   | "printer-not-compatible"
   | "printer-unreachable"
   | "queue-closed" // an administrator closed the queue to new jobs
   | "queue-paused" // an administrator paused the queue's printing
   | "pool-stopped" // every suitable printer of the pool is stopped
-  | "quota-reached" // quota of `owner` `name`: `left` of `unit` remain, `missing` more are needed
+  // the quota of `name` (of kind `owner`) has only `left` of `unit`; `missing` more are needed
+  | "quota-reached"
   | "registration-closed" // self-registration is switched off
   | "registration-code" // the code differs from the one that was mailed
   | "registration-domain" // only mail addresses in `domains` may register
@@ -158,7 +159,8 @@ export type RefusalCode =
   | "scan-not-made" // the scan failed; `detail` says why
   | "shuts-you-out" // the administrator would lose their own rights
   | "still-in-use"
-  | "not-at-printer" // the user is off the site's network and has not shown to be at printer `name`
+  // the user is outside the site's network and has not proven that they are at printer `name`
+  | "not-at-printer"
   | "strength-too-low"
   | "test-page-not-printed" // the test page failed; `reason` says why
   | "receipt-counted" // the receipt's till has been counted since

@@ -1,5 +1,5 @@
-// Applies a user's regular grant once per period. A changed plan takes effect at once, minus what was already
-// granted.
+// Gives a user their recurring free credit (regular grant) once per period. If the user's grant plan changes,
+// the new plan takes effect at once, minus what was already granted.
 import { type Account, endGrants, grantMoney, takeMoney } from "./account.ts";
 import { dateAt, firstDayOfNextSpan, firstDayOfSpan } from "./calendar.ts";
 import { defined } from "./defined.ts";
@@ -33,14 +33,15 @@ export interface Entitlement {
   /** A closed user loses all grants. */
   readonly closed: boolean;
   /**
-   * True once all boxes maintain the `regular` field. Until then, a changed plan applies only from the next
-   * period.
+   * True once all boxes run a version that maintains the account's `regular` field. Until then, a changed
+   * plan applies only from the next period.
    */
   readonly keepsRecord: boolean;
 }
 
 /**
- * Returns the grant changes that are due on an account. A cut-off box's view of an account is never changed.
+ * Returns the changes to granted credit that are due on an account. Returns none for the partial view of an
+ * account that a cut-off box works with.
  */
 export function listDueGrantSteps(
   account: GrantedAccount,
@@ -94,8 +95,8 @@ function followPlan(account: GrantedAccount, terms: GrantTerms, today: string): 
 }
 
 /**
- * Moves the current grant into the record of granted days, after it has expired or its unspent part was taken
- * back.
+ * Adds the current period's grant to the history of days already granted. Call it after that grant has
+ * expired or its unspent part was taken back.
  */
 function closeCurrent(
   { terms: { span }, current, earlier }: RegularGrants,
@@ -123,8 +124,8 @@ function findUnspent(account: Account, { terms, current }: RegularGrants): Grant
 }
 
 /**
- * Builds the record for an account from an older version, assuming that the days before `nextGrant` were
- * granted under the current plan.
+ * Builds the grant history for an account from an older version, which has none. Assumes that the days before
+ * `nextGrant` were granted under the current plan.
  */
 function assumeRecord({ nextGrant }: Account, terms: GrantTerms, today: string): RegularGrants {
   if (nextGrant === undefined) return { terms, earlier: [] };

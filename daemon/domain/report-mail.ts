@@ -34,7 +34,10 @@ export interface ReportMail {
   readonly zone: string;
   /** First day of the last period that was mailed, or that had already ended when this mail was set up. */
   readonly sent: string;
-  /** The last ledger row that the last mail covered. Later rows for that period go into the next mail. */
+  /**
+   * The last ledger row that the previous report mail covered. Rows for the same period that arrive later go
+   * into the next mail.
+   */
   readonly upTo?: number;
   /**
    * Set while a box is preparing that period's mails; cleared once they are queued on its disk or delivered.
@@ -46,7 +49,10 @@ export interface ReportMail {
   };
 }
 
-/** Lease on `sending`. If the box has not queued its mails by then, another box sends the report. */
+/**
+ * How long a box may take to queue a report's mails after setting `sending`. After that, another box sends
+ * the report.
+ */
 const sendingLeaseMs = 10 * 60_000;
 
 /** Says whether the period that begins on this day is still to be mailed. */

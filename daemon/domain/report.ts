@@ -63,7 +63,7 @@ export const totalSavingsOf = (sums: ReportSums): number =>
 /** Pages in black and in colour together. */
 export const pagesOf = ({ mono, color }: Pick<ReportSums, "mono" | "color">): number => mono + color;
 
-/** Whether a line has anything to show besides a job count. */
+/** Whether a report line has any figure to show besides its number of jobs. */
 export const isReportLineShown = (sums: ReportSums): boolean =>
   pagesOf(sums) > 0 || sums.scans > 0 || sums.charged !== 0 || sums.unprinted > 0 || totalSavingsOf(sums) > 0;
 
@@ -80,7 +80,10 @@ export interface ReportLine extends ReportSums {
 
 export interface ReportResult {
   readonly lines: readonly ReportLine[];
-  /** Sums with each job counted once, although a job appears in the line of each of its user's groups. */
+  /**
+   * The report's total, with each job counted once. It can be less than the sum of the lines, because a
+   * report by group lists a job under each of its user's groups.
+   */
   readonly total: ReportSums;
   /** Number and sums of the lines that were left out, if any. */
   readonly others?: { readonly n: number; readonly sums: ReportSums };
@@ -98,7 +101,10 @@ export interface SumsQuery {
   readonly only?: Readonly<Partial<Record<ReportKey, string>>>;
   /** Jobs of these people only. */
   readonly users?: readonly UserId[];
-  /** Departments whose jobs count beside those of `users`, regardless of their present members. */
+  /**
+   * Jobs recorded under these departments are included as well as the jobs of `users`, even if their owners
+   * have since left the department.
+   */
   readonly departments?: readonly string[];
   /** Ignore ledger rows after this `seq`. By default all rows count. */
   readonly upTo?: number;
@@ -108,7 +114,10 @@ export interface SumsQuery {
   readonly skip?: number;
 }
 
-/** Selects the rows that an earlier report missed because they arrived later from a cut-off box. */
+/**
+ * Selects the ledger rows that an earlier report missed because they arrived late, from a box that was cut
+ * off.
+ */
 export interface LateRowsQuery {
   /** Only rows dated before this time, in ms since 1970. */
   readonly before: number;

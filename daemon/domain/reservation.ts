@@ -1,5 +1,5 @@
-// A reservation is the money set aside for one release, with the prices at that time. The charge uses these
-// prices, not the current ones.
+// A reservation is the money set aside for one attempt to print a job, together with the prices at that time.
+// The job is charged at these prices, even if they have changed since.
 import type { PackedFacts, Ticket } from "./document.ts";
 import {
   type AccountId,
@@ -21,8 +21,8 @@ export interface Hold {
   readonly account: AccountId;
   readonly amount: Money;
   /**
-   * If set, the amount is covered by the settler's allowance of this epoch and is not reserved on the account
-   * again.
+   * Set if the amount comes from credit already set aside for the printing box (its allowance), and so is not
+   * reserved on the account again. The value is the epoch of that allowance.
    */
   readonly allowance?: number;
   /** The part of the amount that no credit covers, allowed by a cut-off box's overdraft policy. */
@@ -39,7 +39,9 @@ export interface Reservation {
   readonly job: JobId;
   /** The box that releases the job. Only it may settle the reservation. */
   readonly settler: BoxId;
-  /** The settler's epoch when the reservation was made. Defaults to 1 in old records. */
+  /**
+   * The epoch number that the `settler` box had when the reservation was made. Defaults to 1 in old records.
+   */
   readonly epoch?: number;
   readonly attempt: number;
   readonly printer: PrinterName;
@@ -51,8 +53,8 @@ export interface Reservation {
   readonly profile: UserPrices;
   readonly quote: Quote;
   /**
-   * The amount set aside on each account. Empty if nobody is charged, as on a tracked queue or for a merely
-   * named sender.
+   * The amount set aside on each account. Empty if nobody is charged, such as on a queue that only records
+   * jobs, or when the sender's user name is unverified.
    */
   readonly holds: readonly Hold[];
   /** The amounts set aside in quotas; absent if no quota applies. */
@@ -68,7 +70,8 @@ export interface Reservation {
 }
 
 /**
- * Whether a box made the reservation while cut off. The job may have changed since and may not refer to it.
+ * Whether a box made the reservation while it was cut off. If so, the job may have changed since, and the
+ * job's record may not refer to this reservation.
  */
 export const isJournalled = ({ id, job, settler, epoch = 1, attempt }: Reservation): boolean =>
   id !== reservationId(job, settler, epoch, attempt);

@@ -31,7 +31,10 @@ export const maxRetentionDays = 36_525;
  */
 export const minClosedUserRetentionDays = 90;
 
-/** Days to keep the record of a closed user without money: as long as the job history names them. */
+/**
+ * Days to keep the record of a closed user who has no money. It is kept for as long as the job history keeps
+ * names.
+ */
 export const closedUserRetentionDays = ({ history }: Pick<Retention, "history">): number =>
   Math.max(history, minClosedUserRetentionDays);
 

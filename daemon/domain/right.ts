@@ -36,7 +36,7 @@ export interface GroupRights {
 /** The whole rights matrix, by user group. */
 export type Rights = Readonly<Record<string, GroupRights>>;
 
-/** The matrix row for users who are in none of its other groups. */
+/** Name of the row in the rights matrix that applies to users who are in none of the listed groups. */
 export const defaultRightsGroup = "*";
 
 export interface RightVerdict {
@@ -98,8 +98,9 @@ export function mayOverrideBlackRule(
 }
 
 /**
- * Returns the most specific entry: the printer's, then its printer groups' (where one yes is enough), then
- * that for all printers.
+ * Returns a user group's most specific setting for one function. A setting for this printer comes first. Next
+ * come the settings for the printer's groups, where one that allows it is enough. Last comes the setting for
+ * all printers.
  */
 function tickOf(
   { all, printers, printerGroups }: GroupRights,

@@ -1,5 +1,5 @@
-// Encodes the print rules' effect on a job as a string that the UI sends back with the price. If the effect
-// differs at release, the user is asked again.
+// Encodes the print rules' effect on a job as a string. The UI sends this string back, with the price, when
+// the user releases the job. If the effect is different by then, the user is asked to confirm again.
 import type { Quote, RuledChange, RuledQuote } from "./price.ts";
 
 export type RuleEffect = Pick<RuledQuote, "becomes" | "activity">;

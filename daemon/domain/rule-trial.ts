@@ -90,7 +90,8 @@ export function tryRule(
     const savings = otherPrices
       ? [savingOf(at.priced(job.ticket), pricedBy(otherPrices)(job.ticket), row.impressions)]
       : Object.values(computeRuleSavings(outcome, job.ticket, at.priced));
-    // A job that is already black, or cannot save a sheet, does not count as affected.
+    // A job does not count as affected if the rule would save nothing: it is already black, or printing it
+    // two-sided would save no sheet.
     if ((rule.action.do === "black" || rule.action.do === "two-sided") && savings.length === 0) continue;
     touched++;
     if (jobs.length < maxExamples) jobs.push(row);

@@ -3,7 +3,8 @@
 import { divideRounded, type Money, money } from "./money.ts";
 
 /**
- * Black instead of colour, both sides of a sheet, a cheaper printer, and a document that was never released.
+ * The causes of savings: printing in black instead of colour, printing two-sided, using a cheaper printer,
+ * and never releasing a document.
  */
 export const savingCauses = ["black", "two-sided", "cheaper", "not-released"] as const;
 export type SavingCause = (typeof savingCauses)[number];

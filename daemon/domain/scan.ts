@@ -26,8 +26,8 @@ export interface Scanner {
   /** The scanner's sender address, if its scans arrive by mail. */
   readonly mail?: string;
   /**
-   * Set if the scanner sends Internet faxes through this box. A TIFF mailed to any address but the one for
-   * documents is then a fax.
+   * Set if the scanner sends Internet faxes through this box. A TIFF that it mails then counts as a fax,
+   * unless it is addressed to the box's mail address for documents.
    */
   readonly ifax?: true;
 }
@@ -42,7 +42,7 @@ export interface ScanFolder {
   readonly secret?: string;
 }
 
-/** All scan settings, in one record so that all boxes deliver alike. */
+/** All scan settings. They are kept in one record so that all boxes deliver scans in the same way. */
 export interface Scanning {
   readonly scanners: readonly Scanner[];
   /** Default destination for users in none of `groups`. */

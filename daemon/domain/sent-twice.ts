@@ -5,7 +5,10 @@ import type { Job } from "./job.ts";
 /** After this time, sending the same document again counts as an intended second print. */
 export const duplicateWindowMs = 30_000;
 
-/** Key that is equal for two submissions of one print: owner or address, document, title and options. */
+/**
+ * Builds a key that is the same for two submissions of the same print. It combines the owner (or the sender's
+ * address), the document, the title and the options.
+ */
 export function sameDocumentKey({ sender, document, title, ticket, activity }: Job): string {
   const owner = sender.user === undefined ? ["address", sender.address] : ["user", sender.user];
   const options = Object.entries(ticket).toSorted(([a], [b]) => (a < b ? -1 : 1));

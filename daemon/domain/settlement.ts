@@ -1,5 +1,5 @@
-// Computes what a release is charged, from the printer's evidence and the reserved prices. The box with the
-// evidence computes it; other boxes book it unchanged.
+// Computes the charge for a print, from what the printer reported and the prices fixed in the reservation.
+// The box that received the printer's report computes the charge, and other boxes book it unchanged.
 import { hasBlankBacks, toBilledFacts } from "./blank-backs.ts";
 import { defined } from "./defined.ts";
 import { copiesOf, sidesOf } from "./document.ts";
@@ -35,7 +35,10 @@ export interface Settlement {
   /** True if fewer sides were printed than reserved, or the printer did not complete the job. */
   readonly stopped: boolean;
   readonly review?: ReviewReason;
-  /** The printer's count, if it got an original file and counted more than was reserved. */
+  /**
+   * The printer's page count. Set only if the printer got the driver's file unconverted and counted more
+   * pages than were reserved.
+   */
   readonly overrun?: number;
 }
 
@@ -54,7 +57,10 @@ export function expectedPagesOf({ facts, ticket, quote }: Reservation): Expected
 export const isLockedPrint = ({ original, facts }: Reservation): boolean =>
   original !== undefined && facts.driver?.options?.includes("locked-print") === true;
 
-/** Returns the printer's count if it got an original file and counted more than the job can explain. */
+/**
+ * Returns the printer's page count if the printer got the driver's file unconverted and counted more pages
+ * than the job can account for.
+ */
 function overrunOf(
   reservation: Reservation,
   { impressions, sheets }: Evidence,
@@ -66,8 +72,9 @@ function overrunOf(
 }
 
 /**
- * Judges the evidence. Locked prints (which come out later) and uncounted documents are charged as reserved,
- * unverified.
+ * Decides how many sides to charge, from what the printer reported. Two kinds of job are charged as reserved,
+ * without verification: those that the printer holds for a PIN and so prints later, and those whose pages
+ * could not be counted.
  */
 function verdictOf(
   reservation: Reservation,
@@ -106,8 +113,8 @@ export function computeSettlement(
   const expected = expectedPagesOf(reservation);
   const { large = 0 } = expected;
   const verdict = verdictOf(reservation, evidence, counting);
-  // With several copies or unverified A3 counts it is unknown which sides were printed, so the user pays for
-  // the cheapest.
+  // With several copies, or with A3 sides whose count is unverified, it is unknown which sides were printed.
+  // The user then pays for the cheapest ones.
   const orderKnown = expected.copies === 1 && (verdict.verified || large === 0);
   const priceOf = orderKnown ? quoteFirstImpressions : quoteCheapestImpressions;
   const { total, lines, impressionsColor, sheets } = priceOf(

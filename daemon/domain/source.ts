@@ -26,7 +26,8 @@ export interface Source {
 }
 
 /**
- * A source's latest run. Every command of a run carries its number, and commands of older runs are refused.
+ * The latest synchronisation run of a user source. Every command that a run sends carries the run's number,
+ * and commands of older runs are refused.
  */
 export interface SourceRun {
   readonly source: SourceName;
@@ -48,7 +49,7 @@ export interface SourceRun {
   readonly detail?: string;
   /** Number of users whose removal awaits an administrator's confirmation. */
   readonly awaits?: number;
-  /** The server's change marker, from which the next incremental run continues. */
+  /** The directory server's change marker, from which the next incremental synchronisation continues. */
   readonly marker?: string;
   /** How many users left in recent days, for the safeguard against mass removals. */
   readonly left?: readonly { readonly at: number; readonly people: number }[];
@@ -63,7 +64,7 @@ export interface RunCounts {
 }
 
 /**
- * The user fields that a source can supply. An empty value is empty at the source; an absent field is not
- * managed by it.
+ * The user fields that a directory or list can supply. An empty value means that the field is empty there. An
+ * absent field is one that the source does not manage.
  */
 export type SyncedFields = PersonProfile & Partial<Pick<User, "name" | "limited" | "endsAt">>;

@@ -1,12 +1,15 @@
-// Limits the money that an observer may take in per day, because a stolen box could otherwise create
-// unlimited credit.
+// Limits the money that a non-voting box (an observer) may take in per day, because a stolen box could
+// otherwise create unlimited credit.
 import { currencyUnit, type Money, money } from "./money.ts";
 import { dayMs } from "./time-units.ts";
 
 /** More than a busy school cash desk takes on the first day of term. */
 export const dailyTakingsLimit = money(500 * currencyUnit);
 
-/** A box reports a whole outage at once, so allow a week's worth of takings. */
+/**
+ * Limit on the money that a box may take in while it is cut off. It reports all takings of an outage at once,
+ * so the limit is a week's worth.
+ */
 export const cutOffTakingsLimit = money(7 * dailyTakingsLimit);
 
 /** The part of its daily limit that a box has used. The limit refills evenly over a day. */

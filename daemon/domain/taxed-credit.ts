@@ -1,12 +1,15 @@
 // Tracks the VAT rates at which a user's own credit was paid in. Credit is spent oldest first, so the balance
-// always consists of the latest payments and charges need not update this list.
+// always consists of the latest payments. A charge therefore does not need to update the recorded payments.
 import { type Money, money } from "./money.ts";
 import { reversedVatIn, type Vat } from "./vat.ts";
 
 /** Part of a person's credit, from consecutive payments with the same rate of VAT. */
 export interface CreditPart {
   readonly amount: Money;
-  /** The VAT rate. Absent if VAT was charged on prints at the time, so this credit is not taxed yet. */
+  /**
+   * The VAT rate paid on this credit, in permille. Absent if VAT was due on prints instead of payments at the
+   * time, so that this credit is not taxed yet.
+   */
   readonly permille?: number;
 }
 
@@ -27,8 +30,8 @@ export function addCreditPart(parts: readonly CreditPart[], part: CreditPart): r
 }
 
 /**
- * Returns the parts between offsets `from` and `to` of a balance, counted from the newest payment.
- * `oldestRate` applies beyond the last known part.
+ * Returns the VAT rates of a slice of a user's balance. `from` and `to` are amounts of money, counted from
+ * the newest payment backwards. Credit older than all of `parts` gets `oldestRate`.
  */
 export function sliceCreditParts(
   parts: readonly CreditPart[],
@@ -50,7 +53,10 @@ export function sliceCreditParts(
   return slice;
 }
 
-/** Removes an amount from the newest parts with the same rate. */
+/**
+ * Removes an amount from a user's recorded payments, taking it from the newest ones that have the same VAT
+ * rate.
+ */
 export function removeCreditPart(
   parts: readonly CreditPart[],
   { amount, permille }: CreditPart,

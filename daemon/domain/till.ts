@@ -1,5 +1,5 @@
-// Tills at the cash desk. Each till belongs to one box, so its lines and receipts are numbered without gaps
-// even while that box is cut off. Totals are never reset.
+// Tills at the cash desk. Each till belongs to one box, so its transactions (lines) and receipts are numbered
+// without gaps even while that box is cut off. Totals are never reset.
 import { dateAt, firstDayOfSpan } from "./calendar.ts";
 import { defined } from "./defined.ts";
 import type { AccountId, BoxId, RowId, TillName, UserId } from "./ids.ts";
@@ -15,12 +15,12 @@ export const noAmounts: Amounts = { cash: zero, cheque: zero, card: zero };
 /** Sum of cash, cheques and card slips. */
 export const sumAmounts = (amounts: Amounts): Money =>
   money(payForms.reduce((sum, form) => sum + amounts[form], 0));
-/** Says whether every form is 0. */
+/** Says whether the amounts of cash, cheques and card slips are all 0. */
 export const areAmountsZero = (amounts: Amounts): boolean => payForms.every((form) => amounts[form] === 0);
-/** Adds two sets of amounts, form by form. */
+/** Adds two sets of amounts, separately for cash, cheques and card slips. */
 export const addAmounts = (amounts: Amounts, change: Partial<Amounts>): Amounts =>
   combineAmounts(amounts, change, 1);
-/** Subtracts the second set of amounts from the first, form by form. */
+/** Subtracts the second set of amounts from the first, separately for cash, cheques and card slips. */
 export const subtractAmounts = (amounts: Amounts, change: Partial<Amounts>): Amounts =>
   combineAmounts(amounts, change, -1);
 
@@ -36,7 +36,10 @@ export interface Till {
   readonly box: BoxId;
   /** Maximum cash in the drawer; the cashier is told to deposit any excess. No limit if 0 or absent. */
   readonly mostHeld?: Money;
-  /** Daily limit on the payments that the till's box may take without a voter authorising each one. */
+  /**
+   * Daily limit on the payments that the till's box may accept on its own authority. Beyond it, a voting box
+   * must authorise each payment.
+   */
   readonly mostADay: Money;
   /** Credit may be paid out in cash. */
   readonly paysOut?: boolean;
@@ -47,14 +50,14 @@ export interface Till {
   readonly version?: number;
 }
 
-/** Money in an automatic till whose owner is not known. The cashier who counts the till settles it. */
+/** Money in a coin-operated till whose payer is not known. The cashier who counts the till settles it. */
 export interface UnclaimedCash {
   readonly at: number;
   /** The amount; absent if the device could not report it. */
   readonly amount?: Money;
   /**
-   * Number of coins. If absent there may be none; with an `amount`, it was an interrupted card payment or
-   * vending sale.
+   * Number of coins. If absent, no coins may have been inserted at all. If only `amount` is set, the money is
+   * from an interrupted card payment or vending sale.
    */
   readonly coins?: number;
 }
@@ -77,7 +80,7 @@ export type ClosingSpan = (typeof closingSpans)[number];
 export interface TillPeriod extends TillTotals {
   /** First day. */
   readonly start: string;
-  /** Number of the period's first line. */
+  /** Number of the till's first transaction line in this period. */
   readonly first: number;
   /** Payments minus reversals and pay-outs, by form of payment. */
   readonly forms: Amounts;
@@ -102,21 +105,27 @@ interface TillDeposit {
   readonly left: Amounts;
 }
 
-/** The drawer's state at a box from which the till has been moved. */
+/** The cash drawer that a till left behind when it was moved to another box. */
 export interface FormerDrawer {
   readonly box: BoxId;
   readonly held: Amounts;
   readonly open?: TillSession;
-  /** The part of `held` that the current drawer has accounted for. */
+  /**
+   * The part of this former drawer's contents (`held`) that the till's current drawer has already accounted
+   * for.
+   */
   readonly settled: Amounts;
   /**
-   * What a cashier has counted in the current drawer since the move: only its cash for a float, or
-   * everything.
+   * What a cashier has counted in the till's current drawer since the move: `cash` for only the cash, as an
+   * opening float, or `all` for everything.
    */
   readonly recounted?: "cash" | "all";
 }
 
-/** A receipt series that has ended. An offline journal may still deliver receipts from it. */
+/**
+ * A series of receipt numbers that is no longer in use. Receipts from it may still arrive from the journal of
+ * a box that was cut off.
+ */
 interface EndedSeries {
   /** The series' receipt prefix, such as `desk-B`. */
   readonly prefix: string;
@@ -153,23 +162,23 @@ export interface TillState {
   /** The current cashier session; absent if the till is closed. */
   readonly open?: TillSession;
   readonly held: Amounts;
-  /** Number of the till's last line; `receipts` is that of its last receipt. */
+  /** Number of the till's last transaction line. `receipts` is the number of its last receipt. */
   readonly lines: number;
   readonly receipts: number;
   /**
-   * The state's incarnation. A restore starts a new receipt `series`, because lost numbers may already be
-   * printed.
+   * Id of the state's incarnation, which changes with a restore. The till then starts a new `series` of
+   * receipt numbers, because numbers lost in the restore may already be on printed receipts.
    */
   readonly life: string;
   readonly series: number;
   /**
-   * Letters derived from the incarnation and added to receipts, because two restores of one backup would
-   * otherwise use the same series.
+   * Letters added to receipt numbers, derived from the incarnation id. Without them, two restores of the same
+   * backup would issue the same receipt numbers.
    */
   readonly tag?: string;
   /** Number of receipts when this series began. */
   readonly seriesAfter?: number;
-  /** The most recent receipts, newest first. */
+  /** Earlier receipt series, newest first. */
   readonly endedSeries?: readonly EndedSeries[];
   readonly former?: readonly FormerDrawer[];
   /** The box and time zone of a till that was removed. */
@@ -196,7 +205,10 @@ export const tillActs = [
 ] as const;
 export type TillAct = (typeof tillActs)[number];
 
-/** Closing of a day, month or year. It covers a range of line numbers, not of dates. */
+/**
+ * The closing of a till's day, month or year. It covers a range of the till's numbered transaction lines, not
+ * a range of dates.
+ */
 export interface TillClosing extends TillPeriod {
   readonly span: ClosingSpan;
   /** Number of the last line that the closing covers. */
@@ -212,8 +224,8 @@ export interface TillLine {
   readonly act: TillAct;
   readonly receipt?: string;
   /**
-   * How many numbers just before this receipt have no line, because they were reserved for failed requests or
-   * lost in a restore.
+   * How many receipt numbers just before this one were never recorded, because they were reserved for failed
+   * requests or lost in a restore.
    */
   readonly skipped?: number;
   readonly forms?: Partial<Amounts>;
@@ -221,7 +233,8 @@ export interface TillLine {
   readonly late?: true;
   readonly closing?: TillClosing;
   /**
-   * The session that this count ends. The cashier's name is stored only in the row, where it can be deleted.
+   * The cashier session that ends with this cash count. The cashier's name is left out here and stored only
+   * in the enclosing ledger row, from which it can be deleted.
    */
   readonly session?: Omit<TillSession, "by" | "deposits">;
   readonly unclaimed?: UnclaimedCash;
@@ -243,8 +256,8 @@ export const newTillState = (till: TillName, incarnation: string): TillState => 
 });
 
 /**
- * Opens an automatic till with its current cash as the float. Other tills, and open ones, are returned
- * unchanged.
+ * Opens a closed coin-operated till, with the cash that it holds as the opening float. Any other till's state
+ * is returned unchanged.
  */
 export const openIfAutomatic = (
   till: Pick<Till, "name" | "automatic">,
@@ -271,8 +284,8 @@ export function periodStart(span: ClosingSpan, at: number, zone: string): string
 }
 
 /**
- * Formats a receipt number, such as `desk-12`. A later series adds letters (`desk-B13`), since `desk-13` may
- * already be printed.
+ * Formats a receipt number, such as `desk-12`. After a restore, a new series adds letters (`desk-B13`),
+ * because a receipt `desk-13` may already have been printed.
  */
 export const formatReceiptNumber = (state: Pick<TillState, "till" | "series" | "tag">, n: number): string =>
   `${seriesPrefix(state)}${n}`;
@@ -312,7 +325,10 @@ export function withNextSeries(state: TillState): TillState {
   return { ...ended, series: state.series + 1, seriesAfter: state.receipts };
 }
 
-/** Returns a series' highest number, or undefined if it has no receipt yet and may start at any number. */
+/**
+ * Returns the highest receipt number in a series. Returns undefined if the series has no receipt yet, in
+ * which case it may start at any number.
+ */
 function lastOfSeries(state: TillState, prefix: string): number | undefined {
   if (prefix !== seriesPrefix(state))
     return state.endedSeries?.find((ended) => ended.prefix === prefix)?.last;
@@ -333,7 +349,8 @@ function withReceipt(state: TillState, receipt: string): { state: TillState; ski
 const maxDeposits = 50;
 
 /**
- * Records a deposit of cheques or card slips in the cashier's session. `state.held` must already exclude it.
+ * Records in the cashier's session that cheques or card slips were taken out of the drawer and deposited.
+ * They must already be subtracted from `state.held`.
  */
 export function withDeposit(state: TillState, line: number, amounts: Amounts): TillState {
   const { open, held: left } = state;
@@ -345,8 +362,10 @@ export function withDeposit(state: TillState, line: number, amounts: Amounts): T
 }
 
 /**
- * Whether a payment can be returned from the drawer. Any cash will do. A cheque or slip is assumed gone after
- * a count or a large enough later deposit, unless exactly its amount remained.
+ * Whether a payment can be handed back from the drawer. A cash payment can if the drawer holds enough cash. A
+ * cheque or card slip must itself still be there. It counts as gone once the till has been counted, or after
+ * a later deposit of exactly its amount. It also counts as gone after a larger deposit, unless exactly its
+ * amount was left in the drawer.
  */
 export function isInDrawer(
   { held, open }: TillState,
@@ -388,8 +407,8 @@ export interface TillMovement {
   readonly act: TillAct;
   readonly forms?: Partial<Amounts>;
   /**
-   * True to issue the next receipt number, or the number already issued while the box was cut off. Only
-   * payments and their reversals have receipts.
+   * The receipt for this movement. Pass true to issue the next receipt number, or pass the number that the
+   * box already issued while it was cut off. Only payments and their reversals have receipts.
    */
   readonly receipt?: true | string;
   /** The last receipt number that the box has issued or reserved. */
@@ -401,7 +420,10 @@ export interface TillStep {
   readonly line: TillLine;
 }
 
-/** Appends a line to a till and updates the totals of its session, day, month and year. */
+/**
+ * Appends a transaction line to a till, and updates the totals of the cashier's session and of the day, month
+ * and year.
+ */
 export function withLine(
   before: TillState,
   { zone }: Pick<Till, "zone">,
@@ -460,7 +482,9 @@ export function withLine(
 export const isPeriodOver = ({ periods }: TillState, { zone }: Pick<Till, "zone">, at: number): boolean =>
   closingSpans.some((span) => (periods[span]?.start ?? "9999") < periodStart(span, at, zone));
 
-/** Closes the day, month and year if they have ended, each with its own line. */
+/**
+ * Closes the till's day, month and year if they have ended. Each closing is written as a separate till line.
+ */
 export function withClosings(
   before: TillState,
   { zone }: Pick<Till, "zone">,

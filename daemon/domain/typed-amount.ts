@@ -46,7 +46,8 @@ export function readTypedAmount(text: string): TypedAmount | undefined {
   const [, groups, separator = "", point, fraction] = groupedPattern.exec(digits) ?? [];
   const [, whole = "", decimals = ""] = decimalPattern.exec(digits) ?? [];
   if (groups !== undefined) {
-    // A single group after a point or comma could also be decimals; after a leading zero it must be.
+    // In "1,000" or "1.000", the three digits could be a thousands group or decimals. After a leading zero,
+    // as in "0,100", they must be decimals.
     const unclear = decimals !== "" && /[.,]/.test(separator) && point === undefined;
     if (unclear)
       return whole.startsWith("0")

@@ -1,5 +1,6 @@
-// Compares a printer's lifetime page counter with the ledger to find unaccounted pages. If the counter can be
-// interpreted in several ways, the one with the fewest such pages is used.
+// Compares a printer's lifetime page counter with the ledger, to find pages that no recorded job accounts
+// for. Printers count in different ways (sheets or sides, for example). If several ways fit, the one that
+// leaves the fewest unexplained pages is used.
 import type { BoxId } from "./ids.ts";
 import type { JobRow } from "./ledger.ts";
 import {
@@ -23,8 +24,8 @@ export interface CountedPages {
   /** Hourly intervals, oldest first. They are contiguous, except that times without pages are omitted. */
   readonly stretches: readonly CountedInterval[];
   /**
-   * The latest increments between consecutive readings. They are short, so they rarely mix a job with other
-   * pages.
+   * The counter's latest increases between consecutive readings. These intervals are short, so one rarely
+   * contains both a job's pages and other pages.
    */
   readonly moves?: readonly CountedInterval[];
   /** When the counter was first read; absent if that was long ago. */
@@ -38,8 +39,9 @@ export interface ExplainedPaper extends JobPaper {
   readonly color: number;
   readonly largeColor: number;
   /**
-   * When the row was booked relative to the counter. Copies and received faxes are `late` (by days, if
-   * imported from a file); locked prints are `early`.
+   * When the ledger row was written, compared with when the printer's counter advanced. Copies and received
+   * faxes are `late`, by days if they are imported from a file. Jobs that the printer holds until a PIN is
+   * entered are `early`.
    */
   readonly booked: "on-time" | "late" | "early";
   /** How far the lifetime counter was seen to advance for this job. */
@@ -95,7 +97,9 @@ export interface UnexplainedPages {
 /** Sums the counter increments of the jobs after time `from`, up to and including `to`. */
 type Sum = (from: number, to: number) => number;
 
-/** One sum for each kind of booking time: on time, late or early. */
+/**
+ * The expected counter increases, summed separately for jobs recorded in the ledger on time, late and early.
+ */
 type Sums = Readonly<Record<ExplainedPaper["booked"], Sum>>;
 
 /** The counter increments that the ledger predicts, under one way of counting. */
@@ -105,8 +109,10 @@ interface Explanation {
 }
 
 /**
- * Finds each day's unexplained pages. `days` (start times) and `papers` are oldest first; an interval counts
- * for the day it began in. `box` read the counter and has already subtracted its own cover sheets.
+ * Finds, for each day, the pages on a printer's counter that the ledger does not account for. `days` holds
+ * the start time of each day; it and `papers` are oldest first. An interval between counter readings counts
+ * for the day on which it began. `box` is the box that read the counter; it has already subtracted the cover
+ * sheets that it printed.
  */
 export function findUnexplainedPagesByDay(
   counted: CountedPages,
@@ -125,8 +131,8 @@ export function findUnexplainedPagesByDay(
 }
 
 /**
- * Attributes the whole counter increment around an uncounted job's end to that job. If an interval has
- * several, the first gets it.
+ * For a job whose page count is unknown, assumes that it printed all pages that the counter gained in the
+ * interval around its end. If several such jobs end in one interval, the first gets all the pages.
  */
 function withUncountedPages(
   papers: readonly ExplainedPaper[],
@@ -176,7 +182,10 @@ function buildRangeSum(papers: readonly ExplainedPaper[], count: (paper: Explain
   return (from, to) => upTo(to) - upTo(from);
 }
 
-/** Keeps the ways of counting that match the most intervals exactly, including all that tie. */
+/**
+ * Picks the ways of counting (sheets or sides, for example) that exactly predict the counter in the most
+ * intervals. If several tie, all of them are kept.
+ */
 function pickBestExplanations(
   explanations: readonly Explanation[],
   { stretches, moves = [] }: CountedPages,
@@ -209,16 +218,16 @@ function compare(
 }
 
 /**
- * One day's intervals merged into one. Day -1 collects those before the first day, so that their jobs explain
- * no later pages.
+ * The counter intervals of one day, merged into one. Day -1 collects the intervals before the first day, so
+ * that jobs from that time are not used to explain later pages.
  */
 interface Period extends CountedInterval {
   readonly day: number;
 }
 
 /**
- * Merges intervals by day. A period starts slightly early to allow for a lagging counter, but not before the
- * previous one ended.
+ * Merges the counter intervals of each day into one period. A period starts slightly early, because the
+ * counter may lag behind the jobs, but never before the previous period ended.
  */
 function mergeIntervalsByDay(
   { stretches, watchedSince = 0 }: CountedPages,
@@ -249,8 +258,9 @@ function mergeIntervalsByDay(
 }
 
 /**
- * Returns each day's unexplained pages. Copies booked beyond a day's count explain earlier days, and locked
- * prints explain later days.
+ * Returns each day's unexplained pages. Photocopies are recorded late, so any that exceed their day's counter
+ * increase explain pages of earlier days. Jobs held for a PIN come out after they are recorded, so they
+ * explain pages of later days.
  */
 function countUnexplained(
   periods: readonly Period[],

@@ -32,7 +32,9 @@ export interface PersonSource {
   readonly id: string;
   /** The fields that the source supplies. They are read-only in Quoin. */
   readonly fields: readonly string[];
-  /** Hash of the data last read, so that a run can skip unchanged users. */
+  /**
+   * Hash of the user's data as last read from the source, so that a synchronisation can skip unchanged users.
+   */
   readonly digest: string;
   /** The cards that the source supplied. */
   readonly cards?: readonly string[];
@@ -54,8 +56,8 @@ export interface User extends PersonProfile {
   /** The debt that a limited user may run up. None if absent. */
   readonly overdraft?: Money;
   /**
-   * The mail address as an administrator entered it. It identifies the user only while it equals `email`,
-   * which the user may change.
+   * The mail address as an administrator entered it. The user may change `email`; this address identifies the
+   * user only while the two are equal.
    */
   readonly enteredEmail?: string;
   readonly release: ReleaseMode;
@@ -64,7 +66,8 @@ export interface User extends PersonProfile {
   /** If true, terminal sessions have a longer timeout. */
   readonly moreTime?: boolean;
   /**
-   * The user's keys in the unique index `/q/card/…`, without the prefix. `code` is their key in `/q/code/…`.
+   * The user's cards, as their store keys in the unique index `/q/card/…`, without that prefix. Likewise,
+   * `code` is the store key of the user's typed code in `/q/code/…`.
    */
   readonly cards: readonly string[];
   readonly code?: string;
@@ -89,13 +92,12 @@ export interface User extends PersonProfile {
   /** When the user's access expires, in ms since 1970. */
   readonly endsAt?: number;
   /**
-   * When the user left. Cards, code and sign-in are disabled, and the user is closed once nothing of theirs
-   * is pending.
+   * When the user left the organisation. Their cards, code and sign-in are disabled from then on. The user is
+   * closed once nothing of theirs is pending.
    */
   readonly leavingSince?: number;
   /**
-   * When the user was erased, in ms since 1970. If the record exists with this set, the user has since
-   * returned.
+   * When the user was erased, in ms since 1970. It is set only for a user who has returned since the erasure.
    */
   readonly erasedAt?: number;
   /** How often the user has returned after leaving. Browser sessions from before a return are invalid. */
@@ -123,7 +125,10 @@ export const isAdministrator = (user: User): boolean =>
 export const isUserActive = (user: Pick<User, "closed" | "leavingSince" | "endsAt">, now: number): boolean =>
   !user.closed && user.leavingSince === undefined && (user.endsAt === undefined || now < user.endsAt);
 
-/** A code typed instead of a card: its key in the unique index, and its length. */
+/**
+ * A code that a user types instead of tapping a card. Holds the code's store key in the unique index of
+ * codes, and its length.
+ */
 export interface PrintCode {
   readonly index: string;
   readonly digits: number;
@@ -154,7 +159,9 @@ export interface BrowserSession {
   readonly address: string;
   /** User-Agent of the browser. */
   readonly agent: string;
-  /** Set if only this observer verified the password. No other box then accepts the session. */
+  /**
+   * Set to a non-voting box if only that box verified the password. No other box then accepts the session.
+   */
   readonly onlyAt?: BoxId;
   /** The identity provider at which the user signed in; `ticket` is the hash of its session id. */
   readonly provider?: ProviderName;
@@ -168,7 +175,10 @@ const sessionIdleTimeoutMs = 12 * hourMs;
 const maxSessionAgeMs = 30 * 24 * hourMs;
 export const sessionTouchIntervalMs = hourMs;
 
-/** Whether a session began after the user's last return; earlier sessions are invalid. */
+/**
+ * Whether a browser session began after the user last left the organisation and came back. Earlier sessions
+ * are invalid.
+ */
 export const isSessionOfCurrentStay = (session: BrowserSession, user: User): boolean =>
   session.returns === user.returns;
 
@@ -211,7 +221,9 @@ export const withWrongTry = (lock: Lock | undefined, limit: TryLimit, now: numbe
   tries: [...triesWithin(lock, limit, now), now].slice(-limit.most),
 });
 
-/** Digits that a code needs to sign in alone: 4 + ⌈log10(users)⌉. */
+/**
+ * Number of digits that a code needs in order to sign a user in without a login or card: 4 + ⌈log10(users)⌉.
+ */
 export const requiredCodeDigits = (users: number): number => 4 + Math.ceil(Math.log10(Math.max(1, users)));
 
 /** One extra digit, so that today's codes stay long enough with ten times as many users. */

@@ -49,8 +49,8 @@ export function paymentRateAt(rule: VatRule | undefined, at: number): number | u
 }
 
 /**
- * Adds the replaced rule to a new rule's history. The oldest entry is never dropped, because it applies to
- * credit from before the first change.
+ * Adds the VAT rule being replaced to the new rule's history. The oldest rule in the history is never
+ * dropped, because it applies to credit paid in before the first change.
  */
 export function withEarlierRule(rule: VatRule, before: VatRule | undefined, until: number): VatRule {
   const { due = "print", permille = 0, earlier = [] } = before ?? {};
@@ -72,8 +72,8 @@ export function reversedVatIn(amount: Money, permille: number): Vat {
 }
 
 /**
- * Returns the VAT on the difference between two running totals, so that partial steps add up exactly to the
- * payment's VAT.
+ * Returns the VAT for the step from running total `from` to running total `to`. It is the difference between
+ * the VAT of the two totals, so the steps add up exactly to the payment's VAT despite rounding.
  */
 export function vatBetween(from: Money, to: Money, permille: number): Vat {
   const amount = vatIn(to, permille).amount - vatIn(from, permille).amount;

@@ -5,8 +5,8 @@ import { minuteMs } from "./time-units.ts";
 import { requiredCodeDigits } from "./user.ts";
 
 /**
- * Two minutes short of an hour, since closing the account and deleting its documents take up to a minute
- * each.
+ * How long a visit lasts. It is two minutes short of an hour, since closing the visitor's account and
+ * deleting the documents take up to a minute each.
  */
 export const visitMs = 58 * minuteMs;
 /** Maximum concurrent visits across all boxes. */

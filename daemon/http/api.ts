@@ -111,8 +111,8 @@ export async function startApi(core: Core, webApp: WebApp, options: ApiOptions):
 type NameCheck = (name: string) => boolean;
 
 /**
- * Creates the admission check for the live socket. A signed-in user is sent their own changes, and a console
- * user all changes.
+ * Creates the function that decides who may open the live-update WebSocket. A signed-in user is sent only the
+ * changes that concern them. A user of the admin console is sent all changes.
  */
 const createLiveAdmission =
   (context: Core & SessionChecks, isOwnName: NameCheck) =>

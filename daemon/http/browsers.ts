@@ -124,8 +124,8 @@ function findByCookie<T>(
 }
 
 /**
- * Attaches the browser's session token to the request's commands, because an observer has no other way to
- * prove to a voter who sent them.
+ * Attaches the browser's session token to the commands that the request issues. An observer box forwards
+ * commands to a voting box, and has no other way to prove which user sent them.
  */
 export function withSessionToken(core: Core, request: BrowserRequest): Core {
   const token = readCookie(request, "session");
@@ -145,7 +145,7 @@ function touchSession(core: Core, id: string): void {
 
 /**
  * The CSRF check. A request that changes data must carry the CSRF header, which another site's form cannot
- * send. For a user it must hold the session's CSRF token.
+ * send. For a signed-in user, the header must hold the session's CSRF token.
  */
 export function passesCsrfCheck(core: Core, request: FastifyRequest, principal: Principal): boolean {
   if (principal.kind !== "person" && principal.kind !== "kiosk") return true;

@@ -7,7 +7,10 @@ import type { SessionChecks } from "./browsers.ts";
 import type { Call, Endpoint } from "./handler.ts";
 import type { Route } from "./route.ts";
 
-/** The largest amount that a signed-in operator may move without a fresh proof, in ten-thousandths. */
+/**
+ * The largest amount that a signed-in operator may move without having typed their password recently, in
+ * ten-thousandths of the currency unit.
+ */
 const maxWithoutProof = 50 * 10_000;
 
 /**

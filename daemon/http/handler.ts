@@ -57,14 +57,18 @@ export type Handler<R, Context = Core> = (
   call: Call<R>,
 ) => MaybePromise<Reply<R> | Refusal>;
 
-/** Functions that the server calls before it runs a handler. The route's entry says which are required. */
+/**
+ * Functions that the server calls before it runs a handler. The route's declaration says which of them the
+ * handler must supply.
+ */
 interface Checks<R, Context> {
   /** The amount of money that the request would move. */
   readonly amount: (context: Context, call: Call<R>) => MaybePromise<number>;
-  /** Tells whether this request needs a fresh proof. */
+  /** Tells whether this request requires that the caller typed their password recently. */
   readonly needsFreshProof: (context: Context, call: Call<R>) => boolean;
   /**
-   * Returns the size of the request, to compare with the approval rule, or undefined if it needs no approval.
+   * Returns how much the request affects (such as people and money), to compare with the limits of the
+   * approval rule. Undefined if the request needs no approval.
    */
   readonly measure: (context: Context, call: Call<R>) => MaybePromise<ActSize | undefined>;
 }
@@ -74,7 +78,10 @@ type RequiredChecks<R> =
   | (R extends { readonly freshProof: "conditional" } ? "needsFreshProof" : never)
   | (R extends { readonly approval: "when-large" } ? "measure" : never);
 
-/** A plain handler, or for a route that asks for a fresh proof or an approval, a handler with its checks. */
+/**
+ * What a feature registers for a route. This is a plain handler function, unless the route requires a
+ * recently typed password or an approval. Then it is the handler together with its `Checks`.
+ */
 type HandlerEntry<R, Context> = [RequiredChecks<R>] extends [never]
   ? Handler<R, Context>
   : Pick<Checks<R, Context>, RequiredChecks<R>> & { readonly handle: Handler<R, Context> };
@@ -83,7 +90,10 @@ export type Handlers<Routes, Context = Core> = {
   readonly [Name in keyof Routes]: HandlerEntry<Routes[Name], Context>;
 };
 
-/** The entry of any route, as the server runs it. */
+/**
+ * A handler and its checks without the route-specific types, so that the server can run any route in the same
+ * way.
+ */
 export type Endpoint<Context = Core> = Partial<Checks<Route, Context>> & {
   readonly handle: Handler<Route, Context>;
 };
@@ -92,13 +102,16 @@ export type Endpoint<Context = Core> = Partial<Checks<Route, Context>> & {
 export type HandlerTable = Readonly<Record<string, object>>;
 
 /**
- * Erases an entry's route-specific types. This is safe because a handler only receives what its own route's
- * schemas parsed.
+ * Erases a handler's route-specific types. This is safe because a handler only receives input that its own
+ * route's schemas parsed.
  */
 export const toEndpoint = <Context = Core>(entry: object): Endpoint<Context> =>
   (typeof entry === "function" ? { handle: entry } : entry) as Endpoint<Context>;
 
-/** Gives a feature's handlers their service, so that the server only has to pass the core. */
+/**
+ * Wraps a feature's handlers so that each also receives the feature's service object. The server then only
+ * has to pass `Core`.
+ */
 export function withService<Routes, Service extends object>(
   handlers: Handlers<Routes, Core & Service>,
   service: Service,

@@ -1,5 +1,5 @@
-// Creates the HTTPS and Unix-socket servers without building the routes again at start, because each fastify
-// instance costs 70 ms and 6 MB.
+// Creates the HTTPS and Unix-socket servers. Neither builds its own copy of the routes at startup, because
+// each fastify instance costs 70 ms and 6 MB.
 import { once } from "node:events";
 import { chmod, rm } from "node:fs/promises";
 import { createServer, type Server } from "node:http";

@@ -1,4 +1,4 @@
-// Sorts, searches and pages every list of the API (`daemon/http/schemas/lists.ts`).
+// Sorting, searching and paging for all API routes that return a list (see `daemon/http/schemas/lists.ts`).
 
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { foldForSearch, splitSearchWords } from "../domain/search-text.ts";
@@ -45,7 +45,10 @@ export function parseListQuery<C extends string>({
   };
 }
 
-/** Cursor for the next page: the sort and the end of this page, in base64url. */
+/**
+ * Encodes the cursor for the next page of results, in base64url. It holds the sort order and the position of
+ * this page's last item.
+ */
 export const encodeCursor = (sort: string, { at, id }: PageEnd): string =>
   Buffer.from(JSON.stringify([sort, at, id])).toString("base64url");
 

@@ -34,9 +34,9 @@ interface Connection extends AdmittedListener {
 }
 
 /**
- * Adds the live WebSocket. `admit` identifies the client or returns the HTTP status to reject it with. Every
- * message is `{revision}`: one on connect, then one after each change. A page has missed nothing if its last
- * API response had that revision in its header.
+ * Adds the live-update WebSocket. `admit` identifies the client, or returns the HTTP status to reject it
+ * with. Every message is `{revision}`: one is sent on connect, then one after each change. A web page is up
+ * to date if the header of its last API response had that same revision.
  */
 export function addLive(
   app: FastifyInstance,
@@ -47,8 +47,9 @@ export function addLive(
   const connections = new Set<Connection>();
   const waiting = new Set<Connection>();
   /**
-   * Connections that were notified of rows not yet in the ledger, with the rows' revision. They are notified
-   * again when the ledger catches up, because statements are read from it.
+   * The connections that were notified of a change before its rows reached the ledger, each with that
+   * change's revision. They are notified again when the ledger catches up, because account statements are
+   * read from the ledger.
    */
   const awaitingLedger = new Map<Connection, number>();
   let cancelFlush: (() => void) | undefined;
@@ -134,7 +135,8 @@ function concerns(fact: Fact, listener: Listener): boolean {
   if (fact.kind === "message") return fact.user === listener.user;
   if (fact.kind === "rows") return fact.users.has(listener.user);
   const { user, address } = fact.job.sender;
-  // A job without an owner concerns the user at its sender's address, who may claim it.
+  // For a job without an owner, notify the user at the IP address that sent the job, because that user may
+  // claim it.
   return (
     user === listener.user ||
     fact.before === listener.user ||

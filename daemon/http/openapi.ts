@@ -167,7 +167,10 @@ function buildParameters(
   }));
 }
 
-/** Writes a shape as JSON Schema. Shapes with an id appear once among the components and are referred to. */
+/**
+ * Converts a zod schema to JSON Schema. A schema with an id is written once under `components`, and is
+ * referenced with `$ref` wherever it is used.
+ */
 function toJsonSchema(shape: z.ZodType, io: "input" | "output", components: Components): Schema {
   const {
     $schema: _version,

@@ -25,7 +25,7 @@ import type { RouteAudience } from "./route.ts";
 export type Principal =
   | { readonly kind: "owner" }
   | { readonly kind: "operator" }
-  /** A program with an API key. `reads` is true if this request changes nothing. */
+  /** A program that presents an API key. `reads` is true if this request is read-only. */
   | { readonly kind: "key"; readonly key: ApiKey; readonly token: string; readonly reads: boolean }
   | { readonly kind: "person"; readonly user: User; readonly session: BrowserSession }
   | { readonly kind: "kiosk"; readonly terminal: TerminalName }
@@ -34,8 +34,8 @@ export type Principal =
 const actorNames = { owner: "cli", operator: "api", kiosk: "kiosk", anonymous: "anonymous" } as const;
 
 /**
- * Returns the actor to record for a request. A person is a `user` on their own routes and an `operator` on
- * all others.
+ * Returns the actor to record for a request. A signed-in person is recorded as a `user` on self-service
+ * routes, and as an `operator` on all other routes.
  */
 export function actorOf(principal: Principal, audience: RouteAudience): Actor {
   if (principal.kind === "person")
@@ -45,8 +45,9 @@ export function actorOf(principal: Principal, audience: RouteAudience): Actor {
 }
 
 /**
- * Checks whether a caller may use a route. The socket's owner is not a user or kiosk, so it cannot use their
- * routes. `permission` is what a signed-in operator needs. Without it, only administrators may.
+ * Checks whether a caller may use a route. A caller on the Unix socket cannot use the routes meant for users
+ * or kiosks. `permission` is what a signed-in operator needs. If `permission` is omitted, the operator must
+ * be an administrator.
  */
 export function mayUseRoute(principal: Principal, audience: RouteAudience, permission?: Permission): boolean {
   switch (audience) {
@@ -81,8 +82,8 @@ const tokenBytes = 32;
 export const wrongTokenLimit: TryLimit = { most: 20, withinMs: 15 * 60_000 };
 
 /**
- * Limit on the addresses whose wrong tries are remembered. Beyond it, the one with the oldest wrong try is
- * dropped.
+ * The most client addresses for which wrong tokens are counted. Beyond this limit, the address with the
+ * oldest wrong attempt is forgotten.
  */
 const maxTrackedAddresses = 1000;
 

@@ -1,12 +1,12 @@
-// Builds the error messages for the refused rows of an imported list.
+// Builds the error messages for the rows of an imported spreadsheet that were refused.
 import type { RefusedCell } from "../runtime/sheets/table.ts";
 import { fill, isKey, type Key, type Language } from "../words/index.ts";
 
 const maxShown = 1000;
 
 /**
- * Describes the first thousand refused rows. A reason with no message under the list's `prefix` uses the
- * general one under `import.why`.
+ * Describes the first thousand refused rows of an imported spreadsheet. Each reason's message is looked up
+ * under the translation key `prefix`, or else under the general key `import.why`.
  */
 export const describeRefusedRows = (
   language: Language,

@@ -1,5 +1,5 @@
-// The entry of a route: who may call it, its input and its answer. The server, the clients' types and the
-// OpenAPI description are derived from these entries.
+// The declaration of an API route: who may call it, its input and its response. The server, the clients'
+// types and the OpenAPI description are derived from these declarations.
 import type { z } from "zod";
 import type { Permission } from "../domain/permissions.ts";
 import type { Language } from "../words/index.ts";
@@ -8,8 +8,9 @@ import type { Subject } from "./schemas/subjects.ts";
 /** Who may call a route, and what they need for it. */
 type RouteAccess =
   /**
-   * An operator who is signed in and has the permission, an API key whose scopes include it, the box's token,
-   * or the box's own socket. A function chooses the permission by the parameters of the path.
+   * Open to a signed-in operator who has `permission`, an API key whose scopes include it, the box's API
+   * token, and callers on the Unix socket. `permission` may be a function that picks the permission from the
+   * path's parameters.
    */
   | { readonly who: "operator"; readonly permission: Permission | ((params: PathParams) => Permission) }
   /** A signed-in user, for themselves. `account-or-visit` also admits people who print without an account. */
@@ -23,25 +24,29 @@ type RouteAccess =
 export type RouteAudience = RouteAccess["who"];
 export type PathParams = Readonly<Record<string, string | undefined>>;
 
-/** The keys that decide about access are all required, so that a new route cannot leave one out. */
+/**
+ * The declaration of an API route. All fields that control access are required, so that a new route cannot
+ * leave one out.
+ */
 export type Route = RouteAccess & {
   readonly summary: Readonly<Record<Language, string>>;
   /** The heading under which the description of the API lists the route. */
   readonly subject: Subject;
   /**
-   * Says when a signed-in caller must have typed their password in the last minutes. For `large-amounts` the
-   * handler's entry has `amount`; for `conditional` it has `needsFreshProof`.
+   * Says when a signed-in caller must have typed their password in the last few minutes. With
+   * `large-amounts`, the handler must supply an `amount` check. With `conditional`, it must supply a
+   * `needsFreshProof` check.
    */
   readonly freshProof: "never" | "large-amounts" | "conditional";
   /**
-   * `when-large`: a request above the limits of the site's approval rule waits for a second administrator.
-   * The handler's entry then has `measure`.
+   * With `when-large`, a request above the limits of the site's approval rule waits for a second
+   * administrator to approve it. The handler must then supply a `measure` check.
    */
   readonly approval: "never" | "when-large";
   /**
-   * The effect of sending a request twice. `by-key`: it needs an Idempotency-Key header, and is carried out
-   * once for each key; every route that moves money is of this kind. `runs-again`: the handler runs each
-   * time.
+   * What happens if a request is sent twice. With `by-key`, the request needs an Idempotency-Key header and
+   * is carried out only once per header value. Every route that moves money uses `by-key`. With `runs-again`,
+   * the handler runs each time.
    */
   readonly repeat: "by-key" | "runs-again";
   readonly params?: z.ZodObject;
@@ -84,14 +89,14 @@ type InputPart<R, Part extends "params" | "query" | "body"> = R extends {
     : { readonly [P in Part]: z.input<S> }
   : unknown;
 
-/** Checked input of a handler. */
+/** The input that a handler receives, after validation against the route's schemas. */
 export interface HandlerInput<R> {
   readonly params: ParsedPart<R, "params">;
   readonly query: ParsedPart<R, "query">;
   readonly body: ParsedPart<R, "body">;
 }
 
-/** Input from a client. */
+/** The input that a client sends to a route: path parameters, query and body. */
 export type ClientInput<R> = InputPart<R, "params"> & InputPart<R, "query"> & InputPart<R, "body">;
 
 /** The response as a handler returns it, before the schema strips undeclared fields. */

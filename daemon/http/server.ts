@@ -28,7 +28,10 @@ import type { PathParams, Route, RouteAudience } from "./route.ts";
 import { restrictToScope } from "./scope.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
 
-/** Size limit of a JSON body. The largest is a list of printers, because documents are streamed instead. */
+/**
+ * Size limit of a JSON request body. The largest such body is a list of printers. Documents do not count,
+ * because they are streamed.
+ */
 const bodyLimit = 64 * 1024;
 /** Time limit for receiving a JSON body. It does not apply to responses or uploaded documents. */
 const bodyTimeoutMs = 30_000;
@@ -111,8 +114,8 @@ export function buildServer(
     async (_request, reply) =>
       void reply.headers({ "quoin-currency": core.currency, "quoin-zone": core.zone }),
   );
-  // Report the revision from before the handler runs. A page refetches when the live socket announces a later
-  // one.
+  // Put the state's revision from before the handler runs into the response. A web page refetches its data
+  // when the live-update WebSocket announces a later revision.
   app.addHook(
     "onRequest",
     async (_request, reply) => void reply.header("quoin-revision", core.accounting.revision),
@@ -213,8 +216,8 @@ function mountRoute(
 }
 
 /**
- * Attaches the caller's API key or session token to the request's commands, because an observer has no other
- * way to prove to a voter who sent them.
+ * Attaches the caller's API key or session token to the commands that the request issues. An observer box
+ * forwards commands to a voting box, and has no other way to prove who sent them.
  */
 function withCallerToken(core: Core, principal: Principal, request: FastifyRequest): Core {
   if (principal.kind === "key")

@@ -20,7 +20,10 @@ export interface WebApp {
   followPrinters(changed: () => void): () => void;
   /** Tells whether a request may come from a page of another site, such as a payment provider's. */
   takesForeignOrigin(request: FastifyRequest): boolean;
-  /** Adds the addresses that are not part of the contract, such as installers and providers' callbacks. */
+  /**
+   * Adds the HTTP routes that are not part of the declared API, such as installer downloads and providers'
+   * callbacks.
+   */
   addOtherAddresses(server: FastifyInstance, languageFor: LanguageOfRequest): void;
 }
 

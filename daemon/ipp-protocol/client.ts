@@ -15,7 +15,8 @@ export interface IppCallOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   /**
-   * Decides whether to trust this certificate for `host:port`. Called before any byte of the request is sent.
+   * Decides whether to trust the printer's TLS certificate for `host:port`. Called before any byte of the
+   * request is sent.
    */
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
   /**

@@ -177,8 +177,8 @@ export class MessageReader {
   }
 
   /**
-   * Adds a value from a printer's response. A malformed attribute loses its values instead of failing the
-   * message. It keeps its name, which is all that matters in the unsupported-attributes group.
+   * Adds a value from a printer's response. A malformed attribute loses its values, but the message is still
+   * parsed. The attribute keeps its name, because in the unsupported-attributes group only names matter.
    */
   #addValueLeniently(tag: number, name: Uint8Array, value: Uint8Array): void {
     if (name.length > 0) {

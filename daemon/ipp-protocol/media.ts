@@ -40,8 +40,8 @@ export function unionOfMedia(lists: readonly (readonly string[])[]): readonly Me
 }
 
 /**
- * Finds a paper by its PWG name or a short name: `A3` or `letter` as in `lp -o media=`, or IPP 1.1's
- * `iso-a3`. Without the short names such jobs would print on A4.
+ * Finds a paper size by its PWG name or by a short name: `A3` or `letter` as in `lp -o media=`, or IPP 1.1's
+ * `iso-a3`. If short names were not recognised, jobs that use them would print on A4.
  */
 export function mediaByName(supported: readonly Media[], name: string): Media | undefined {
   const short = name.toLowerCase().replace(/^(?:iso|jis|na)-/, "");

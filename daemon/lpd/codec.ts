@@ -34,7 +34,10 @@ export function parseLpdCommand(line: string): LpdCommand | undefined {
   }
 }
 
-/** A subcommand of "receive job". If `bytes` is undefined, the file runs until the client closes its side. */
+/**
+ * A subcommand of LPD's "receive job". If `bytes` is undefined, the file continues until the client closes
+ * its end of the connection.
+ */
 export type LpdSubcommand =
   | { readonly part: "abort" }
   | { readonly part: "control" | "document"; readonly name: string; readonly bytes: number | undefined };

@@ -23,7 +23,7 @@ export interface JobReceiver {
 
 /** The most distinct files that a BSD job can have (RFC 1179 §6: dfA to dfz). */
 const maxDocuments = 52;
-/** A control file has no room for more names. */
+/** The most files in one LPD job. A control file has no room for more file names. */
 const maxFiles = 10_000;
 
 /**
@@ -39,8 +39,9 @@ export class ReceivedJobs {
   /** The files listed in the last control file that have not been submitted yet, in its order. */
   #pending = new Map<string, ControlFile>();
   /**
-   * Set once any document of the job has been accepted. From then on the client gets a positive
-   * acknowledgement, or it would resend the whole job and print it twice.
+   * The first job created from this LPD job's documents. Once it is set, the client always gets a positive
+   * acknowledgement. Otherwise the client would resend the whole LPD job, and accepted documents would print
+   * twice.
    */
   #firstJob: JobId | undefined;
 

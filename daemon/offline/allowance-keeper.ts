@@ -1,5 +1,6 @@
-// Manages this box's allowances: requests one when a limited user signs in or sends a job, and returns it
-// when it is unused or recalled.
+// Manages this box's allowances. An allowance is a part of a user's credit that is set aside for one box,
+// which can spend it even while cut off from the cluster. The box requests one when a user with limited
+// credit signs in or sends a job. It returns the allowance when that is unused or recalled.
 import { availableCredit } from "../domain/account.ts";
 import { type Allowance, computeAllowanceIncrease, outstandingAllowance } from "../domain/allowance.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
@@ -27,7 +28,9 @@ export interface PresenceParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly idleMs: number;
-  /** Whether a voter is reachable and no journal entry is waiting to be booked. */
+  /**
+   * Whether a voting box is reachable and the cluster has booked everything in this box's offline journal.
+   */
   readonly flows: () => boolean;
   /** Whether allowances are needed at all, i.e. other boxes could spend the same credit. */
   readonly needed: () => boolean;
@@ -84,7 +87,10 @@ export class AllowanceKeeper {
     }
   }
 
-  /** Records that the account is in use, and returns whether more allowance may be requested now. */
+  /**
+   * Records that the account is in use, and returns whether this box may now ask for more of its credit to be
+   * set aside.
+   */
   #mayRequest(id: AccountId): boolean {
     const { clock, flows, needed } = this.#parts;
     this.#lastUsedAt.set(id, clock.monotonic());
@@ -106,7 +112,10 @@ export class AllowanceKeeper {
     });
   }
 
-  /** Call when the replica shows a change to an allowance. Returns the allowance if it was recalled. */
+  /**
+   * Call this when the local replica of the state shows a change to an allowance (credit set aside for this
+   * box). If the allowance was recalled, it is given back.
+   */
   onAllowanceChanged(account: AccountId): void {
     if (!this.#parts.localCredit.record(account)?.recalled) return;
     this.#recalled.add(account);
@@ -114,7 +123,8 @@ export class AllowanceKeeper {
   }
 
   /**
-   * Call after a journal write. Retries the pending recalls, since a finished release may have freed credit.
+   * Call this after a write to the offline journal. It tries again to give back recalled allowances, because
+   * a finished print may have freed credit.
    */
   onJournalWritten(): void {
     for (const account of this.#recalled) this.giveBack(account);
@@ -125,15 +135,15 @@ export class AllowanceKeeper {
     void this.#exclusive(account, async () => {
       const { executor } = this.#parts;
       await executor.giveBack(account);
-      // Track locally that the recall is answered, because the replica keeps showing it until the return is
-      // booked.
+      // Note locally that the recalled allowance has been given back. The local replica keeps showing the
+      // recall until the cluster has booked the return.
       if (executor.own.holdings.held(account) === 0) this.#recalled.delete(account);
     });
   }
 
   /**
-   * Runs one operation at a time per account. A failure waits for the next occasion; a recall that arrives
-   * meanwhile is handled afterwards.
+   * Runs one allowance operation at a time per account. A failed operation is not retried until the next
+   * occasion. A recall that arrives during an operation is handled afterwards.
    */
   async #exclusive(account: AccountId, operation: () => Promise<void>): Promise<void> {
     if (this.#busy.has(account)) return void this.#missed.add(account);
@@ -157,8 +167,8 @@ export class AllowanceKeeper {
   }
 
   /**
-   * Returns allowances that are idle or recalled, whose user is now unlimited, or whose quota has shrunk
-   * below them.
+   * Gives back the allowances (credit set aside for this box) that are no longer needed: those that are idle
+   * or recalled, those of users who now have unlimited credit, and those larger than a quota that has shrunk.
    */
   returnUnneeded(): void {
     const { copy, box, localCredit, executor, clock, idleMs, flows, online } = this.#parts;
@@ -202,5 +212,5 @@ const toRecordReader = (read: ReadText): Pick<View, "get"> => ({
   },
 });
 
-/** Default for `wanted` when no held jobs are known. */
+/** The default for `wanted` (the total price of a user's held jobs) when no held jobs are known. */
 export const noWaitingJobs = (): Money => zero;

@@ -1,5 +1,5 @@
-// What `daemon/offline/` needs from the rest of the box: the local replica of the state, the route to the
-// executor, and the decision function.
+// What `daemon/offline/` needs from the rest of the box: the local replica of the state, a way to send
+// commands to the cluster, and the function that decides a command's outcome.
 import type { BoxId } from "../domain/ids.ts";
 import type { Command, Outcome } from "../state/commands.ts";
 import type { DecisionOnKeys } from "../state/decide/on-keys.ts";
@@ -15,7 +15,7 @@ export interface KeyText extends Text {
   readonly key: string;
 }
 
-/** A changed key. `value` is undefined if the key was deleted. */
+/** A changed key of the key-value state. `value` is undefined if the key was deleted. */
 export interface KeyChange {
   readonly key: string;
   readonly value: string | undefined;
@@ -54,7 +54,10 @@ export type Online = (command: Command, sessionToken?: string) => Promise<Propos
 
 export type ReadText = (key: string) => Text | undefined;
 
-/** Decision function on keys (`daemon/state/decide/`), with this box's ledger. */
+/**
+ * Decides a command's outcome by reading keys of the key-value state (see `daemon/state/decide/`). It uses
+ * this box's ledger.
+ */
 export type Decide = (command: Command, read: ReadText, stamp: Stamp) => DecisionOnKeys;
 
 export interface OfflineContext {
@@ -63,7 +66,10 @@ export interface OfflineContext {
   readonly decide: Decide;
 }
 
-/** Returns a box's epoch and how much of its journal is booked, according to the replica. */
+/**
+ * Reads two facts about a box from the local replica: its epoch (the generation number of its offline
+ * journal), and how much of that journal the cluster has booked.
+ */
 export function readEpoch(copy: Pick<Copy, "get">, box: BoxId): Required<Omit<Epoch, "held">> {
   const {
     epoch = 1,

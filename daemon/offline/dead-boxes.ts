@@ -1,5 +1,5 @@
-// Ends the epoch of a box that is lost or was restored from an old disk, and frees its reservations and
-// allowances in batches.
+// Declares a box dead when it is lost or was restored from an old disk. This ends the box's epoch (the
+// current generation of its offline journal), and frees the credit reserved or set aside for it, in batches.
 import type { Allowance } from "../domain/allowance.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -22,7 +22,10 @@ export interface DeadBox {
   readonly epoch?: number;
 }
 
-/** Entries per command. Each touches up to six keys, and a transaction allows 512. */
+/**
+ * The most reservations and allowances freed by one command. Each touches up to six store keys, and a
+ * transaction allows 512.
+ */
 const entriesPerCommand = 40;
 
 /**

@@ -1,5 +1,5 @@
-// Tracks this box's allowances from its own journal. The replica may lag, so it is never used for what was
-// spent or returned.
+// Tracks the credit set aside for this box (its allowances), using the box's own journal. What was spent or
+// given back is never read from the replica of the state, which may lag.
 import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/allowance.ts";
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
@@ -16,7 +16,10 @@ export class Holdings {
   /** Epoch of the last journal entry. Entries of earlier epochs no longer count. */
   #epoch = 0;
   readonly #moved = new Map<AccountId, AllowanceUse>();
-  /** The journal's unfinished releases, with what each holds of an allowance. */
+  /**
+   * The prints released through the journal that have not finished yet, each with the amounts that it
+   * reserves from this box's allowances.
+   */
   readonly #open = new Map<ReservationId, readonly Hold[]>();
 
   constructor(saved?: unknown) {
@@ -83,8 +86,8 @@ export class Holdings {
   }
 
   /**
-   * Returns how much of an account's allowance this box can still spend. The amount set aside comes from the
-   * replica, its use from the journal.
+   * Returns how much this box can still spend of an account's allowance (credit set aside for this box). The
+   * allowance's size comes from the replica of the state, and the amount used comes from the journal.
    */
   available(account: AccountId, record: Allowance | undefined, epoch: number): Money {
     const isNew = epoch !== this.#epoch;
@@ -93,7 +96,7 @@ export class Holdings {
     return money(Math.max(0, granted + paidIn - spent - returned - (isNew ? 0 : this.held(account))));
   }
 
-  /** Sums what unfinished releases hold of an account's allowance. */
+  /** Sums the amounts that unfinished prints have reserved from an account's allowance. */
   held(account: AccountId): Money {
     let held = 0;
     for (const holds of this.#open.values())

@@ -20,9 +20,15 @@ export interface JournalDrainParts {
   readonly turned: () => void;
 }
 
-/** Entries per command. Each writes up to a dozen keys, and a transaction allows 512. */
+/**
+ * The most journal entries sent in one command. Each writes up to a dozen store keys, and a transaction
+ * allows 512.
+ */
 const maxEntriesPerCommand = 32;
-/** Maximum size of one command in UTF-16 units. A single entry for a long document can reach 130,000. */
+/**
+ * Maximum size of one command, in UTF-16 code units. A single journal entry for a long document can reach
+ * 130,000.
+ */
 const maxCommandLength = 200_000;
 /** Bounds of the retry backoff while no voter answers. */
 const retryBackoffMs = { least: 250, most: 2_000 } as const;
@@ -143,7 +149,7 @@ export class JournalDrain {
     this.#parts.turned();
   }
 
-  /** Sends one batch and returns the delay before the next, in ms. */
+  /** Sends one batch of journal entries, and returns the delay before the next batch, in ms. */
   async #sendBatch(): Promise<number> {
     const { online, box } = this.#parts;
     const entries = await this.#nextBatch();
@@ -180,7 +186,10 @@ export class JournalDrain {
     return retryBackoffMs.least;
   }
 
-  /** Returns the next batch, rereading entries from disk if a restored cluster needs earlier ones again. */
+  /**
+   * Returns the next batch of journal entries to upload. If the cluster was restored from a backup and needs
+   * earlier entries again, they are reread from disk.
+   */
   async #nextBatch(): Promise<readonly JournalEntry[]> {
     if (this.undrained > 0 && this.#queue[0]?.sequence !== this.#drained + 1) {
       const read: JournalEntry[] = [];

@@ -1,5 +1,6 @@
-// The journal's file format: one hash-chained line per entry, tagged with its group commit. A broken line
-// followed by a later group is real damage, not a torn write.
+// The journal's file format: one line per entry, linked in a hash chain. Each line is tagged with the group
+// of entries that it was flushed to disk with. A crash can tear only the last group, so a broken line
+// followed by a later group is real damage.
 import { createHash } from "node:crypto";
 
 /**
@@ -71,8 +72,8 @@ export interface ReadLines<Fact> {
   /** Length of the part with valid entries, in bytes. */
   readonly length: number;
   /**
-   * Present if broken data follows the valid entries. `later` is true if a later group follows it, so it is
-   * not just a torn write.
+   * Present if broken data follows the valid entries. `later` is true if entries from a later flush follow
+   * the broken data. The file is then damaged, not just cut short by a crash.
    */
   readonly broken?: { readonly later: boolean };
 }

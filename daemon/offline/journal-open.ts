@@ -20,7 +20,7 @@ import {
 
 /** One file of the journal. */
 export interface Part {
-  /** The number of its first entry. */
+  /** The sequence number of the file's first journal entry. */
   readonly first: number;
   /** Length in bytes of the file's complete entries. */
   length: number;
@@ -30,7 +30,7 @@ export interface OpenedJournal<S> {
   readonly sum: S;
   /** The chain position just before the oldest kept entry. */
   readonly base: ChainPosition;
-  /** The saved sum of the entries up to `base`. */
+  /** The saved running totals of all journal entries up to `base`. */
   readonly saved: unknown;
   readonly last: ChainPosition;
   readonly parts: readonly Part[];
@@ -63,8 +63,8 @@ interface Opening<Fact, S> extends JournalDisk {
 }
 
 /**
- * Reads the checkpoint and all parts of a journal, sums up their entries, and says whether it is in
- * quarantine.
+ * Reads a journal's checkpoint and all its files, adds up their entries into the running totals, and says
+ * whether the journal is quarantined.
  */
 export async function readJournalFiles<Fact, S extends { add(entry: never): void }>({
   sum: open,

@@ -1,12 +1,12 @@
-// The journal's side files: the checkpoint (where it starts), the witness (how far it was durable) and the
-// quarantine reason.
+// The journal's auxiliary files. The checkpoint records where the journal starts. The witness records how far
+// the journal is known to have been written to disk. A third file records why the journal is quarantined.
 import { type ChainPosition, hashText } from "./journal-lines.ts";
 
 export const checkpointName = "checkpoint.json";
 export const witnessName = "witness.json";
 export const quarantineName = "quarantine.json";
 
-/** The position up to which entries were deleted, and their sum. */
+/** The position up to which journal entries were deleted, and the running totals of those deleted entries. */
 export interface Checkpoint extends ChainPosition {
   readonly sum: unknown;
 }

@@ -1,6 +1,6 @@
-// The write-ahead journal of a cut-off box: a hash chain of facts, each durable before it is acknowledged. A
-// torn last write is truncated on opening; other damage, or a mismatch with the cluster, quarantines the
-// journal.
+// The write-ahead journal that a box keeps while it is cut off from the cluster. It is a hash chain of facts,
+// each written to disk before it is acknowledged. A torn last write is truncated on opening. Other damage, or
+// a mismatch with the cluster, quarantines the journal.
 
 import { errorMessage } from "../domain/error-message.ts";
 import { Fault } from "../runtime/faults.ts";
@@ -23,7 +23,7 @@ import {
   witnessName,
 } from "./journal-records.ts";
 
-/** A running sum of all entries, which outlives their deletion. */
+/** The running totals of all journal entries. The totals are kept even after old entries are deleted. */
 export interface Sum<Fact> {
   add(entry: Entry<Fact>): void;
   save(): unknown;
@@ -49,7 +49,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
   #last: ChainPosition;
   /** The chain position just before the oldest kept entry. */
   #base: ChainPosition;
-  /** Sum of the entries up to the base. */
+  /** The running totals of the journal entries up to `#base`, in their saved form. */
   #saved: unknown;
   #parts: Part[];
   /** Hashes of the entry at the base and of all later entries. */
@@ -121,7 +121,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
       await this.#rollBackWrite(file, part, error);
     }
     part.length += bytes.length;
-    // Ignore a failure to update the witness, which may lag anyway. The entries are already durable.
+    // Ignore a failure to update the witness file, which records how far the journal was written and may lag
+    // anyway. The entries themselves are already on disk.
     await this.#options.files.note(witnessName, JSON.stringify({ sequence })).catch(() => undefined);
   }
 
@@ -162,8 +163,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * Checks the cluster's last booked entry against the journal, and quarantines the journal if that entry
-   * differs, lies beyond its end or was already deleted.
+   * Compares the journal with the last entry that the cluster has booked. Quarantines the journal if it has a
+   * different entry at that position, ends before that position, or has already deleted that entry.
    */
   async heard({ sequence, hash }: ChainPosition): Promise<void> {
     if (this.#quarantine) return;
@@ -213,8 +214,8 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * Deletes the files whose entries up to `upTo` are all covered by a backup. Their sum is kept in the
-   * checkpoint.
+   * Deletes the journal files that hold only entries up to `upTo`, which a backup covers. The running totals
+   * of the deleted entries are kept in the checkpoint.
    */
   discardUpTo(upTo: number): Promise<void> {
     return this.#exclusive(async () => {

@@ -1,5 +1,6 @@
-// Sends a command that may need credit held in boxes' allowances, recalling them first if necessary. A
-// cut-off box keeps its allowance.
+// Sends a command that may need credit which is set aside for individual boxes (their allowances). If
+// necessary, those boxes are first asked to give the credit back. A box that is cut off from the cluster
+// keeps its allowance.
 import { type AccountId, userAccount } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { type Command, offlineRuleOf } from "../state/commands.ts";
@@ -7,13 +8,17 @@ import type { ProposalAnswer } from "./copy.ts";
 import { recallAllAllowances, recallAllowances } from "./recalls.ts";
 import type { ReservingParts } from "./remote-reservation.ts";
 
-/** Sends a command, and retries it after recalling allowances if it was refused only because of them. */
+/**
+ * Sends a command. If it is refused only because credit is set aside for boxes, asks those boxes to give the
+ * credit back and tries again.
+ */
 export async function proposeWithRecall(
   parts: ReservingParts,
   command: Command,
   sessionToken?: string,
 ): Promise<ProposalAnswer> {
-  // These commands take the whole balance and so never report a missing amount; recall everything up front.
+  // These commands take the account's whole balance, so they never report a missing amount. Get back all
+  // credit set aside for boxes before sending them.
   if (offlineRuleOf(command.name) === "never-recall-credit" && "user" in command && command.user) {
     const account = userAccount(command.user);
     await returnOwnAllowance(parts, account);

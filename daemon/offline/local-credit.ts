@@ -1,5 +1,5 @@
-// Computes the credit that a user can spend at this box. Other boxes' allowances are never available; while
-// cut off, only this box's allowance is.
+// Computes the credit that a user can spend at this box. Credit set aside for other boxes is never available.
+// While this box is cut off from the cluster, only the credit set aside for it (its allowance) is available.
 import { type Account, availableCredit } from "../domain/account.ts";
 import type { Allowance } from "../domain/allowance.ts";
 import type { AccountId } from "../domain/ids.ts";
@@ -11,7 +11,10 @@ import type { Holdings } from "./holdings.ts";
 import type { OfflineOverdraft } from "./offline-overdraft.ts";
 import type { OfflinePolicy } from "./policy.ts";
 
-/** This box's allowances and offline overdraft, either as journalled or including the batch being decided. */
+/**
+ * The credit set aside for this box, and the overdraft that it has granted while offline. The figures reflect
+ * either the journal alone, or the journal plus the batch of commands being decided.
+ */
 export interface LocalHoldings {
   readonly holdings: Holdings;
   readonly beyond: OfflineOverdraft;
@@ -34,8 +37,8 @@ export class LocalCredit {
   }
 
   /**
-   * Returns the available allowance: the amount set aside according to the replica, minus its use according
-   * to the journal.
+   * Returns what is left of the credit set aside for this box. That is the amount set aside according to the
+   * replica of the state, minus the amount used according to the journal.
    */
   available(account: AccountId, { holdings, epoch }: LocalHoldings): Money {
     return holdings.available(account, this.record(account), epoch);

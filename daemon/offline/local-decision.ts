@@ -102,7 +102,10 @@ const readRecord = <T>(read: ReadText, key: string): T | undefined => {
   return found && (JSON.parse(found.value) as T);
 };
 
-/** Credits a payment. It is spendable at this box at once, unless the cluster may have credited it too. */
+/**
+ * Credits a payment. The user can spend it at this box at once, unless the cluster may have credited the same
+ * payment too.
+ */
 function decideTopUp(command: Command<"top-up">, context: DecisionContext): LocalDecision {
   const { outcome, writes } = runDecision(command, context);
   if (isRefusal(outcome)) return { outcome, facts: [] };
@@ -129,13 +132,14 @@ function decideReserve(command: Command<"reserve">, context: DecisionContext): L
   const { attempt: _attempt, ...local } = command;
   const job = readRecord<Job>(context.read, keys.job(command.job));
   if (job && !context.isHere(job) && !context.isCopied(job)) return toRefusedDecision(refuse("job-not-here"));
-  // The box with the job's copy may have printed it already, so only a person may release it here, never an
-  // automatic release.
+  // Another box has a copy of the job and may have printed it already. So only a person may release the job
+  // here, and an automatic release is refused.
   if (job?.copy !== undefined && command.by.kind === "box") return toRefusedDecision(refuse("box-cut-off"));
   const { outcome, writes } = runDecision(local, context);
   const onlineId = job && onlineReservationIdOf(job, context);
   if (isRefusal(outcome)) {
-    // Void the unanswered online request too, so that a release refused here is not carried out later.
+    // This release may also have been sent to the cluster without an answer. Cancel that request too, so that
+    // a release refused here is not carried out later.
     const facts = context.doubt && onlineId !== undefined ? [toVoidFact(local, job as Job, onlineId)] : [];
     return { outcome: toOfflineRefusal(outcome, context), facts };
   }
@@ -151,7 +155,7 @@ function decideReserve(command: Command<"reserve">, context: DecisionContext): L
   };
 }
 
-/** Returns the id that this attempt's reservation would have if the cluster made it. */
+/** Returns the id that the cluster would give to the credit reservation for this attempt to print the job. */
 const onlineReservationIdOf = ({ id, attempt }: Job, { box, own }: DecisionContext) =>
   reservationId(id, box, own.epoch, attempt + 1);
 
@@ -164,7 +168,10 @@ const toVoidFact = (
   command: { name: "void", by, reservation, job, reason: "never answered" },
 });
 
-/** Covers a limited user's hold from this box's allowance, and the rest from the offline overdraft. */
+/**
+ * Funds a reservation for a user with limited credit. It uses the credit set aside for this box first, and
+ * takes the rest from the offline overdraft.
+ */
 function localHold(hold: Hold, { read, localCredit, own }: DecisionContext): Hold {
   if (!readRecord<Account>(read, keys.account(hold.account))?.limited) return hold;
   const owed = money(Math.max(0, hold.amount - localCredit.available(hold.account, own)));
@@ -172,8 +179,8 @@ function localHold(hold: Hold, { read, localCredit, own }: DecisionContext): Hol
 }
 
 /**
- * Adds the locally spendable credit to a refusal for lack of credit. An unlimited user gets `box-cut-off`
- * instead, since the limit is the box's.
+ * Adds to a refusal for lack of credit the amount that the user can spend at this box. A user with unlimited
+ * credit gets `box-cut-off` instead, because the limit they reached is the box's offline limit.
  */
 function toOfflineRefusal(refusal: Refusal, { read, localCredit, own }: DecisionContext): Refusal {
   if (refusal.refused !== "account-limit-reached") return refusal;

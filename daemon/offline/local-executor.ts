@@ -1,5 +1,5 @@
-// Executes commands in order while the box is cut off, and answers each once its fact is durable. Queued
-// commands share one disk flush.
+// Executes commands in order while the box is cut off from the cluster. Each command is answered once its
+// journal entry is on disk. Queued commands share one disk flush.
 import type { AccountId, BoxId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import { type Money, money } from "../domain/money.ts";
@@ -45,8 +45,8 @@ interface WaitingRequest {
 const maxBatchSize = 64;
 
 /**
- * The executor of a box that is cut off: decides waiting commands in batches, and writes their facts to the
- * journal.
+ * Executes commands while the box is cut off from the cluster. It decides the waiting commands in batches,
+ * and writes the results to the journal.
  */
 export class LocalExecutor {
   readonly #parts: LocalExecutorParts;
@@ -73,7 +73,10 @@ export class LocalExecutor {
     return this.#enqueue({ command, doubt }) as Promise<Outcome>;
   }
 
-  /** Returns up to `maxAmount` of an account's allowance, and resolves to the amount returned. */
+  /**
+   * Gives back up to `maxAmount` of the credit that an account has set aside for this box. Resolves to the
+   * amount given back.
+   */
   giveBack(giveBack: AccountId, maxAmount = Number.POSITIVE_INFINITY): Promise<Money> {
     return this.#enqueue({ giveBack, most: maxAmount }) as Promise<Money>;
   }

@@ -1,6 +1,6 @@
-// Routes a box's commands to the cluster or, if it is unreachable, decides them locally within the box's
-// allowances and journals them for later booking. Until the journal is fully booked, money commands keep
-// going through it.
+// Routes a box's commands to the cluster. If the cluster is unreachable, the box decides them itself, within
+// the credit set aside for it, and writes them to a journal that the cluster books later. Until the whole
+// journal is booked, commands that move money keep going through the journal.
 import { defined } from "../domain/defined.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
@@ -100,7 +100,10 @@ export class Offline {
     };
   }
 
-  /** Opens the router with the existing journal. The box counts as cut off until all of it is booked. */
+  /**
+   * Opens the command router with the existing journal. The box counts as cut off until the cluster has
+   * booked the whole journal.
+   */
   static async open(parts: OfflineParts): Promise<Offline> {
     const offline = new Offline(parts);
     const { copy, box, journal } = parts;
@@ -131,7 +134,10 @@ export class Offline {
     this.#journalDrain.wake(true);
   }
 
-  /** True while no voter answers, and until everything done meanwhile is booked. */
+  /**
+   * True while no voting box answers, and afterwards until the cluster has booked everything that this box
+   * did offline.
+   */
   get cutOff(): boolean {
     return this.#since !== undefined;
   }
@@ -171,7 +177,10 @@ export class Offline {
     });
   }
 
-  /** Pay-outs and reversals need a voter, and must wait until the journal's earlier receipts are booked. */
+  /**
+   * Routes a command that issues a till receipt. Pay-outs and reversals need a voting box, and must wait
+   * until the cluster has booked the earlier receipts in the journal.
+   */
   async #routeReceipt(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
     const { journal } = this.#parts;
     const mustWait = !canDecideOffline(command) && !journal.quarantine;
@@ -203,8 +212,9 @@ export class Offline {
   }
 
   /**
-   * Resumes a quarantined box at an administrator's request, with a new epoch and journal. Unbooked old
-   * entries are kept in a subfolder. Throws a store-* Fault if no voter answers.
+   * Resumes a box whose journal is quarantined, at an administrator's request. The box starts a new journal
+   * in a new epoch. Old entries that the cluster never booked are kept in a subfolder. Throws a store-* Fault
+   * if no voting box answers.
    */
   async renew(by: Actor, reason: string): Promise<Refusal | undefined> {
     const { box, copy, online, journal, log } = this.#parts;
@@ -253,7 +263,10 @@ export class Offline {
     }
   }
 
-  /** Whether this command ends a reservation made from the box's allowance, which only the journal may do. */
+  /**
+   * Whether this command ends a reservation made from the credit set aside for this box. Such a command must
+   * go through the journal.
+   */
   #endsLocalReservation(command: Command): boolean {
     if (command.name !== "settle" && command.name !== "void") return false;
     const found = this.#overlay.readDraft(keys.reservation(command.reservation));
@@ -295,8 +308,8 @@ export class Offline {
 
   async #returnAllowance(account: AccountId): Promise<void> {
     const { box, online } = this.#parts;
-    // Check first that a voter answers, since an allowance returned while cut off is unusable for the rest of
-    // the outage.
+    // Check first that a voting box answers. Credit that this box gives back while cut off would be unusable
+    // for the rest of the outage.
     await online({ name: "drain", by: { kind: "box", name: box }, box, entries: [] });
     await this.#executor.giveBack(account);
     const isBooked = await this.#journalDrain.waitUntilBooked(
@@ -320,8 +333,8 @@ export class Offline {
   }
 
   /**
-   * Syncs with the replica's booked position. If a restore has moved it back, the lost entries are overlaid
-   * and booked again.
+   * Catches up with how much of the journal the replica shows as booked. If a restore from backup has moved
+   * that position back, the lost entries are overlaid on the replica and uploaded again.
    */
   async #syncWithReplica(): Promise<void> {
     const { copy, box, journal } = this.#parts;
@@ -338,8 +351,8 @@ export class Offline {
   }
 
   /**
-   * Deletes a fully booked journal whose last entry is older than `before` (ms since 1970), when every backup
-   * that could lack it has expired.
+   * Deletes the journal if the cluster has booked all of it and its last entry is older than `before` (ms
+   * since 1970). By then, every backup that could lack those entries has expired.
    */
   async forget(before: number): Promise<void> {
     const { copy, box, journal } = this.#parts;
@@ -355,7 +368,8 @@ export class Offline {
   #updateStatus(): void {
     const before = this.#since;
     if (!this.#journalDrain.linked) this.#since ??= this.#parts.clock.now();
-    // Stay cut off until the replica shows the booked entries too, since it may be as stale as the outage.
+    // Stay in offline mode until the local replica also shows the booked entries. The replica may not have
+    // been updated since the outage began.
     else if (
       this.#journalDrain.undrained === 0 &&
       this.#replicatedSequence >= this.#parts.journal.last.sequence

@@ -1,5 +1,6 @@
-// Shows the state as it will be once this box's journal is booked, by overlaying the unbooked entries'
-// changes on the replica. The changes are computed by the same command that books them.
+// Shows the state as it will be once the cluster has booked this box's offline journal. The changes of the
+// entries not yet booked are laid over the local replica. Those changes are computed by the same command that
+// later books the entries.
 import { isRefusal } from "../domain/refusal.ts";
 import type { DrainPosition, JournalEntry } from "../state/journal.ts";
 import { type KeyChange, type OfflineContext, type ReadText, readEpoch, type Text } from "./copy.ts";
@@ -31,7 +32,7 @@ export class Overlay {
   readonly #context: OfflineContext;
   readonly #overlaid = new Map<string, OverlayValue>();
   readonly #sums = new Map<string, { readonly sum: RecordDelta; revision: number }>();
-  /** The writes of each entry, oldest first. */
+  /** The state changes that each journal entry makes, oldest entry first. */
   #layers: OverlayEntry[] = [];
   #draft = new Map<string, string | undefined>();
   #drafted: DraftEntry[] = [];
@@ -40,7 +41,9 @@ export class Overlay {
     this.#context = context;
   }
 
-  /** Reads a key as clients see it, with durable entries only. */
+  /**
+   * Reads a key of the state as clients see it. Only journal entries that are already on disk are included.
+   */
   readonly read: ReadText = (key) => {
     if (isSummedKey(key)) return this.#readSummed(key);
     const overlaid = this.#overlaid.get(key);
@@ -48,7 +51,10 @@ export class Overlay {
     return overlaid.value === undefined ? undefined : { value: overlaid.value, revision: overlaid.revision };
   };
 
-  /** Reads a key for the next decision, including the drafts of earlier decisions. */
+  /**
+   * Reads a key of the state for deciding the next command. Earlier decisions are included even if they are
+   * not on disk yet.
+   */
   readonly readDraft: ReadText = (key) => {
     if (!this.#draft.has(key)) return this.read(key);
     const value = this.#draft.get(key);
@@ -75,8 +81,8 @@ export class Overlay {
   }
 
   /**
-   * Applies an entry to the draft, so that later decisions see it. Returns false if it does not continue the
-   * journal as the replica has it.
+   * Applies a journal entry to the draft (the changes not yet on disk), so that later decisions see it.
+   * Returns false if the entry does not follow on from the journal position that the replica has.
    */
   applyEntry(entry: JournalEntry): boolean {
     const { box, decide } = this.#context;
@@ -114,7 +120,8 @@ export class Overlay {
       revision,
     }: { sequence: number; before?: string | undefined; after?: string | undefined; revision: number },
   ): void {
-    // an ended epoch's allowance was deleted; the replica shows that once it is booked
+    // The allowance belonged to an epoch that has ended, and was deleted. The replica shows the deletion once
+    // the journal entry is booked.
     if (after === undefined) return;
     const record = JSON.parse(after);
     const own = this.#sums.get(key) ?? { sum: new RecordDelta(record), revision };
@@ -130,8 +137,8 @@ export class Overlay {
   }
 
   /**
-   * Removes the overlay of entries up to `drained`, which the replica now includes. Returns the affected keys
-   * with their overlaid values.
+   * Drops the overlaid changes of the journal entries up to sequence number `drained`, which the replica now
+   * includes. Returns the affected state keys with the values that the overlay had for them.
    */
   uncover(drained: number): readonly { readonly key: string; readonly was: string | undefined }[] {
     const uncovered: { key: string; was: string | undefined }[] = [];

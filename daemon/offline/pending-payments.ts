@@ -1,5 +1,6 @@
-// Durably records each payment before it is sent to a voter, until it is answered. Otherwise a payment
-// repeated offline after a crash could be spent both here and elsewhere.
+// Records each payment on disk before it is sent to a voting box, and keeps it until the answer arrives.
+// Otherwise, after a crash, the box could credit the same payment again offline, and the money could be spent
+// both here and elsewhere.
 import type { CommandId } from "../domain/ids.ts";
 import type { Log } from "../runtime/log.ts";
 import type { GrowingFile, JournalFiles } from "./journal-files.ts";

@@ -1,4 +1,5 @@
-// Policy for credit beyond the allowances while cut off. There is none unless the settings allow it.
+// How much users may spend beyond the credit set aside for this box while it is cut off from the cluster.
+// That is nothing, unless the settings allow it.
 import type { Config } from "../../config/index.ts";
 import { currencyUnit, type Money, money } from "../domain/money.ts";
 

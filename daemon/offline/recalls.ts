@@ -1,5 +1,5 @@
-// Recalls a user's allowances from other boxes when the credit is needed at this one, and waits briefly for
-// their return.
+// Asks other boxes to give back the credit that a user has set aside for them (allowances), when this box
+// needs that credit. Waits briefly for it to come back.
 import { type Allowance, outstandingAllowance } from "../domain/allowance.ts";
 import type { AccountId, BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";

@@ -22,7 +22,7 @@ export interface ReceiptRequest {
   /** The till's last receipt number according to the replica, which may lag. */
   readonly lastKnown: () => number;
   readonly send: (command: Command) => Promise<ProposalAnswer>;
-  /** Whether a voter may still execute a command that this box refused locally. */
+  /** Whether a voting box may still execute a command that this box refused locally. */
   readonly isInDoubt: () => boolean;
 }
 

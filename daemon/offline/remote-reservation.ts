@@ -1,5 +1,6 @@
-// Asks the executor to reserve a release. The request carries its attempt number, so that a late one is
-// refused, and allowances are returned first if the credit needs them.
+// Asks the cluster to reserve credit for printing a job. The request carries the number of the print attempt,
+// so that a request that arrives late is refused. If the user needs credit that is set aside for boxes, the
+// boxes give it back first.
 import { type AccountId, type BoxId, type JobId, userAccount } from "../domain/ids.ts";
 import { isHeld, type Job } from "../domain/job.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
@@ -29,8 +30,8 @@ export interface ReservingParts {
 }
 
 /**
- * Has the executor reserve a release. Retries once after recalling credit, or if the attempt number was
- * stale.
+ * Has the cluster reserve credit for printing a job. Retries once, either after getting credit back from
+ * other boxes or if the attempt number was out of date.
  */
 export async function reserveInCluster(
   parts: ReservingParts,
@@ -38,8 +39,8 @@ export async function reserveInCluster(
 ): Promise<ProposalAnswer> {
   const accountToRefill = findAccountNeedingOwnAllowance(parts, command);
   if (accountToRefill !== undefined) {
-    // Check first that a voter answers. Otherwise the box could return its allowance, find itself cut off,
-    // and have nothing to spend.
+    // Check first that a voting box answers. Otherwise this box could give back the credit set aside for it,
+    // find itself cut off, and have nothing to spend.
     await parts.online({ name: "drain", by: { kind: "box", name: parts.box }, box: parts.box, entries: [] });
     await parts.fetch(accountToRefill);
   }
@@ -68,7 +69,10 @@ function nextAttempt({ overlay }: ReservingParts, id: JobId): { readonly attempt
 const lacksCredit = ({ refused }: Refusal): boolean =>
   refused === "account-limit-reached" || refused === "quota-reached";
 
-/** Returns the account that can pay for this release only if this box's own allowance is returned, if any. */
+/**
+ * Returns the account, if any, that can pay for this print only after this box gives back the credit set
+ * aside for it.
+ */
 function findAccountNeedingOwnAllowance(
   { copy, decide, clock, box, localCredit, own }: ReservingParts,
   command: Command<"reserve">,

@@ -1,6 +1,7 @@
-// The state as this box presents it: the replica, plus the unbooked journal, with accounts limited to what is
-// spendable here. Local changes get fractional revisions after the replica's, so code that waits for a
-// revision need not know about the journal.
+// The state as the rest of this box sees it: the replica, plus the journal entries that the cluster has not
+// booked yet. Accounts show only the credit that can be spent at this box. Local changes get fractional
+// revision numbers just above the replica's, so code that waits for a revision need not know about the
+// journal.
 import type { AccountId } from "../domain/ids.ts";
 import { keys } from "../state/keys.ts";
 import {
@@ -16,13 +17,13 @@ import { accountIdOfKey, type LocalCredit, type LocalHoldings } from "./local-cr
 import type { Overlay } from "./overlay.ts";
 
 /**
- * Revision increment of a local change. A million fit between two revisions, and it stays exact up to
- * revision 8 billion.
+ * The amount by which a local change increases the revision number. A million such steps fit between two
+ * whole revisions, and the sum stays exact up to revision 8 billion.
  */
 const revisionStep = 2 ** -20;
 /**
- * Prefix of outbox rows and idempotency records. They are never overlaid, because they only exist once
- * booked.
+ * The prefix of the state keys for outbox rows and idempotency records. The journal overlay never contains
+ * these keys, because they exist only once the cluster has booked the entry.
  */
 const bookedOnlyPrefix = "/k/";
 
@@ -33,8 +34,9 @@ export interface ReplicaParts extends OfflineContext {
   /** Whether no voter is reachable. */
   readonly alone: () => boolean;
   /**
-   * Callbacks for replica changes: `booked` for this box's journal position, `allowed` for one of its
-   * allowances, `reborn` for the cluster's metadata, such as a new incarnation.
+   * Callbacks for changes in the replica. `booked` is called when the booked position of this box's journal
+   * changes. `allowed` is called when one of this box's allowances changes. `reborn` is called when the
+   * cluster's metadata changes, such as its incarnation id.
    */
   readonly booked: () => void;
   readonly allowed: (account: AccountId) => void;
@@ -131,14 +133,15 @@ export class OwnReplica implements Copy {
 
   /** Notifies subscribers of the changes that the journal has just added, as of `revision`. */
   publishJournalChanges(revision: number, written: readonly KeyChange[]): void {
-    // allowance holds change an account's view without changing its record
+    // Reserving part of an allowance changes the account's spendable credit, although the stored account
+    // stays the same.
     this.#accountViewRevision = revision;
     const changes = written.map(({ key, value }) => ({
       key,
       value: accountIdOfKey(key) === undefined ? value : this.get(key)?.value,
     }));
-    // Announce each row and then its deletion. Subscribers learn how a job ended, but the ledger gets the row
-    // only once it is booked.
+    // Announce each ledger row, and then its deletion. Subscribers thus learn how a job ended, but the ledger
+    // gets the row only once the cluster has booked it.
     const rows = changes
       .filter(({ key }) => key.startsWith("/k/row/"))
       .map(({ key }) => ({ key, value: undefined }));
@@ -154,7 +157,7 @@ export class OwnReplica implements Copy {
     this.#notify({ revision: this.#accountViewRevision, changes: [] });
   }
 
-  /** Notifies subscribers of these keys after the overlay was rebuilt. */
+  /** After the journal overlay was rebuilt, notifies subscribers of the state keys in `uncovered`. */
   reset(uncovered: readonly KeyChange[]): void {
     const revision = this.next();
     this.#accountViewRevision = revision;
@@ -173,7 +176,7 @@ export class OwnReplica implements Copy {
     const uncovered = isEpoch ? overlay.uncover(readEpoch(copy, box).drained) : [];
     if (isEpoch) this.#accountViewRevision = revision;
     const visibleChanges = new Map<string, string | undefined>();
-    // reported only if the value differs from the overlay's
+    // These state keys are reported only if the replica's value differs from the value that the overlay had.
     const uncoveredKeys = new Set(uncovered.map(({ key }) => key));
     for (const { key, value } of changes) {
       const account = this.#accountOf(key);
@@ -197,7 +200,7 @@ export class OwnReplica implements Copy {
     if (changes.some(({ key }) => key === keys.meta)) reborn();
   }
 
-  /** Returns the account whose spendable credit changes with this key. */
+  /** Returns the account whose spendable credit is affected by a change to this state key. */
   #accountOf(key: string): AccountId | undefined {
     return key.startsWith(this.#allowancePrefix)
       ? (key.slice(this.#allowancePrefix.length) as AccountId)

@@ -1,5 +1,5 @@
-// Overlays accounts and allowances as deltas instead of whole values, because other boxes change them too
-// while this box's entries wait to be booked.
+// Lays the journal's changes to accounts and allowances over the replica as differences, not as whole values.
+// Other boxes may change the same accounts while this box's journal entries wait to be booked.
 
 /** A record whose numeric fields are integers; a missing field counts as 0. */
 type Numbers = Readonly<Record<string, unknown>>;
@@ -9,11 +9,11 @@ interface Addition {
   readonly by: ReadonlyMap<string, number>;
 }
 
-/** Says whether a key is that of an account or an allowance. */
+/** Says whether a state key holds an account or an allowance. */
 export const isSummedKey = (key: string): boolean =>
   key.startsWith("/q/account/") || key.startsWith("/q/allowance/");
 
-/** The total delta that the journal applies to one record. */
+/** The net change that the journal makes to one account or allowance. */
 export class RecordDelta {
   /** The record after its first change, used as a template if the replica has no such record. */
   readonly #template: Numbers;
@@ -37,8 +37,8 @@ export class RecordDelta {
   }
 
   /**
-   * Returns the record plus the deltas of the entries after `drained`. Earlier entries are already included
-   * in it.
+   * Returns the account or allowance with the changes of the journal entries after sequence number `drained`
+   * added. `record` already includes the earlier entries.
    */
   applyTo(record: Numbers | undefined, drained: number): Numbers {
     let done = 0;

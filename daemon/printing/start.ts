@@ -77,7 +77,7 @@ export interface PrintingParts {
   readonly verifySecret: Secrets["verifySecret"];
   readonly unseal: Secrets["unseal"];
   readonly mac: Secrets["mac"];
-  /** Lists the voters, which hold the ledger. Set only on a box that has no ledger itself. */
+  /** Lists the cluster's voting boxes, which hold the ledger. Set only on a box that has no ledger itself. */
   readonly voters?: () => readonly string[];
   readonly random: Random;
   readonly time: HoldTimesDeps["time"];
@@ -410,8 +410,8 @@ function buildDelivery(
   parts: PrintingParts,
 ): Delivery {
   const { accounting, config, clock, log } = parts;
-  // Records pages that the box prints for itself, such as cover sheets, because no job's row accounts for
-  // them.
+  // Records pages that the box prints for itself, such as cover sheets, because they are not part of any job
+  // in the ledger.
   const recordOwnPages = (printer: PrinterName, count: CountRange): void =>
     pages.printedOwn(deviceOf({ uri: monitor.addressOf(printer) }), count);
   const withOwnPagesRecorded = (printer: PrinterName, device: PrinterDevice): PrinterDevice => ({

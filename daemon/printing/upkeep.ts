@@ -46,8 +46,8 @@ interface PrintingServices {
  */
 const recoverEveryMs = 10_000;
 /**
- * How often failed sends are retried. Short, because the sender to a direct queue is waiting at the printer
- * and expects it to print soon after it is switched on.
+ * How often a failed send to a printer is retried. The interval is short because a user of a direct queue is
+ * waiting at the printer, and expects the job soon after switching the printer on.
  */
 const retryEveryMs = 5_000;
 /** Polling interval for printers. Paper and toner change slowly, and terminals show the last known state. */
@@ -91,8 +91,8 @@ export function startUpkeep(
   retention.start();
   const unfollow = accounting.follow((fact) => {
     if (fact.kind !== "job" || !fact.ended || (fact.job.spoolBox !== box && !spool.has(fact.job.id))) return;
-    // If the job was also released elsewhere while this box was cut off, it may still be printing here
-    // although it has ended; keep its document then.
+    // A job can have ended and still be printing here, if another box also released it while this box was cut
+    // off. Keep the job's document in that case.
     const localReservation = releases.running(fact.job.id)?.reservation.id;
     if (
       localReservation === undefined ||
@@ -104,8 +104,8 @@ export function startUpkeep(
       void retention.ended(fact.job.id, mayBeReprinted && fact.job.spoolBox === box);
     }
   });
-  // Do not await the pass: a job that is watched for an hour at one printer must not keep other reservations
-  // open. Recovery never checks one reservation twice at once.
+  // Do not await the recovery pass: watching one job at a printer can take an hour, and other reservations
+  // must not stay open that long. Overlapping passes never check the same reservation at the same time.
   const recoveryTask = runEvery(recoverEveryMs, "recovery", () => void recovery.pass(), { clock, log });
   const retryTask = runEvery(retryEveryMs, "tries in vain", () => arrivals.round(), { clock, log });
   const pollTask = runEvery(printerPollMs, "ask printers", () => monitor.pollAll(), { clock, log });

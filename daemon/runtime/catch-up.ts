@@ -8,7 +8,10 @@ export type CatchUp = () => Promise<void>;
 /** Batches take milliseconds. After this limit, a request is served from the data written so far. */
 export const maxCatchUpMs = 2_000;
 
-/** Waits for each part in turn, and for none longer than {@link maxCatchUpMs}. */
+/**
+ * Combines several catch-up functions into one. It waits for each in turn, for at most {@link maxCatchUpMs}
+ * each.
+ */
 export function createCatchUp(parts: readonly CatchUp[], clock: Pick<Clock, "after">): CatchUp {
   const waits = parts.map((part) => limitWait(part, clock));
   return async () => {
@@ -17,8 +20,8 @@ export function createCatchUp(parts: readonly CatchUp[], clock: Pick<Clock, "aft
 }
 
 /**
- * Limits the wait for a component. After a timeout it is skipped until it has caught up, so that a full disk
- * or a long download does not slow every request.
+ * Limits how long a request waits for a component's pending writes. After a timeout, requests do not wait for
+ * that component until it has caught up, so that a full disk or a long download does not slow every request.
  */
 function limitWait(catchUp: CatchUp, clock: Pick<Clock, "after">): CatchUp {
   let isOverdue = false;

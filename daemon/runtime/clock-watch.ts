@@ -1,5 +1,6 @@
-// Watches the system clock: whether it is synchronised and whether it has been set since. This survives a
-// daemon restart; after a reboot only the last trusted time is kept.
+// Watches the system clock: whether it is synchronised, and whether someone has changed it since it was last
+// trusted. This knowledge survives a restart of the daemon. After a reboot, only the last trusted time is
+// kept.
 import { execFile } from "node:child_process";
 import { readFile, stat } from "node:fs/promises";
 import { uptime } from "node:os";
@@ -82,7 +83,8 @@ export async function watchClock({ data, clock, log, machine = thisMachine }: Pa
     facts = { ...facts, synchronised: await machine.synchronised(clock.now()) };
     const trust = judge();
     if (trust.trusted) await saveAnchor(trust.anchor);
-    // Between checks, rely only on the anchor, so that a clock change is noticed at once.
+    // Until the next check, judge the clock only against the anchor (the last trusted time and the uptime at
+    // that moment), so that a clock change is noticed at once.
     facts = { ...facts, synchronised: false };
   };
   await checkClock();
@@ -127,8 +129,8 @@ const thisMachine: MachineTime = {
   synchronised: async (now) => {
     const at = (await stat("/run/systemd/timesync/synchronized").catch(() => undefined))?.mtimeMs;
     if (at !== undefined && at <= now + clockToleranceMs && now - at < freshMs) return true;
-    // If the folder exists, timesyncd is running but not yet synchronised. timedatectl would know no more,
-    // and starts a service of its own.
+    // If timesyncd's folder exists without its marker file, timesyncd is running but not yet synchronised. Do
+    // not ask timedatectl: it would know no more, and calling it starts another service.
     if (at === undefined && (await stat("/run/systemd/timesync").catch(() => undefined))) return false;
     // The kernel's synchronised flag, which chrony and ntpd also maintain and which setting the clock clears.
     return (

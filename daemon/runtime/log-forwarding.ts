@@ -4,7 +4,7 @@ import type { Clock } from "./clock.ts";
 import type { LogSink } from "./log.ts";
 import type { Syslog } from "./syslog.ts";
 
-/** Destination of log lines that follows the setting `log.syslog`. */
+/** A log sink that sends lines to the server currently named in the setting `log.syslog`. */
 export interface LogForwarding extends LogSink {
   stop(): Promise<void>;
 }

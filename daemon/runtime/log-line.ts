@@ -1,4 +1,4 @@
-// Reads a line of the log.
+// Parses one line of the box's log files.
 import type { LogLevel } from "./log.ts";
 
 export interface LogFileLine {

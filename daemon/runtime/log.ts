@@ -1,4 +1,4 @@
-// Writes the log: one JSON line per event on stderr, never a secret, never a title.
+// Writes the log: one JSON line per event on stderr. The log never contains secrets or document titles.
 import { pino } from "pino";
 
 /** A log line's fields. Keep them flat, because only top-level fields are redacted by name. */

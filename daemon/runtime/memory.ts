@@ -8,8 +8,9 @@ import type { Clock } from "./clock.ts";
 export const memoryBytes = (): number => process.memoryUsage.rss();
 
 /**
- * By default V8 allows only about 10 % heap growth between full collections and counts streamed documents as
- * growth, so 130 small jobs (8 MB) trigger one. At 100 % the cost drops to a fifth.
+ * How far the heap may grow between full garbage collections, in percent. V8's default is about 10 %, and
+ * streamed documents count as growth, so 130 small jobs (8 MB) trigger a collection. At 100 % the cost of
+ * collections drops to a fifth.
  */
 const growingPercent = 100;
 
@@ -33,8 +34,8 @@ export function releaseStartupMemory(): void {
 }
 
 /**
- * Runs a minor collection periodically (under 1 ms when idle), because V8 shrinks its young generation by the
- * 30 MB from a busy second only after two quiet collections.
+ * Runs a minor garbage collection periodically, which takes under 1 ms when idle. One busy second grows V8's
+ * young generation by 30 MB, and V8 gives that memory back only after two collections with little activity.
  */
 export function shrinkWhenQuiet(clock: Clock): () => void {
   const shrink = (): void => {

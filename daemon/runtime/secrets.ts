@@ -23,9 +23,14 @@ export interface Secrets {
    * directory.
    */
   readonly fingerprints: Readonly<Record<string, string>>;
-  /** Returns a card's index, `<keyversion>.<hmac>` of its normalised number, under the newest key. */
+  /**
+   * Returns the value under which a card is stored and looked up: `<keyversion>.<hmac>` of the card's
+   * normalised number, computed with the newest secret key.
+   */
   cardIndex(number: string): string;
-  /** Returns a card's index under every key still in use, newest first, for lookups. */
+  /**
+   * Returns every value under which a card may be stored: one for each secret key still in use, newest first.
+   */
   cardIndexes(number: string): readonly string[];
   codeIndex(code: string): string;
   codeIndexes(code: string): readonly string[];

@@ -7,7 +7,10 @@ import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
 import type { View } from "./view.ts";
 
-/** Says whether a user may print for an activity: one of their own, or any open one if they have all. */
+/**
+ * Says whether a user may charge prints to an activity. It must be one of the user's own activities, or any
+ * open activity if the user has access to all of them.
+ */
 export function mayPrintFor(
   view: Pick<View, "get">,
   { activities = [] }: Pick<User, "activities">,
@@ -21,8 +24,8 @@ export function mayPrintFor(
 }
 
 /**
- * Returns the activity to charge a job to: the chosen one if the user may use it, else their only one.
- * Invalid choices are ignored.
+ * Returns the activity to charge a job to. That is the chosen activity if the user may use it; an invalid
+ * choice is ignored. Otherwise it is the user's only activity, if they have exactly one.
  */
 export function activityOf(
   view: Pick<View, "get">,
@@ -53,7 +56,10 @@ export function listChoices(state: StateReader, own: readonly string[] = []): re
 const toChoice = ({ name, title }: ActivityChoice): ActivityChoice =>
   title === undefined ? { name } : { name, title };
 
-/** Yields all activities. They sort first among the unit keys, so the scan stops at the first other kind. */
+/**
+ * Yields all activities. Activities are stored as one kind of organisational unit, and their store keys sort
+ * first, so the scan stops at the first unit of another kind.
+ */
 function* iterateActivities(state: StateReader): Generator<Unit> {
   for (const unit of state.scan("/q/unit/")) {
     if (unit.kind !== "activity") return;

@@ -14,7 +14,7 @@ export type Outcome<N extends CommandName = CommandName> = AllCommands[N]["answe
 export const levelOfCommand = (name: string): number =>
   findCommandEntry(name)?.level ?? Number.POSITIVE_INFINITY;
 
-/** Says what a box does with the command while it is cut off. */
+/** Returns the rule for what a box does with a command while the box is cut off from the cluster. */
 export const offlineRuleOf = (name: CommandName): OfflineRule => findCommandEntry(name)?.offline ?? "never";
 
 /** Says whether a command only signs a browser in or out, or counts failed attempts. */

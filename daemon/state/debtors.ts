@@ -36,7 +36,8 @@ export class Debtors {
     const { id, site, department } = user;
     const amount = account ? debtOf(account) : money(0);
     const standing = standingOf(user);
-    // A current unlimited user's negative balance only tallies their prints and is not a debt.
+    // For a user who has not left and has no credit limit, a negative balance only tallies their prints and
+    // is not a debt.
     if (amount === 0 || (standing === "present" && !user.limited)) this.#debtors.delete(id);
     else this.#debtors.set(id, { id, standing, amount, ...defined({ site, department }) });
   }

@@ -23,8 +23,8 @@ export function* findViolations(state: WholeState): Generator<string> {
 }
 
 /**
- * Checks each account's reserved totals against open reservations and allowances, and that no limited account
- * is below 0, except by debt that a cut-off box allowed.
+ * Checks that each account's reserved totals match the open reservations and allowances. Also checks that no
+ * limited account is below 0, except by a debt that a cut-off box allowed.
  */
 function* findMoneyViolations(state: WholeState): Generator<string> {
   const reserved = new Map<AccountId, number>();

@@ -34,8 +34,9 @@ export type JournaledCommand<N extends PlainAct | JournaledWithAmounts> = Comman
 export type JournalFact =
   | { readonly kind: "act"; readonly command: JournaledCommand<PlainAct> }
   /**
-   * With `here`, the payment joins this box's allowance, since it may already be spent there. False if the
-   * cluster may have booked it already.
+   * If `here` is true, the payment is added to this box's allowance (the credit that it may spend offline),
+   * since the user may already have spent it at this box. It is false if the cluster may have booked the
+   * payment already.
    */
   /** `receipt` is the receipt number that was issued. */
   | {
@@ -45,7 +46,8 @@ export type JournalFact =
       readonly receipt?: string;
     }
   /**
-   * `instead` is the id that this attempt would have had online. If that request arrives late, it is void.
+   * `instead` is the reservation id that this release attempt would have had online. If the online request
+   * reaches the cluster late, that reservation is void.
    */
   | {
       readonly kind: "reserved";
@@ -60,7 +62,9 @@ export type JournalFact =
       readonly of: PrintOwner;
     }
   | { readonly kind: "voided"; readonly command: JournaledCommand<"void"> }
-  /** An allowance was returned. The amount is 0 if nothing was left. */
+  /**
+   * The box returned its allowance (credit that was set aside for it). The amount is 0 if nothing was left.
+   */
   | { readonly kind: "returned"; readonly account: AccountId; readonly amount: Money };
 
 /** The user who printed, so that the row can be written even if the job no longer exists. */

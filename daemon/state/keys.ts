@@ -74,8 +74,8 @@ export interface Meta {
   readonly level?: number;
   readonly incarnation: string;
   /**
-   * Earlier incarnations, each ended by a recovery from a single box, newest first. A box that is still in
-   * one of them switches to the current one.
+   * Ids of the state's earlier incarnations, newest first. An incarnation ends when the cluster is recovered
+   * from a single box. A box that is still in an earlier incarnation switches to the current one.
    */
   readonly former?: readonly string[];
   /** Currency of every amount in the state and the ledger. */
@@ -114,7 +114,10 @@ export interface Epoch {
   readonly safe?: number;
 }
 
-/** Summary of amounts in suspense, for administrators. */
+/**
+ * Summary, for administrators, of the amounts in the suspense account: money from cut-off boxes that could
+ * not be booked to any user.
+ */
 export interface Suspense {
   readonly rows: number;
   /** Sum of the amounts that were not charged. */
@@ -140,8 +143,8 @@ export const keys = {
   /** The users who share this login across directories; stored only if there are several. */
   namesakes: (login: string) => `/q/namesake/${login}` as const,
   /**
-   * Finds a user who existed before a directory listed them, by the id that the directory would have given
-   * them.
+   * Maps the id that a directory would give a person to the existing user, for users who existed before the
+   * directory listed them.
    */
   linked: (id: UserId) => `/q/linked/${id}` as const,
   delegation: (from: UserId, to: UserId) => `/q/delegation/${from}/${to}` as const,
@@ -242,8 +245,8 @@ export const keys = {
 export interface Records {
   "/q/meta": Meta;
   /**
-   * For each feature level, how many boxes support that level and no higher. Counts only the boxes that an
-   * upgrade waits for.
+   * For each feature level, the number of boxes whose highest supported level it is. Only boxes that an
+   * upgrade waits for are counted.
    */
   "/q/levels": Readonly<Record<string, number>>;
   "/q/config": number;
@@ -266,7 +269,7 @@ export interface Records {
   "/q/job-fields": readonly JobField[];
   "/q/approval-rule": ApprovalRule;
   "/q/large-acts": Readonly<Record<string, LargeAct>>;
-  /** Oldest first. */
+  /** Outgoing mails that wait for a box to send them, oldest first. */
   "/q/mail-orders": readonly MailOrder[];
   /** Recently received mails with documents, by their id. */
   "/q/received-mails": Readonly<Record<string, { readonly at: number; readonly isOver: boolean }>>;
@@ -331,7 +334,7 @@ export interface Records {
   "/q/terminal/": Terminal;
   "/q/copier/": Copier;
   "/q/copier-code/": { readonly user: UserId };
-  /** Oldest first. */
+  /** Jobs that printed more pages than were reserved for them, oldest first. */
   "/q/overruns": readonly Overrun[];
   "/q/reader-profiles": ReaderProfiles;
   "/q/till/": Till;
@@ -363,14 +366,17 @@ export interface Records {
   "/k/row/": OutboxRow;
   "/k/receipt/": IdempotencyRecord;
   /**
-   * `/k/ack/`: the revision up to which a box has copied rows into its ledger. `/k/trimmed`: the revision up
-   * to which the outbox is trimmed.
+   * `/k/ack/`: the store revision up to which a box has copied new rows from the outbox into its ledger.
+   * `/k/trimmed`: the revision up to which rows have been deleted from the outbox.
    */
   "/k/ack/": { readonly incarnation: string; readonly revision: number };
   "/k/trimmed": { readonly incarnation: string; readonly revision: number };
 }
 
-/** A row on its way to the ledger, with its place among the rows of its transaction. */
+/**
+ * A ledger row that waits in the store's outbox until the boxes have copied it into their ledgers. `index` is
+ * its position among the rows of its transaction.
+ */
 export type OutboxRow = Row & { readonly index: number };
 
 export type Prefix = keyof Records;

@@ -57,7 +57,10 @@ export const printOptionsFrom = 3;
 /** From this level, job rows record paper that the printer's lifetime counter shows but no user pays for. */
 export const freePaperFrom = 3;
 
-/** From this level, queues can be raw or tied to a driver, and overruns are recorded. */
+/**
+ * From this level, queues can be raw or tied to a printer driver, and jobs that print more pages than were
+ * reserved are recorded.
+ */
 export const originalsFrom = 3;
 
 /**

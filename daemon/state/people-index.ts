@@ -67,7 +67,7 @@ export interface UnitName {
 
 /** The units that a person belongs to. People with the same units share one object. */
 interface UnitLabels {
-  /** Texts by which lists are sorted and searched. */
+  /** The names of the person's units as text, by which the user list is sorted and searched. */
   readonly department: string;
   readonly groups: string;
   readonly units: readonly UnitName[];
@@ -112,7 +112,7 @@ class Person implements Record<PeopleColumn, string | number> {
   guest = false;
   /** Serial number of the last search that matched this person. */
   foundBy = 0;
-  /** The block that holds this person's search text. */
+  /** The block of the search index that holds this person's search text. */
   readonly block: Block<Person>;
 
   constructor(id: UserId, texts: SearchTexts<Person>) {
@@ -144,7 +144,10 @@ export class PeopleIndex {
   readonly #closedPeople = new Set<Person>();
   /** Users who are leaving, or who have an expiry date. */
   readonly #expiring = new Set<UserId>();
-  /** Users by mail address, without closed ones. Most addresses have one user, who then needs no list. */
+  /**
+   * Users by mail address, without closed users. Most addresses belong to one user, whose id is stored
+   * directly instead of in an array.
+   */
   readonly #byEmail = new Map<string, UserId | readonly UserId[]>();
   /** Sorted indexes of the columns that have been used. */
   readonly #sortedByColumn = new Map<PeopleColumn, SortedIndex<Person>>();

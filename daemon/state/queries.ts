@@ -1,5 +1,5 @@
-// Answers queries from this box's copy of the state, without the network. Lists belong here, never in
-// `decide`.
+// Answers queries from this box's copy of the state, without the network. Code that scans many records
+// belongs here, never in `decide`, which reads only individual keys.
 import { type AllQueries, queries } from "./queries/query-list.ts";
 import type { OperatorScope, QueryEntry, QueryOf } from "./queries/query-table.ts";
 import type { StateReader } from "./reader.ts";

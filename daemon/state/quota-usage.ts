@@ -1,5 +1,5 @@
-// Reads the usage record of a quota's owner. If there is none, derives it from the quota accounts that an
-// earlier version kept.
+// Reads the usage record of a user, department or activity that has a quota. If there is no such record,
+// derives it from the quota accounts that an earlier version kept.
 import { dateAt, firstDayOfNextSpan, firstDayOfSpan, type Span, spans } from "../domain/calendar.ts";
 import type { AccountId } from "../domain/ids.ts";
 import {
@@ -34,8 +34,9 @@ export function quotaUsageOf(
 }
 
 /**
- * Builds a usage record from old quota accounts. These do not record days, so their usage counts in every
- * current period that has no account of its own.
+ * Builds a usage record from the quota accounts of an earlier version. Those accounts do not record on which
+ * days pages were printed, so their usage counts in every current quota period that has no account of its
+ * own.
  */
 function carryUsageOver(view: Records, today: number, owner: QuotaOwner, day: string): QuotaUsage {
   const firstDays = [...new Set(spans.map((span) => firstDayOfSpan(span, day)))];

@@ -1,5 +1,5 @@
-// Computes a user's quotas and what is left of them. Reads single records only, because decisions use it, as
-// do queries and boxes that take allowances.
+// Computes a user's quotas and what is left of them. Used by command decisions, by queries, and by boxes that
+// take allowances. It reads only individual records, because decisions cannot scan the state.
 import { availableCredit, spendableCredit } from "../domain/account.ts";
 import { firstDayOfPreviousSpan } from "../domain/calendar.ts";
 import type { AccountId } from "../domain/ids.ts";
@@ -106,7 +106,8 @@ export function quotaAccountOf(
   const usage = quotaUsageOf(view, today, owner, quota.zone);
   const used = usage && usageInPeriod(usage, quota.span, first);
   const last = used && storedQuotaAccount(view, usage.accounts[unit]);
-  // If the quota's period was changed, keep using the same account, with its reserved and lent pages.
+  // If the quota's period was changed, keep using the same quota account, so that its reserved pages and the
+  // pages set aside for boxes are kept.
   const continuesLastAccount =
     last !== undefined && last.next > first && (parseQuotaAccountId(last.id)?.first ?? first) < next;
   const id = continuesLastAccount ? last.id : quotaAccount(owner, unit, first);
@@ -116,14 +117,14 @@ export function quotaAccountOf(
   const balance = money(terms.limit - (used ? used[measureOf(unit, terms)] : before.limit - before.balance));
   const account: QuotaAccount = { ...before, ...terms, next, balance };
   if (!account.lent) return account;
-  // A cut-off box may use what was lent to it, but no more than today's limit leaves.
+  // A cut-off box may use the pages that were set aside for it, but no more than remain under today's limit.
   return { ...account, allowances: money(Math.max(0, balance - account.reserved - availableCredit(before))) };
 }
 
 /**
- * Returns the quota account that a cut-off box takes pages from: the current period's, else the previous
- * period's, whose pages were lent to the box. Never opens a new account, because each box would then get a
- * whole quota.
+ * Returns the quota account that a cut-off box takes pages from. That is the current period's account or else
+ * the previous period's, from which pages were set aside for the box. It never opens a new account, because
+ * every cut-off box would then get a whole quota.
  */
 export function lentAccountOf(
   view: Records,

@@ -14,7 +14,7 @@ interface ReadableKeys {
   readonly revision: number;
 }
 
-/** Reads parsed records out of the projection. */
+/** Creates a reader that parses records from this box's copy of the state (the projection). */
 export function createRecordReader(projection: ReadableKeys): Pick<StateReader, "get" | "scan"> {
   const cache = new Map<string, { asOf: number; readonly revision: number; readonly record: unknown }>();
   const read = (key: string): unknown => {

@@ -19,7 +19,7 @@ export class SearchTexts<Owner extends object> {
     this.#textOf = textOf;
   }
 
-  /** Adds the text of an owner, and returns the block that holds it. */
+  /** Adds the search text of an object (its `owner`), and returns the block that holds the text. */
   add(owner: Owner): Block<Owner> {
     let block = this.#blocks.at(-1);
     if (!block || block.owners.length === textsPerBlock) {

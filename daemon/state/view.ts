@@ -1,6 +1,6 @@
-// The state as one command sees it. It records each key read with its revision; these become the conditions
-// of the transaction, so a command depends on exactly what it read. Single keys only, because etcd's range
-// conditions miss deletions.
+// The state as one command sees it. The view records every key that is read, with its revision. These become
+// the conditions of the etcd transaction, so a command depends on exactly what it read. Only individual keys
+// can be read, because etcd's conditions on key ranges miss deletions.
 import { assert } from "../domain/bug.ts";
 import { type RowId, rowId } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
@@ -20,9 +20,9 @@ export class View {
   readonly reads = new Map<string, number>();
   readonly writes = new Map<string, unknown>();
   #rowCount = 0;
-  /** How many rows have been appended for each `act` id. */
+  /** How many ledger rows have been appended for each operation id (`act`). */
   readonly #rowsByAct = new Map<string, number>();
-  /** How many rows the command appended before this sub-view. */
+  /** How many ledger rows the command appended before this sub-view was created. */
   #rowsBefore: number;
   readonly #readBase: ReadRecord;
   readonly #stamp: Stamp;
@@ -72,8 +72,8 @@ export class View {
   }
 
   /**
-   * Runs one part of a command in a sub-view with its own time and row numbering. Its writes are discarded if
-   * `act` throws or `done` rejects the result.
+   * Runs one part of a command in a sub-view, which has its own time and its own numbering of ledger rows.
+   * The part's writes are discarded if `act` throws or `done` returns false for its result.
    */
   part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (result: T) => boolean = () => true): T {
     const stamp = { ...this.#stamp, at };
@@ -91,8 +91,9 @@ export class View {
   }
 
   /**
-   * Adds a row to the outbox. `act` identifies the operation, so that it can never be booked twice. Rows are
-   * numbered per `act`, so a row's id is predictable whatever else the command did.
+   * Adds a ledger row to the outbox, from which it is copied to the ledger. `act` identifies the operation,
+   * so that the operation can never be booked twice. Rows are numbered separately for each `act`, so a row's
+   * id is predictable whatever else the command did.
    */
   append(act: string, row: NewRow): RowId {
     const nth = this.#rowsByAct.get(act) ?? 0;
@@ -111,8 +112,8 @@ export class View {
 }
 
 /**
- * Rows of one transaction are ordered by their command's position in it, then by their position in the
- * command.
+ * The ledger rows of one transaction are ordered first by their command's position in the transaction, then
+ * by their position within that command.
  */
 const rowsPerCommand = 1000;
 
@@ -132,7 +133,10 @@ export interface Stamp {
   readonly preview?: true;
   /** The command is a retry; the first attempt may still arrive, however late. */
   readonly again?: boolean;
-  /** If absent, rows get no salt and their ids use `act` unchanged. */
+  /**
+   * Keeps personal data out of ledger rows' hashes and ids. If absent, rows get no salt, and their ids
+   * contain the operation id (`act`) unchanged.
+   */
   readonly secrecy?: Secrecy;
 }
 
@@ -141,8 +145,9 @@ export interface Secrecy {
   readonly salt: () => string;
   readonly namelessAct: (act: string, row: object) => string;
   /**
-   * Returns a token to use instead of a title in an id: the same on every box, and unguessable elsewhere. If
-   * absent, the id contains the title itself.
+   * Returns a token that stands for a document title in a ledger row's id. The token is the same on every box
+   * of the site, and cannot be guessed elsewhere. If this function is absent, the id contains the title
+   * itself.
    */
   readonly mark?: (title: string) => string;
 }

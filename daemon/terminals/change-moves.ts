@@ -1,5 +1,6 @@
-// State transitions for giving change to visitors, whose credit expires soon. What they paid here and did not
-// spend is returned in coins, and any remainder as a code for the desk or their next print. Pure.
+// State transitions for giving change to visitors, whose credit expires soon. Money that a visitor paid at
+// this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
+// for use at the cash desk or for a later print. Pure.
 import { money } from "../domain/money.ts";
 import type { SignedInState, State } from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";

@@ -53,7 +53,8 @@ export function applyCoinInput(turn: Transition, state: State, input: CoinInput)
 }
 
 /**
- * Handles the end of giving change. A code is worth money, so it is shown whatever the screen showed before.
+ * Handles the end of paying out change. A voucher code for unpaid change is worth money, so it is shown
+ * whatever the screen showed before.
  */
 function handleChangeGiven(
   turn: Transition,

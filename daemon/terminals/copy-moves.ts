@@ -14,7 +14,10 @@ import {
 import type { Transition, TransitionTable } from "./transition.ts";
 import type { UserSession } from "./visit.ts";
 
-/** Asks for the activity of copies if the copier needs one, and otherwise shows the job list. */
+/**
+ * Asks which activity the user's copies are charged to, if the copier needs one. Otherwise shows the job
+ * list.
+ */
 export const askActivityOrList = (turn: Transition, visit: UserSession): State =>
   visit.asksCopies
     ? { name: "copy-activity", visit, activities: searchActivities(turn, visit, "", 0), since: turn.now }
@@ -33,7 +36,7 @@ const searchActivities = (
   id: turn.request({ name: "activities", of: { user: person.id }, search, from }),
 });
 
-/** Clears the flag, so that the question is asked only once per session. */
+/** Clears `asksCopies`, so that the question about the activity for copies is asked only once per session. */
 const withoutQuestion = ({ asksCopies: _, ...visit }: UserSession): UserSession => visit;
 
 function handleKey(turn: Transition, state: StateNamed<"copy-activity">, key: TerminalKey): State {

@@ -64,8 +64,8 @@ export function planTerminals(config: DeviceConfig, profiles?: ReaderProfiles): 
 }
 
 /**
- * Adds the site-wide settings that payment drivers need. The PIN is a separate secret setting, because the
- * console shows `terminals` in clear.
+ * Adds the site-wide settings that payment drivers need. The ccTalk devices' PIN is a separate, secret
+ * setting, because the console shows the `terminals` setting in plain text.
  */
 function withSiteOptions(
   { currency, devices }: DeviceConfig,

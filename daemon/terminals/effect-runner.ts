@@ -32,15 +32,15 @@ export class EffectRunner {
   readonly #parts: EffectRunnerParts;
   readonly #dispatch: (input: Input) => void;
   /**
-   * Called while a user is signed in, it returns a function that says later whether that same sign-in still
-   * lasts.
+   * Captures the current sign-in. The returned function can be called later to find out whether that same
+   * sign-in is still active.
    */
   readonly #captureSession: () => () => boolean;
   /** Short requests in progress, such as sign-in, PIN check and deletion. */
   readonly #pending = new Set<Promise<void>>();
   /**
-   * Releases by the id of their effect: the running release, or "leave" or "stop" if that was requested
-   * before it started.
+   * Print releases by the id of the effect that requested them. The value is the running release, or "leave"
+   * or "stop" if that action was requested before the release started.
    */
   readonly #releases = new Map<number, Release | "leave" | "stop">();
 
@@ -225,8 +225,8 @@ export class EffectRunner {
   }
 
   /**
-   * Stops or leaves a release. If it has not started yet, because its reservation is not committed, remembers
-   * the request.
+   * Stops a release, or tells it that its user has left. If the release has not started yet, because its
+   * reservation is not committed, the request is remembered.
    */
   #signalRelease(id: number, action: "stop" | "leave"): void {
     const release = this.#releases.get(id);

@@ -1,4 +1,4 @@
-// Builds the last line of a text screen, which explains its keys. Pure.
+// Builds the last line of a text screen, which says what the keypad keys do on that screen. Pure.
 import { unreachable } from "../domain/bug.ts";
 import type { Money } from "../domain/money.ts";
 import { say } from "../words/index.ts";
@@ -6,7 +6,10 @@ import type { Screen, ScreenOf } from "./screen.ts";
 import { choicesOnPage } from "./states.ts";
 import { priceText, type Viewer } from "./viewer.ts";
 
-/** Describes the list's keys on a screen that is shown in front of the list. */
+/**
+ * Returns the hint that keypad keys choose a document, for screens (such as a message) that are shown in
+ * front of the job list. Empty if the user has no jobs.
+ */
 const listKeys = ({ jobs }: { readonly jobs: number }, { language }: Viewer): string =>
   jobs > 0 ? `   ${say(language, "keys.choose")}` : "";
 

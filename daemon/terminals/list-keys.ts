@@ -1,5 +1,5 @@
-// Handles the keys of the job list. Messages, refusals and price changes reuse them, so that "1 #" means the
-// first document whatever the screen shows. Pure.
+// Handles keypad keys on the job list. The screens for messages, refusals and price changes handle keys the
+// same way, so that pressing 1 and then # means the first document whatever the screen shows. Pure.
 import { isSentTwice } from "../domain/sent-twice.ts";
 import { signOutWithChange } from "./change-moves.ts";
 import { isDigit } from "./sign-in-moves.ts";
@@ -17,7 +17,7 @@ import {
   type UserSession,
 } from "./visit.ts";
 
-/** Deselects all rows. */
+/** Deselects all jobs in the job list. */
 export const clearSelection = (visit: UserSession): UserSession => selectRows(visit, () => false);
 const selectAll = (visit: UserSession): UserSession =>
   selectRows(visit, ({ chosen, job }) => chosen || !isSentTwice(job));
@@ -26,8 +26,8 @@ const selectAll = (visit: UserSession): UserSession =>
 export const toListState = (visit: UserSession): StateNamed<"list"> => ({ name: "list", visit });
 
 /**
- * Returns the state that reviews the selection before printing: the job's page for one document, the basket
- * for several, the list for none.
+ * Returns the state in which the user reviews their selection before printing: the job's own screen if one
+ * document is selected, the basket if several are, and the job list if none is.
  */
 export function toReviewState(visit: UserSession): State {
   const [first, ...others] = chosenRows(visit);
@@ -36,9 +36,10 @@ export function toReviewState(visit: UserSession): State {
 }
 
 /**
- * Returns the document that `#` means when nothing is selected: the only one. With several it means none, or
- * a missed key press would make the user pay for all (`0` selects all). If all were sent twice it means the
- * first, whose page says so.
+ * Returns the document that the `#` key opens when nothing is selected, which is the user's only document.
+ * With several documents it returns undefined, because a missed digit key would otherwise make the user pay
+ * for all of them (the `0` key selects all). If every document is marked as sent twice, it returns the first,
+ * whose screen says that it was sent twice.
  */
 function onlyRow({ rows, ...visit }: UserSession): Row | undefined {
   const selectable = selectableRows({ rows, ...visit });
@@ -46,8 +47,8 @@ function onlyRow({ rows, ...visit }: UserSession): Row | undefined {
 }
 
 /**
- * Handles a key on the list: digits select, # opens the selection or the only row, * clears the selection or
- * signs out.
+ * Handles a keypad key on the job list. Digits select jobs, # opens the selected jobs or the only job, and *
+ * clears the selection or signs out.
  */
 export function handleListKey(turn: Transition, visit: UserSession, key: TerminalKey): State {
   const chosen = chosenRows(visit);
@@ -64,7 +65,7 @@ export function handleListKey(turn: Transition, visit: UserSession, key: Termina
     : { ...toListState(visit), unchosen: true };
 }
 
-/** Handles a key as if the list had just been opened, with nothing selected. */
+/** Handles a keypad key as if the job list had just been opened, with nothing selected. */
 export const handleListKeyAfresh = (turn: Transition, visit: UserSession, key: TerminalKey): State =>
   handleListKey(turn, clearSelection(visit), key);
 

@@ -127,8 +127,8 @@ export const toSecretState = (visit: UserSession, job: JobId, now: number): Stat
 });
 
 /**
- * Used when a job costs less at another printer: instead of printing automatically, shows the price here and
- * waits for # or a second tap of the card.
+ * Used when a job costs less at another printer. Instead of printing automatically, shows the price at this
+ * terminal and waits for the # key or a second tap of the card.
  */
 function askBeforePrinting(turn: Transition, visit: UserSession): State {
   const preselected: UserSession = { ...selectAutomaticJobs(visit), asked: turn.now };
@@ -138,8 +138,8 @@ function askBeforePrinting(turn: Transition, visit: UserSession): State {
     return acceptSelection(turn, { name: "basket", visit: preselected }, chosenRows(preselected), {
       byCard: true,
     });
-  // With several jobs show the basket, where digits still select jobs; on a job's own page they would change
-  // its options.
+  // With several jobs, show the basket, where digit keys still select jobs. On a single job's screen, digits
+  // would change that job's options.
   return preselected.rows.length === 1 ? toReviewState(preselected) : { name: "basket", visit: preselected };
 }
 
@@ -215,8 +215,8 @@ function handleDeletionResult(
 }
 
 /**
- * Starts printing the rows that the user has confirmed. A row that cannot be printed is reported and never
- * tried; rows that the credit does not cover stay held.
+ * Starts printing the jobs that the user has confirmed. A job that cannot be printed is reported and never
+ * tried. Jobs that the credit does not cover stay held.
  */
 export function acceptSelection(
   turn: Transition,

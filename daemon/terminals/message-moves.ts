@@ -1,6 +1,6 @@
-// State transitions for the user's messages, which are shown before the job list. Digits and # still work as
-// on the list. A message that was read, and confirmed if it asks for that, counts as read in the portal too.
-// Pure.
+// State transitions for the user's messages, which are shown before the job list. Digit keys and # work there
+// as they do on the job list. A message that was read here also counts as read in the web portal; if it asks
+// for confirmation, it must be confirmed first. Pure.
 import type { Message } from "../domain/message.ts";
 import { askActivityOrList } from "./copy-moves.ts";
 import { handleListKeyAfresh } from "./list-keys.ts";
@@ -16,8 +16,8 @@ import { selectableRows, type UserSession } from "./visit.ts";
 export const isNews = ({ event, notice }: Message): boolean => event !== "printed" || notice === "confirm";
 
 /**
- * Returns the first state after sign-in: the messages, else the question about the activity of copies, else
- * the job list.
+ * Returns the first state after sign-in. It shows the user's messages if there are any, otherwise the
+ * question which activity copies are charged to if that is needed, and otherwise the job list.
  */
 export function toWelcomeState(turn: Transition, visit: UserSession): State {
   const messages = (visit.messages ?? []).filter(isNews);
@@ -50,7 +50,8 @@ export const messageMoves: TransitionTable<"told"> = {
       const [message] = visit.messages ?? [];
       const isRead = turn.now >= since + messageReadMs && (message?.notice !== "confirm" || key === "enter");
       if (message && isRead) confirm(turn, state, message);
-      // With a single document # acts as on the list; otherwise it moves to the next message.
+      // If the user has a single document, # acts as it does on the job list. Otherwise # moves to the next
+      // message.
       if (
         key === "back" ||
         (key === "enter" && (visit.rows.length === 0 || selectableRows(visit).length > 1))

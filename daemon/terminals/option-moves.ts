@@ -14,7 +14,7 @@ import type { StateNamed } from "./states.ts";
 import type { TransitionTable } from "./transition.ts";
 import { type Row, rowOf, withTicket } from "./visit.ts";
 
-/** Entries that fit on the smallest screen. */
+/** How many options or values one page lists: as many as fit on the smallest screen. */
 const entriesOnPage = 4;
 
 export const optionMoves: TransitionTable<"choices"> = {
@@ -46,8 +46,8 @@ export const optionMoves: TransitionTable<"choices"> = {
 };
 
 /**
- * Lists a row's options at this terminal's printers. A plain on/off staple or punch is left out, because it
- * has its own key.
+ * Lists the print options that this terminal's printers offer for a job. A plain on/off staple or punch is
+ * left out, because it has its own keypad key.
  */
 export const listOptionChoices = ({ ticket, offers }: Row): readonly OptionChoice[] =>
   listChoicesForTicket(
@@ -61,7 +61,7 @@ export const listOptionChoices = ({ ticket, offers }: Row): readonly OptionChoic
       ),
   );
 
-/** Lists those of a row's options that are set. */
+/** Lists the print options that are set for a job. */
 export const chosenOptions = (row: Row): readonly ChoiceEntry[] =>
   listOptionChoices(row).flatMap(({ name, value }) =>
     value === unsetValue(name) ? [] : [{ option: name, value }],

@@ -23,7 +23,10 @@ export const choiceLines = (
   }),
 ];
 
-/** Draws a page of choices for a display of two lines: each entry's digit and option, then its value. */
+/**
+ * Draws a page of print options for a two-line display. For each option it shows the digit key and the
+ * option's name, then the option's value.
+ */
 export const choiceSentences = (
   { option, entries }: ScreenOf<"choices">,
   language: Language,

@@ -60,8 +60,8 @@ function withoutRemovedJobs(state: SignedInState): SignedInState {
 }
 
 /**
- * Applies new prices. If the total on screen changed, records when, so that a key pressed at that moment does
- * not accept it.
+ * Applies new prices. If the total on the screen changed, records the time of the change, so that a key
+ * pressed at that moment does not accept the new total.
  */
 function applyPrices(turn: Transition, state: SignedInState, visit: UserSession): State {
   const rows = (of: UserSession): Row[] =>

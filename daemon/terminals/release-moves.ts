@@ -50,7 +50,10 @@ export const beginRun = (
   options: Pick<PrintRun, "byCard"> = {},
 ): State => advanceRun(turn, visit, { person: visit.person, left: orders, ended: [], ...options });
 
-/** Builds the release request for a row at the price that the user sees; empty if the row has no price. */
+/**
+ * Builds the request to release a listed job at the price that the user sees. Returns an empty array if the
+ * job has no price.
+ */
 export function orderOf(row: Row): ConfirmedJob[] {
   const offer = offerOf(row);
   const quote = priceOf(row);
@@ -77,8 +80,9 @@ const isAutomatic = ({ person, automatic = [] }: UserSession, queue: QueueName):
   person.release === "automatic" || (person.release === "default" && automatic.includes(queue));
 
 /**
- * Returns the rows that a card tap prints automatically: priced, verifiably sent by this user, and not sent
- * twice. A job that only names the user never prints automatically.
+ * Returns the listed jobs that a card tap prints automatically: those that have a price, were verifiably sent
+ * by this user, and were not sent twice. A job whose sender only stated the user's name never prints
+ * automatically.
  */
 export const listAutomaticRows = (visit: UserSession): Row[] =>
   sortBySendTime(
@@ -181,8 +185,8 @@ function nextActivities(
 type ReleaseInput = Extract<Input, { readonly name: "progress" | "ended" | "failed" }>;
 
 /**
- * Applies a progress, end or failure input to a run. Returns undefined if the input is not for the run's
- * current release.
+ * Applies a release's progress, end or failure to a print run (one user's jobs, printed in turn). Returns
+ * undefined if the input is not about the release that is currently printing.
  */
 function applyReleaseInput(run: PrintRun, input: ReleaseInput): PrintRun | undefined {
   const { current } = run;
@@ -246,8 +250,8 @@ function handleReleaseInput(
 }
 
 /**
- * Says whether the user may cancel a print. Delivery decides when a printer has been stopped long enough to
- * offer that.
+ * Says whether the user may cancel a print. The code that sends jobs to printers decides when a printer has
+ * been stopped long enough to offer cancelling.
  */
 export const mayStop = (run: PrintRun): boolean => run.current?.progress?.mayStop ?? false;
 
@@ -259,8 +263,8 @@ export const isDeserted = (state: State, now: number): state is StateNamed<"stop
   state.name === "stopped" && now >= state.visit.touchedAt + inactivityMsFor(state.visit);
 
 /**
- * Cancels the print. If the terminal was deserted, the person who asks sees only how this job ends, and
- * nothing else of its owner's.
+ * Cancels the print. If the job's owner seems to have left the terminal, the person who cancels sees only how
+ * this job ends, and none of the owner's other data.
  */
 function stopPrinting(turn: Transition, state: StateNamed<"stopped">): State {
   const { visit } = state;
@@ -276,8 +280,8 @@ function stopPrinting(turn: Transition, state: StateNamed<"stopped">): State {
 const withoutCurrent = ({ current: _, ...run }: PrintRun): PrintRun => run;
 
 /**
- * Says whether the user has walked away from a stopped printer. They are then signed out when it resumes, so
- * that the next person does not see their list.
+ * Says whether the user has walked away from a stopped printer. If so, the user is signed out when the
+ * printer resumes, so that the next person does not see the user's job list.
  */
 const hasWalkedAway = (turn: Transition, state: StateNamed<"releasing"> | StateNamed<"stopped">): boolean =>
   state.name === "stopped" &&
@@ -326,7 +330,8 @@ export const releasingMoves: TransitionTable<
     key: (turn, state, { key }) => {
       const { visit, run, order, total, effect, since } = state;
       const skipped = withOutcome(run, order, { kept: true });
-      // Treat a digit as a key of the list, but only if the run has no further jobs to print.
+      // Let a digit key select a job as on the job list, but only if no further jobs are waiting to be
+      // printed in this print run.
       const again = run.left.length === 0 ? restartSelection(withoutPrinted(visit, run), key) : undefined;
       if (again) return turn.fetch(again);
       if (key === "back") return advanceRun(turn, visit, skipped);
@@ -402,8 +407,8 @@ export const releasingMoves: TransitionTable<
 };
 
 /**
- * Passes a release's input to the background runs of users who have left. Returns true if it belonged to one
- * of them.
+ * Passes a release's progress or result to the print runs that continue after their users have left. Returns
+ * true if the input belonged to one of those runs.
  */
 export function applyToBackgroundRuns(turn: Transition, input: Input): boolean {
   if (input.name !== "progress" && input.name !== "ended" && input.name !== "failed") return false;

@@ -108,7 +108,10 @@ interface TerminalPrinters {
 }
 
 export type Screen =
-  /** `cutOff`: the box reaches no voter. `sellsCards`: # buys a card at this price. */
+  /**
+   * The idle screen. `cutOff` is set if the box cannot reach any voting box of the cluster. `sellsCards` is
+   * the price at which the # key buys a card.
+   */
   | ({
       readonly state: "idle";
       readonly terminal: TerminalName;
@@ -128,9 +131,9 @@ export type Screen =
       readonly message: Message;
       readonly place: number;
       readonly of: number;
-      /** Always false, because keys never wait for a message to be confirmed. */
+      /** Always false, because the keypad is never blocked while a message's confirmation is being saved. */
       readonly busy: boolean;
-      /** Number of documents that the list's keys choose from. */
+      /** Number of documents in the job list, which digit keys can select from this screen. */
       readonly jobs: number;
     } & Header)
   | ({
@@ -158,14 +161,14 @@ export type Screen =
       /** Set if a second tap of the same card also confirms. */
       readonly takesCard?: true;
     } & Header)
-  /** The field for the number of copies. `now` is the number that applies if nothing is typed. */
+  /** The screen for typing the number of copies. `now` is the number that applies if nothing is typed. */
   | ({
       readonly state: "copies";
       readonly title: string;
       readonly now: number;
       readonly digits: string;
     } & Header)
-  /** The field for the first page to print or, if `from` is set, for the last one. */
+  /** The screen for typing the first page to print or, if `from` is set, the last page. */
   | ({
       readonly state: "pages";
       readonly title: string;
@@ -205,12 +208,15 @@ export type Screen =
       readonly repriced: boolean;
       readonly takesCard?: true;
       /**
-       * Set if a card tap opened the basket. Digits then select as on the list, instead of deleting or
-       * changing the printer.
+       * Set if a card tap opened the basket. Digit keys then select jobs as on the job list, instead of
+       * deleting jobs or changing the printer.
        */
       readonly digitsChoose?: true;
     } & Header)
-  /** Without a `code`, coins are still being paid out. */
+  /**
+   * The screen for giving change. `code` is the voucher code for what could not be paid in coins; without it,
+   * coins are still being paid out.
+   */
   | ({
       readonly state: "change";
       readonly code?: string;
@@ -218,8 +224,8 @@ export type Screen =
       readonly problem?: Problem;
     } & Header)
   /**
-   * `ready`: the coins cover the price. `busy`: the card is being dispensed. `login` and `balance` are set
-   * once it is sold.
+   * The screen for buying a card. `ready`: the inserted coins cover the price. `busy`: the card is being
+   * dispensed. `login` and `balance` are set once the card is sold.
    */
   | ({
       readonly state: "card-sale";
@@ -244,8 +250,9 @@ export type Screen =
       readonly effect?: RuleEffect;
     } & Header)
   /**
-   * A yes/no question, or a list if `choices` is set. `copies`: it is about copies at the copier, not about a
-   * document. `total`: how many activities were found; 0 shows the next page.
+   * A yes/no question, or a list to choose from if `choices` is set. `copies` is set if the question is about
+   * copies at the copier instead of a document. `total` is how many activities were found; the 0 key shows
+   * the next page of them.
    */
   | ({
       readonly state: "question";

@@ -302,8 +302,8 @@ const secretView = ({ digits, waiting, problem }: StateNamed<"secret">) => ({
 });
 
 /**
- * Builds the header for a screen that shows `rows`. The user's credit is left out if any of them is someone
- * else's document, which that person pays for.
+ * Builds the header for a screen that shows the jobs in `rows`. The user's credit is left out if any of the
+ * jobs belongs to someone else, because its owner pays for it.
  */
 function headerOf(visit: UserSession, rows: readonly Row[]): Header {
   const credit = rows.some(({ job }) => job.owner) ? undefined : spendableCreditOf(visit);
@@ -313,7 +313,7 @@ function headerOf(visit: UserSession, rows: readonly Row[]): Header {
   };
 }
 
-/** Returns the title of a row; another user's document has its owner's name in front. */
+/** Returns a listed job's title. Another user's document has its owner's name in front. */
 const titleOf = (person: Person, { job: { owner, title } }: Row): string =>
   owner ? `${owner.name} · ${titleFor(person, title)}` : titleFor(person, title);
 
@@ -394,8 +394,8 @@ function jobView(
 }
 
 /**
- * Returns the colour choices for a row; there are none if a rule forces black and the user may not override
- * it.
+ * Returns the colour choices for a listed job. There are none if a rule forces black and the user may not
+ * override that rule.
  */
 function colorsOf(row: Row): Pick<Options, "color" | "offers"> {
   if (!hasColor(row)) return {};

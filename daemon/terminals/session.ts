@@ -69,9 +69,9 @@ const transitions: TransitionTable = {
   ...saleMoves,
   ...releasingMoves,
   countdown: {
-    // Any key cancels the countdown. On the list and the screens before it the key also has its usual effect,
-    // because no single key prints there. On other screens it is dropped, because the user could not see
-    // them.
+    // Any key cancels the sign-out countdown. On the job list and the screens shown in front of it, the key
+    // also has its usual effect, because no single key prints there. On other screens the key is dropped,
+    // because the countdown hid the screen from the user.
     key: (turn, { under }, input) => {
       const isListKey = input.key !== "back" && under.visit.rows.length > 0 && listKeyStates.has(under.name);
       const current: SignedInState = under.name === "told" ? { ...under, since: turn.now } : under;
@@ -133,8 +133,8 @@ const isLookingUp = ({ name }: State): boolean =>
   name === "checking" || name === "checking-pin" || name === "opening";
 
 /**
- * Replays keys that were pressed during a look-up, on the screen that follows. It stops before any key could
- * accept a price that was not shown yet.
+ * Replays keys that were pressed while the terminal was waiting for a look-up, applying them to the screen
+ * that follows. Stops before any key could accept a price that the user has not seen yet.
  */
 function replayTypedAhead(turn: Transition, state: State): State {
   let next = state;
@@ -205,8 +205,9 @@ function inactivityDeadline(state: SignedInState): number | undefined {
   if (state.name === "deleting" && state.waiting.length > 0) return undefined;
   if (state.name === "result" && state.automatic && !state.visit.copied && !state.visit.asksCopies)
     return Math.max(state.since, state.visit.touchedAt) + automaticResultMs;
-  // Allow twice as long for change (hoppers take seconds, and the user writes a code down) and for a secret
-  // (a web page sends nothing until it is fully typed).
+  // Allow twice as long when giving change, because coin hoppers take seconds and the user writes a code
+  // down. Do the same when a secret is typed, because a web page sends nothing until the whole secret is
+  // entered.
   if (state.name === "change")
     return Math.max(state.since, state.visit.touchedAt) + 2 * inactivityMsFor(state.visit);
   if (isSale(state) && state.waiting !== undefined) return undefined;
@@ -263,13 +264,17 @@ function deadlineOf(state: State, now: number): number | undefined {
 }
 
 /**
- * Keeps the last card's number only as long as a repeated read could follow. After sign-out it is kept only
- * if the card is lying on the reader, so that a user who left by mistake can tap again at once.
+ * Returns the last card read, for as long as the reader might report the same tap again. After sign-out the
+ * card is remembered only if it is lying on the reader, so that a user who signed out by mistake can tap
+ * again at once.
  */
 const recentCard = ({ session: { card }, now }: Transition, state: State): TerminalSession["card"] =>
   card && now - card.at < sameCardMs && (card.lies || state.name !== "idle") ? card : undefined;
 
-/** Keeps a second tap's confirmation only until the user is signed in again and their jobs are priced. */
+/**
+ * A second card tap confirms a print and signs the user in anew. This keeps the confirmation only until that
+ * sign-in is complete and the user's jobs are priced.
+ */
 const carriedConfirmation = ({ session: { yes } }: Transition, { name }: State): TerminalSession["yes"] =>
   name === "checking" || name === "pin" || name === "checking-pin" || name === "opening" ? yes : undefined;
 

@@ -13,7 +13,10 @@ import type { SettlementAnswer } from "../state/decide/settle.ts";
 import type { CreditView } from "../state/queries/credit.ts";
 import type { ListedJob, OtherPrinter, Person, PricedOffer, PriceQuery, UserSession } from "./visit.ts";
 
-/** A digit, or one of the two keys that every pad has, however they are labelled. */
+/**
+ * A keypad key: a digit, or one of the two other keys that every keypad has ("enter" and "back"), however
+ * they are labelled.
+ */
 export type TerminalKey = "0" | "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" | "enter" | "back";
 
 /** A refusal by the business rules, or a technical fault. */
@@ -57,7 +60,7 @@ export interface ActivitySearch {
 /** Whose activities are listed: those of a job's owner, or of a user who is copying. */
 export type ActivityOwner = { readonly job: JobId } | { readonly user: UserId };
 
-/** The outcome of one job of a run. `kept` means that it was not tried and is still held. */
+/** The outcome of one job in a print run. `kept` means that the job was not tried and is still held. */
 export type RunJobOutcome = { readonly order: ConfirmedJob } & (
   | { readonly settled: SettlementAnswer }
   | { readonly problem: Problem }
@@ -70,7 +73,7 @@ export interface PrintRun {
   readonly left: readonly ConfirmedJob[];
   readonly current?: CurrentRelease;
   readonly ended: readonly RunJobOutcome[];
-  /** Set if a card tap started the run, without any key. */
+  /** Set if a card tap started this print run, without any key press. */
   readonly byCard?: true;
 }
 
@@ -131,7 +134,10 @@ export type SignedInState =
     }
   /** `unchosen`: print was pressed with nothing selected, and there are several documents. */
   | { readonly name: "list"; readonly visit: UserSession; readonly unchosen?: true }
-  /** `more`: a screen that is too small for all options shows the rest of them. */
+  /**
+   * The screen of one job. `more` is set while a display that is too small for all options shows the
+   * remaining ones.
+   */
   | { readonly name: "job"; readonly visit: UserSession; readonly job: JobId; readonly more?: boolean }
   | { readonly name: "copies"; readonly visit: UserSession; readonly job: JobId; readonly digits: string }
   /** The user types the first page to print or, once `from` is set, the last one. */
@@ -257,7 +263,10 @@ export type Input =
   /** The user pressed the "read" button for this message. */
   | { readonly name: "read"; readonly message: string }
   | { readonly name: "tick" }
-  /** Counts as activity, so that a user who is waiting for a scan is not signed out. */
+  /**
+   * Counts as user input for the inactivity timeout, so that a user who is waiting for a scan is not signed
+   * out.
+   */
   | { readonly name: "stay" }
   /** A coin was inserted and durably recorded. `returnable`: this terminal can return coins. */
   | { readonly name: "coin"; readonly amount: Money; readonly returnable: boolean }
@@ -376,7 +385,7 @@ export interface TerminalSession {
   readonly terminal: TerminalName;
   readonly printers: readonly PrinterName[];
   readonly state: State;
-  /** Runs that are still printing after their users left. */
+  /** Print runs that are still printing after their users left. */
   readonly background: readonly PrintRun[];
   /** The next effect's id. Ids only grow, so a late result for an earlier user matches nothing. */
   readonly next: number;
@@ -387,7 +396,10 @@ export interface TerminalSession {
   readonly card?: { readonly number: string; readonly at: number; readonly lies: boolean };
   /** Set when a user confirms by tapping their card again; `to` summarises exactly what the screen showed. */
   readonly yes?: { readonly person: UserId; readonly to: string };
-  /** Keys pressed during a look-up, to be replayed on the screen that follows. */
+  /**
+   * Keypad keys pressed while the terminal was waiting for a look-up. They are replayed on the screen that
+   * follows.
+   */
   readonly ahead?: readonly TerminalKey[];
   readonly wakeAt?: number;
 }
@@ -431,20 +443,21 @@ export const sameCardMs = 1_500;
  */
 export const readingMs = 700;
 /**
- * A key pressed sooner than this after a message appears was meant for the list, so the message stays unread
- * and is shown again.
+ * A key pressed sooner than this after a message appears was meant for the job list. The message then stays
+ * unread and is shown again.
  */
 export const messageReadMs = 1_500;
 /**
- * After this long at a stopped printer the user is signed out and the job is cancelled, because its pages may
- * be confidential. Delivery decides when the user is offered to cancel.
+ * After this long at a stopped printer, the user is signed out and the job is cancelled, because its pages
+ * may be confidential. When the user is first offered to cancel is decided elsewhere, by the code that sends
+ * jobs to printers.
  */
 export const stopGiveUpMs = 5 * 60_000;
 /** Longest code or PIN that can be typed. */
 export const maxDigits = 16;
 /**
- * Limit of runs that continue after their users signed out. Each is one person's jobs, so more than this
- * means that the printers are not keeping up.
+ * Limit on print runs that continue after their users signed out. Each run is one person's jobs, so more than
+ * this means that the printers are not keeping up.
  */
 export const maxBackgroundRuns = 32;
 /** Activities per page, one for each digit from 1 to 9. */

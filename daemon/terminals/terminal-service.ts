@@ -44,8 +44,8 @@ export interface TerminalService {
   signInByLogin(login: string, secret: string, terminalName: TerminalName): Promise<User | Refusal>;
   checkPin(user: UserId, pin: string, terminalName: TerminalName): Promise<User | Refusal>;
   /**
-   * Held jobs of the queues that print at one of the terminal's printers: the user's own, and those of others
-   * that they may release.
+   * Lists the held jobs in queues that print at one of the terminal's printers: the user's own jobs, and
+   * other people's jobs that the user may release.
    */
   jobs(user: UserId, terminal: Terminal): readonly ListedJob[];
   /** Queues whose documents a card tap prints automatically, for users who have no setting of their own. */
@@ -64,8 +64,8 @@ export interface TerminalService {
   confirmMessage(user: UserId, message: string, by: Actor): Promise<unknown>;
   userCredit(user: UserId): CreditView | undefined;
   /**
-   * Releases a job. `said` is the user's answer about the document, which is stored with it first. `at` names
-   * the terminal and its user.
+   * Releases a job. `said` is the user's answer to a question about the document, such as its activity; it is
+   * stored with the job before the release. `at` names the terminal and the user signed in there.
    */
   release(
     request: ReleaseRequest & {

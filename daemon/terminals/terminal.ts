@@ -22,8 +22,8 @@ export interface TerminalHandle {
   /** Shows why something that was held to a reader is not a usable card, if the terminal is idle. */
   refuseCard(problem: Refusal): void;
   /**
-   * Reports a key. `cards` is the value of `cards()` when the key's screen was drawn; the key is dropped if
-   * another card was tapped since.
+   * Reports a key press. `cards` is the number of card taps (see `cards()`) when the screen that the user saw
+   * was drawn. The key is dropped if another card was tapped since.
    */
   key(key: TerminalKey, cards?: number): Promise<void>;
   /**
@@ -37,9 +37,9 @@ export interface TerminalHandle {
   search(text: string): Promise<void>;
   /** Marks the message on the screen as read. */
   read(message: string): Promise<void>;
-  /** Counts as activity, so that a user who is waiting for something is not signed out. */
+  /** Resets the inactivity timeout, so that a user who is waiting for something is not signed out. */
   stay(): void;
-  /** Returns the coins inserted in this session. */
+  /** Pays back the coins inserted in this session. */
   giveBack(): void;
   /** Shows for a few seconds that this queue prints here, if the terminal is idle. */
   identify(queue: QueueName): void;
@@ -183,7 +183,7 @@ class TerminalShell implements TerminalHandle {
     return screen.state === "idle" ? { ...screen, ...this.#offers() } : screen;
   }
 
-  /** A box that is cut off sells no cards, because the other boxes would not know their accounts. */
+  /** A box that is cut off sells no cards, because the other boxes would not know the new cards' accounts. */
   #offers(): Pick<ScreenOf<"idle">, "cutOff" | "sellsCards"> {
     const { cutOff, service, terminal } = this.#parts;
     return cutOff.since() === undefined
@@ -256,7 +256,8 @@ class TerminalShell implements TerminalHandle {
   }
 
   #perform(effect: Effect): void {
-    // Count taps by their sign-in effect, which a card left lying on the reader does not trigger.
+    // Count card taps by the sign-in requests that they cause, because a card left lying on the reader causes
+    // none.
     if (effect.name === "sign-in-by-card") this.#cards++;
     switch (effect.name) {
       case "signed-in": {
@@ -322,7 +323,9 @@ class TerminalShell implements TerminalHandle {
     }
   }
 
-  /** Reports the outcome to the card reader, once nothing more can be printed with the payment. */
+  /**
+   * Tells the bank card reader the outcome of a payment, once nothing more can be printed with that payment.
+   */
   #endPayment(): void {
     const payment = this.#payment;
     if (!payment || printingStates.has(this.#session.state.name)) return;
@@ -352,8 +355,8 @@ class TerminalShell implements TerminalHandle {
   }
 
   /**
-   * Runs the page timer, but only while someone is watching and, when idle, only if there is more than one
-   * page.
+   * Runs the timer that turns the pages of a two-line display. It runs only while something follows the
+   * screen. On the idle screen, it also needs more than one page.
    */
   #turnPages(): void {
     this.#cancelPage();

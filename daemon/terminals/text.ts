@@ -250,8 +250,8 @@ function newPriceText(
 }
 
 /**
- * `each` is the pages of one copy, if that is a whole number. It is shown instead of the total, because "6
- * pages × 2" would read as twelve.
+ * Returns a job's page counts for display. `each` is the number of pages of one copy, if that is a whole
+ * number. It is shown instead of the total, because "6 pages × 2" would read as twelve.
  */
 function pagesOf({ impressions, copies }: RowView): {
   impressions: number | undefined;

@@ -87,7 +87,10 @@ export const ticketMoves: TransitionTable<"job" | "copies" | "pages"> = {
   },
 };
 
-/** Returns the digits after a digit or an erase key, or undefined if the key means something else. */
+/**
+ * Applies a digit key or the erase key to the digits typed so far. Returns undefined for a key that means
+ * something else.
+ */
 function editDigits(digits: string, key: TerminalKey, maxValue: number): string | undefined {
   if (isDigit(key)) return `${digits}${key}`.slice(0, String(maxValue).length);
   return key === "back" && digits !== "" ? digits.slice(0, -1) : undefined;
@@ -105,7 +108,8 @@ function withPageRange(
 }
 
 /**
- * Returns the ticket with the key's option cycled to its next value, or undefined if the key changes nothing.
+ * Returns the ticket with the option that belongs to this keypad key set to its next value. Returns undefined
+ * if the key changes nothing.
  */
 function cycleOption(row: Row, key: TerminalKey): Ticket | undefined {
   const { ticket } = row;
@@ -126,8 +130,8 @@ function cycleOption(row: Row, key: TerminalKey): Ticket | undefined {
 }
 
 /**
- * Toggles between black and colour. If a rule prints the document in black, toggles the override, for users
- * who are allowed it.
+ * Toggles a job between black and colour. If a print rule forces the document to black, toggles whether that
+ * rule is overridden, provided that the user may override it.
  */
 function toggleColor(row: Row): Ticket | undefined {
   const { asSent, ...ticket } = row.ticket;
@@ -138,14 +142,17 @@ function toggleColor(row: Row): Ticket | undefined {
 }
 
 const sidesCycle: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-sided-short-edge"];
-/** The layouts that the key cycles through. Sixteen pages a side can be chosen only in the portal. */
+/**
+ * The page layouts that the pages-per-side key cycles through. Sixteen pages a side can be chosen only in the
+ * portal.
+ */
 const layoutCycle: readonly PageLayout[] = ["1", "2", "4", "booklet"];
 
 /** Returns the next choice in the cycle, or the first if `current` is not in it. */
 const nextInCycle = <Choice>(all: readonly Choice[], current: Choice): Choice =>
   all[(all.indexOf(current) + 1) % all.length] ?? current;
 
-/** Counts the pages of a row's document; 0 while they are not known. */
+/** Counts the pages of a listed job's document; 0 while they are not known. */
 export const pageCountOf = (row: Row): number => row.job.document?.facts?.pages.length ?? 0;
 
 /** Says whether the document has several pages, so that a range or a layout can be chosen. */

@@ -64,8 +64,8 @@ export class Transition {
   }
 
   /**
-   * Returns the jobs that a run is printing or about to print. They are hidden from the list, so that none is
-   * released twice.
+   * Returns the jobs that these print runs are printing or about to print. They are hidden from the job list,
+   * so that none is released twice.
    */
   busy(...runs: readonly PrintRun[]): ReadonlySet<JobId> {
     return new Set(
@@ -95,7 +95,10 @@ export class Transition {
     return { name: "card-sale", visit: { ...visit, ...coins }, price, since: this.now };
   }
 
-  /** Returns the same state, after requesting its job list again. A sealed session has no list. */
+  /**
+   * Requests the job list again and returns the same state. Nothing is requested for a sealed session, where
+   * someone other than the user may be at the terminal.
+   */
   fetch<S extends SignedInState>(state: S): S {
     if (state.visit.sealed) return state;
     return {
@@ -145,7 +148,10 @@ export class Transition {
     if (run?.current) this.background = [...this.background, this.unwatched(run)];
   }
 
-  /** Tells delivery that the user has left, so that it waits less long for a stopped printer. */
+  /**
+   * Tells the code that sends jobs to printers that the user has left, so that it gives up sooner on a
+   * stopped printer.
+   */
   unwatched<R extends PrintRun>(run: R): R {
     if (run.current && !run.current.stopping) this.emit({ name: "leave", release: run.current.id });
     return run;

@@ -1,5 +1,6 @@
-// Draws a screen as pages of two lines of 16 cells, for a keypad with a small display: the state on line 1,
-// the keys on line 2. Longer text is spread over several pages, so nothing is left out. Pure.
+// Draws a screen as pages of two lines of 16 characters, for a keypad with a small display. Line 1 shows the
+// state, and line 2 what the keypad keys do. Longer text is spread over several pages, so nothing is left
+// out. Pure.
 import { unreachable } from "../domain/bug.ts";
 import { type Money, money } from "../domain/money.ts";
 import { say } from "../words/index.ts";
@@ -31,7 +32,10 @@ export const padColumns = 16;
 
 export type TwoLines = readonly [string, string];
 
-/** Draws a screen as at least one page. The first says where the user is and what the keys do. */
+/**
+ * Draws a screen as one or more two-line pages. The first page says which screen the user is on and what the
+ * keypad keys do.
+ */
 export function drawTwoLinePages(screen: Screen, viewer: Viewer): readonly TwoLines[] {
   const pages = bodyPages(screen, viewer).map(
     ([first, second]): TwoLines => [fitLine(first), fitLine(second)],
@@ -189,7 +193,10 @@ function secretPages({ busy, lock, digits, problem }: ScreenOf<"secret">, viewer
   return problem && digits === 0 ? [...sentencePages(problemText(viewer, problem)), prompt] : [prompt];
 }
 
-/** The key pages after a message: what * does, and a hint that the list's keys already work. */
+/**
+ * The display pages that follow a message and explain the keypad: what * does, and that keys for choosing a
+ * job already work as on the job list.
+ */
 function messageKeyPages({ message, jobs }: ScreenOf<"told">, { language }: Viewer): TwoLines[] {
   const choose = jobs > 0 ? say(language, "pad.list.2") : "";
   if (message.notice !== "confirm") return [[say(language, "pad.on"), choose]];
@@ -197,7 +204,10 @@ function messageKeyPages({ message, jobs }: ScreenOf<"told">, { language }: View
   return jobs > 0 ? [confirm, [say(language, "pad.list.1", { n: jobs }), choose]] : [confirm];
 }
 
-/** Pages about prints whose users have left, so that the next user knows that they can start. */
+/**
+ * Display pages about prints that continue after their users have left, so that the next user knows that the
+ * terminal is free to use.
+ */
 const backgroundPrintPages = (behind: readonly BackgroundPrint[] = [], viewer: Viewer): TwoLines[] =>
   behind.map(({ printer, impressions: out, expected: n, stopped }) => {
     const { language } = viewer;
@@ -207,7 +217,7 @@ const backgroundPrintPages = (behind: readonly BackgroundPrint[] = [], viewer: V
     return [printerText(viewer, printer), stopped ? say(language, "pad.standing") : prints];
   });
 
-/** Pages that warn about a row's printer before the user confirms, and suggest another printer. */
+/** Display pages that warn about a job's printer before the user confirms, and suggest another printer. */
 function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
   const { printer, stopped, leavesOut = [], ruled = [], ruledActivity, nearest, away, sentTwice } = row;
   const { language } = viewer;
@@ -237,8 +247,8 @@ function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
 }
 
 /**
- * Pages for the hint to tap the card again, and for the credit that will remain. The credit is left out if it
- * is unlimited or too low.
+ * Display pages with the hint to tap the card again, and with the credit that will remain after printing. The
+ * credit is left out if it is unlimited or too low.
  */
 const remainingCreditPages = (
   { credit, takesCard }: Header & { takesCard?: true },
@@ -442,7 +452,10 @@ function resultPages(screen: ScreenOf<"result">, viewer: Viewer): TwoLines[] {
   ];
 }
 
-/** Pages about a job that did not print as announced; other jobs appear only in the total. */
+/**
+ * Display pages about a job that did not print as announced. Jobs that printed as announced appear only in
+ * the total.
+ */
 function endedPages(ended: EndedView, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
   const title = titleText(viewer, ended.title);

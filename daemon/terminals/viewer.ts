@@ -74,7 +74,7 @@ export function failureReasonText(viewer: Viewer, printer: string, reasons: read
       });
 }
 
-/** Returns a row's price, or why it has none. */
+/** Returns the text for a listed job's price, or for the reason why the job has no price. */
 export function costText(viewer: Viewer, row: RowView): string {
   const { language, zone } = viewer;
   if (row.away) return unreachableBoxText(language, row.away, zone);
@@ -88,8 +88,8 @@ export function costText(viewer: Viewer, row: RowView): string {
 }
 
 /**
- * Warnings about a row's printer before a user confirms: that it has stopped, what it cannot do, and where
- * the row could go instead.
+ * Warnings about a job's printer, shown before the user confirms: that the printer has stopped, what it
+ * cannot do, and which other printer could print the job.
  */
 export function outlookTexts(viewer: Viewer, row: RowView): string[] {
   const {
@@ -130,7 +130,10 @@ export function outlookTexts(viewer: Viewer, row: RowView): string[] {
   ];
 }
 
-/** Notes about prints whose users have left, so that the next user knows that they can start. */
+/**
+ * Notes about prints that continue after their users have left, so that the next user knows that the terminal
+ * is free to use.
+ */
 export const backgroundPrintTexts = (viewer: Viewer, behind: readonly BackgroundPrint[] = []): string[] =>
   behind.map(({ printer, impressions: out, expected: n, stopped }) =>
     stopped

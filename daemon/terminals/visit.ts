@@ -39,7 +39,7 @@ export interface PriceQuery {
 }
 export type PricedOffer = PriceQuery & PrinterOutlook & { readonly answer: Quote | Refusal };
 
-/** What is known about a printer for a job, besides the price. */
+/** What is known about printing a job at one printer, apart from the price. */
 export interface PrinterOutlook {
   /** Keywords for why the printer cannot print now; absent if it can. */
   readonly stopped?: readonly string[];
@@ -81,7 +81,9 @@ export interface Row {
   readonly ticket: Ticket;
   /** The printer that the user chose. If absent, the first one at this terminal that accepts the job. */
   readonly at?: PrinterName;
-  /** One offer for each printer of this terminal, for this ticket; empty until the prices have arrived. */
+  /**
+   * The price offer of each printer at this terminal for this ticket. Empty until the prices have arrived.
+   */
   readonly offers: readonly PrinterOffer[];
   /** A printer away from this terminal that could print the job now. */
   readonly elsewhere?: OtherPrinter;
@@ -110,9 +112,11 @@ export interface UserSession {
   readonly asksCopies?: true;
   /** The user's messages at sign-in, oldest first. */
   readonly messages?: readonly Message[];
-  /** Index of the first row on the current page. */
+  /** Index of the first job on the current page of the job list. */
   readonly from: number;
-  /** Effect ids of the newest list and price requests; results of older ones are ignored. */
+  /**
+   * Effect ids of the newest requests for the job list and for prices. Results of older requests are ignored.
+   */
   readonly listing?: number;
   readonly pricing?: number;
   /** When a price last changed on its own while the user was looking at it. */
@@ -121,20 +125,26 @@ export interface UserSession {
    * Set if someone else may be at the terminal now. Only the job's result is shown, and no list is fetched.
    */
   readonly sealed?: true;
-  /** When the cheaper-printer prompt appeared. A second tap confirms it. */
+  /**
+   * When the terminal asked the user to confirm printing here although another printer is cheaper. A second
+   * card tap confirms.
+   */
   readonly asked?: number;
 }
 
 /**
- * Limit of listed jobs, because every row is priced while the user waits. The newest are listed; the rest are
- * in the portal.
+ * Limit on the jobs in a terminal's job list, because every listed job is priced while the user waits. The
+ * newest jobs are listed; the rest are in the portal.
  */
 export const maxRows = 100;
 
-/** A keypad has nine digits for rows. With more rows than that, the ninth turns the page. */
+/**
+ * How many jobs one page of the job list shows: one for each of the keypad's digits 1 to 9. With more jobs
+ * than that, the 9 key turns the page instead.
+ */
 export const rowsOnPage = 9;
 
-/** Creates the session of a user who has just signed in, without rows yet. */
+/** Creates the session of a user who has just signed in, with an empty job list. */
 export const newUserSession = (person: Person, now: number): UserSession => ({
   person,
   touchedAt: now,
@@ -144,9 +154,9 @@ export const newUserSession = (person: Person, now: number): UserSession => ({
 });
 
 /**
- * Updates the rows from these jobs: only held ones that are not `busy`, the user's own before other people's,
- * newest first. Rows that are already shown keep their order, so that none moves just as the user presses its
- * key.
+ * Updates the session's job list from these jobs. It lists only held jobs that are not in `busy`, the user's
+ * own before other people's, newest first. Jobs that are already shown keep their order, so that none moves
+ * just as the user presses its digit key.
  */
 export function withJobs(
   visit: UserSession,
@@ -181,11 +191,14 @@ export function withJobs(
   };
 }
 
-/** Lists the price requests for every row at each of these printers. */
+/** Builds a price request for every listed job at each of these printers. */
 export const listPriceQueries = (visit: UserSession, printers: readonly PrinterName[]): PriceQuery[] =>
   visit.rows.flatMap(({ job, ticket }) => printers.map((printer) => ({ job: job.id, printer, ticket })));
 
-/** Replaces the offers of every row, and the printer elsewhere that is proposed for it. */
+/**
+ * Replaces the price offers of every listed job, and the printer away from this terminal that is proposed for
+ * the job.
+ */
 export function withPrices(
   visit: UserSession,
   priced: readonly PricedOffer[],
@@ -199,19 +212,22 @@ export function withPrices(
   return { ...visit, rows: visit.rows.map(withOffers) };
 }
 
-/** Returns the offer of the row's printer; undefined until it is priced, or if there is no printer. */
+/**
+ * Returns the price offer of the printer that a listed job would go to. Undefined until the job is priced, or
+ * if there is no printer.
+ */
 export const offerOf = (row: Row): PrinterOffer | undefined =>
   row.at === undefined
     ? (row.offers.find(({ answer }) => !isRefusal(answer)) ?? row.offers[0])
     : row.offers.find(({ printer }) => printer === row.at);
 
-/** Returns a row's quote; undefined until it is priced, or if it is refused. */
+/** Returns a listed job's quote; undefined until the job is priced, or if the job is refused. */
 export function priceOf(row: Row): Quote | undefined {
   const answer = offerOf(row)?.answer;
   return answer === undefined || isRefusal(answer) ? undefined : answer;
 }
 
-/** Returns the changes that the site's rules make to a row, which its price includes. */
+/** Returns the changes that the site's print rules make to a listed job. The job's price includes them. */
 export const ruledChangesOf = (row: Row): readonly RuledChange[] => priceOf(row)?.ruled?.becomes ?? [];
 
 /** Says whether a printer elsewhere is cheaper, as the user's portal page also shows. */
@@ -219,8 +235,8 @@ export const isCheaperElsewhere = (row: Row): boolean =>
   row.elsewhere !== undefined && row.elsewhere.price < (priceOf(row)?.total ?? 0);
 
 /**
- * Sets the row's printer for automatic release: the cheapest one here that is working and supports all of the
- * job's options.
+ * Chooses a job's printer for automatic release: the cheapest printer at this terminal that is working and
+ * supports all of the job's options.
  */
 export function atCheapestPrinter(row: Row): Row {
   const candidates = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
@@ -231,13 +247,16 @@ export function atCheapestPrinter(row: Row): Row {
 }
 
 /**
- * Returns why the row's printer cannot print now; undefined if it can, or if it would not accept the job
- * anyway.
+ * Returns why a job's printer cannot print now. Undefined if the printer can print, or if it would not accept
+ * the job anyway.
  */
 export const stopReasonsOf = (row: Row): readonly string[] | undefined =>
   priceOf(row) ? offerOf(row)?.stopped : undefined;
 
-/** An alternative printer. `here` is set if it is at this terminal and the printer key would select it. */
+/**
+ * An alternative printer for a job. `here` is set if the printer is at this terminal and the keypad key that
+ * changes printers would select it.
+ */
 export type NearestPrinter = OtherPrinter & {
   readonly here: boolean;
   /** Set if that printer omits an option, such as colour, which the user is told first. */
@@ -245,9 +264,9 @@ export type NearestPrinter = OtherPrinter & {
 };
 
 /**
- * Finds an alternative printer for a row. If its own printer has stopped or refuses the job, any working one,
- * preferably at this terminal; otherwise a cheaper one, so that nobody pays more than their portal page
- * showed without being told.
+ * Finds an alternative printer for a listed job. If the job's own printer has stopped or refuses the job,
+ * this is any working printer, preferably at this terminal. Otherwise it is a cheaper printer, so that nobody
+ * unknowingly pays more than the price that the web portal showed.
  */
 export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
   const own = offerOf(row);
@@ -269,8 +288,8 @@ export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
         ...(first.whole ? {} : { inPart: true }),
       }
     );
-  // The printer key cycles in order. If it always jumped to the cheapest, the user could never reach a third
-  // printer.
+  // The keypad key that changes printers steps through them in order. If it always jumped to the cheapest,
+  // the user could never reach a third printer.
   const next = row.offers[(row.offers.indexOf(own) + 1) % row.offers.length];
   // A printer that a rule suggests comes before cheaper ones.
   const suggested = answer.ruled?.suggested;
@@ -288,22 +307,25 @@ export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
 export const isChecking = ({ job }: Row): boolean =>
   job.document?.facts === undefined && job.document?.problem === undefined;
 
-/** Returns why the row cannot be printed at its printer; undefined if it can, or if that is not known yet. */
+/**
+ * Returns why a listed job cannot be printed at its printer. Undefined if it can be printed, or if that is
+ * not known yet.
+ */
 export function refusalOf(row: Row): Refusal | undefined {
   if (isChecking(row)) return undefined;
   const answer = offerOf(row)?.answer;
   return isRefusal(answer) ? answer : undefined;
 }
 
-/** Finds the row of a job. */
+/** Finds a job's row in the session's job list. */
 export const rowOf = (visit: UserSession, job: JobId): Row | undefined =>
   visit.rows.find((row) => row.job.id === job);
 /** Returns the rows that the user has chosen. */
 export const chosenRows = (visit: UserSession): Row[] => visit.rows.filter((row) => row.chosen);
 
 /**
- * Returns the rows that "select all" would add. Jobs that were sent twice are left out, so that nobody pays
- * twice by accident.
+ * Returns the listed jobs that "select all" would add. Jobs that were sent twice are left out, so that nobody
+ * pays twice by accident.
  */
 export const selectableRows = (visit: UserSession): Row[] =>
   visit.rows.filter((row) => !row.chosen && !isSentTwice(row.job));
@@ -316,11 +338,16 @@ export const totalPriceOf = (rows: readonly Row[]): Money =>
 export const spendableCreditOf = (visit: UserSession): Money | undefined =>
   visit.userCredit?.limited ? visit.userCredit.spendable : undefined;
 
-/** Returns the credit that a row's payer may still spend: the job's owner, or else the signed-in user. */
+/**
+ * Returns the spendable credit of whoever pays for a listed job. For someone else's job that is its owner,
+ * and otherwise the signed-in user.
+ */
 const payingLimit = (visit: UserSession, { job: { owner } }: Row): Money | undefined =>
   owner ? owner.limit : spendableCreditOf(visit);
 
-/** Returns how much credit the payers of these rows lack in total. */
+/**
+ * Returns how much credit is missing in total to pay for these jobs, summed over everyone who pays for them.
+ */
 export function missingCreditFor(visit: UserSession, rows: readonly Row[]): Money {
   let missing = 0;
   for (const payerRows of Map.groupBy(rows, ({ job }) => job.sender.user).values()) {
@@ -332,8 +359,8 @@ export function missingCreditFor(visit: UserSession, rows: readonly Row[]): Mone
 }
 
 /**
- * Returns the rows that the credit covers, in the order they were sent. A job that is too expensive is
- * skipped, and later ones are still considered.
+ * Returns the listed jobs that the credit covers, in the order they were sent. A job that is too expensive is
+ * skipped, and later jobs are still considered.
  */
 export function affordableRows(visit: UserSession, rows: readonly Row[]): Row[] {
   const spent = new Map<UserId | undefined, number>();
@@ -366,13 +393,13 @@ export const selectRows = (visit: UserSession, chosen: (row: Row) => boolean): U
   rows: visit.rows.map((row) => ({ ...row, chosen: chosen(row) })),
 });
 
-/** Changes a row's ticket, and clears its offers until it is priced again. */
+/** Changes a listed job's ticket, and clears the job's price offers until it is priced again. */
 export const withTicket = (visit: UserSession, job: JobId, ticket: Ticket): UserSession =>
   updateRow(visit, job, (row) => ({ ...row, ticket, offers: [] }));
 
 /**
- * Moves the rows to the suggested alternative printer if it is at this terminal, or else to the terminal's
- * next printer.
+ * Moves the jobs to the suggested alternative printer if that printer is at this terminal, and otherwise to
+ * the terminal's next printer.
  */
 export function atNextPrinter(
   visit: UserSession,
@@ -390,7 +417,10 @@ export function atNextPrinter(
   return { ...visit, rows: visit.rows.map((row) => (jobs.includes(row.job.id) ? withPrinter(row) : row)) };
 }
 
-/** Number of rows on a page. With more than nine rows it is eight, because the ninth key turns the page. */
+/**
+ * Number of jobs on one page of the job list. With more than nine jobs it is eight, because the 9 key turns
+ * the page.
+ */
 export const pageLength = (visit: UserSession): number =>
   visit.rows.length > rowsOnPage ? rowsOnPage - 1 : rowsOnPage;
 /** Returns the rows of the list's current page. */

@@ -42,8 +42,8 @@ export const withDefaultSlot = (environment: GrubEnvironment, slot: Slot): GrubE
   new Map([...environment, ["slot", slot], ["trial", ""]]);
 
 /**
- * Reads the running slot, and whether it is on trial, from the kernel command line. Undefined if this machine
- * has no slots.
+ * Reads from the kernel command line which of the two system slots is running, and whether this is a one-time
+ * trial boot. Undefined if this machine has no slots.
  */
 export function parseRunningSlot(
   kernelArguments: string,

@@ -68,8 +68,8 @@ export function openBundle(beginning: Uint8Array, keys: readonly KeyObject[]): O
 }
 
 /**
- * Refuses an update for another architecture or edition, or one older than `running`. The same release is
- * accepted, since it can repair a slot.
+ * Refuses an update for another architecture or edition, or one older than `running`. The release that is
+ * already running is accepted, since installing it again can repair a damaged system slot.
  */
 export function findReleaseProblem(
   header: BundleHeader,

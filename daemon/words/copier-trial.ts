@@ -2,7 +2,10 @@
 import type { Key } from "./en.ts";
 import type { Values } from "./say.ts";
 
-/** The parts of a copier trial that compare pages made with counters, in order. */
+/**
+ * The steps of a copier trial (a test of the copier's setup) in which the pages made are compared with the
+ * copier's counters, in order.
+ */
 export const comparedParts = ["counted", "color", "scan", "a3"] as const;
 export type ComparedPart = (typeof comparedParts)[number];
 

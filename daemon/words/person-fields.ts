@@ -1,5 +1,5 @@
-// The table of a person's fields, for the pages. It is not in `index.ts`, so that a page without these forms
-// does not load it.
+// Exports the table of a user's profile fields for the web pages. It is not exported from `index.ts`, so that
+// pages without user forms do not load it.
 export {
   directoryPresets,
   fieldsOfKind,

@@ -20,7 +20,10 @@ export function reasonsSentence(language: Language, reasons: readonly string[]):
   return [...new Set(texts)].filter((text) => text !== "").join(", ");
 }
 
-/** Describes why a print stopped, from those keywords in its ledger row that have a translation. */
+/**
+ * Describes why a print stopped. Uses the reason keywords in the print's ledger row, leaving out those that
+ * have no translation.
+ */
 export const stopReasonsSentence = (language: Language, reason = ""): string =>
   [...new Set(reason.split(", ").flatMap((keyword) => reasonSentence(language, keyword) ?? []))].join(", ");
 

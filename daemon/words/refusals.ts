@@ -21,8 +21,8 @@ export interface RefusalEntry {
   readonly reason?: string;
   readonly http: number;
   /**
-   * The messages, most detailed first. The first whose `needs` are all among the refusal's facts is used; the
-   * last needs none.
+   * The possible messages for a refusal, most detailed first. Each lists in `needs` the values that it
+   * mentions. The first message whose values the refusal provides is used; the last message needs none.
    */
   readonly sentences: readonly { readonly needs: readonly string[]; readonly key: Key }[];
 }
@@ -414,7 +414,8 @@ export function refusalSentence(
   const values: Record<string, PlaceholderValue> = {};
   for (const [name, fact] of Object.entries(facts))
     values[name] = formatFact(language, name, fact, currency, zone);
-  // The facts `field` and `detail` name texts of their own, which are filled in from the other facts.
+  // The refusal's `field` and `detail` values are not shown directly: each names another translated text,
+  // whose placeholders are filled from the refusal's other values.
   for (const [name, label] of [
     ["field", `field.${values["field"]}`],
     ["detail", `detail.${values["detail"]}`],
@@ -459,7 +460,10 @@ function formatFact(
 
 const asMoney = (amount: number): Money => money(Math.round(amount));
 
-/** Builds a registry entry. `more` maps message key suffixes to the facts they need, most detailed first. */
+/**
+ * Builds an entry of the refusal table. `more` lists the refusal's further messages, most detailed first: it
+ * maps the suffix of each message's translation key to the values that the message needs.
+ */
 function entry(
   code: RefusalCode,
   ipp: IppStatus,

@@ -10,6 +10,9 @@ export function effectSentences(language: Language, { becomes, activity }: RuleE
   return sentences.length > 0 ? sentences : [fill(language, "rule.becomes.nothing", {})];
 }
 
-/** Describes an effect, given in the string form used by the API and refusals, as a single text. */
+/**
+ * Describes in one text what the print rules will change in a job. `effect` is the encoded string that the
+ * API and refusals use for those changes.
+ */
 export const effectText = (language: Language, effect: string): string =>
   effectSentences(language, parseEffect(effect)).join(" ");

@@ -22,14 +22,17 @@ export type Values<K extends Key> = [Placeholders<Words[K]>] extends [never]
   ? []
   : [Readonly<Record<Placeholders<Words[K]>, PlaceholderValue>>];
 
-/** Returns the sentence of a key in a language; the compiler checks that its placeholders are given. */
+/**
+ * Returns the text for a translation key in a language. The compiler checks that a value is given for each
+ * placeholder.
+ */
 export function say<K extends Key>(language: Language, key: K, ...values: Values<K>): string {
   return fill(language, key, (values[0] ?? {}) as Readonly<Record<string, PlaceholderValue>>);
 }
 
 /**
- * Fills a sentence whose key is found at run time, such as a refusal's; a placeholder without a value stays
- * as it is.
+ * Returns a translated text whose key is known only at run time, such as a refusal's message, and fills in
+ * its placeholders. A placeholder without a value stays as it is.
  */
 export function fill(
   language: Language,

@@ -68,7 +68,8 @@ const options: Readonly<Record<Language, Readonly<Record<string, Readonly<Record
 };
 
 /**
- * Returns the label of one choice of a setting: the setting's own, else its group's, else the value itself.
+ * Returns the label for one of a setting's choices. Uses the label defined for that setting, or else the one
+ * defined for its group of settings, or else the choice's value itself.
  */
 export function settingOptionText(language: Language, name: string, option: string): string {
   const labels = options[language][name] ?? options[language][name.split(".")[0] ?? ""];

@@ -7,8 +7,8 @@
 export type Text = string | { readonly one: string; readonly other: string };
 
 /**
- * A translation of `Source`: the same keys, plural where it is plural. A missing or an extra key does not
- * compile.
+ * The type of a translation of the catalogue `Source`. It must have the same keys, and plural forms wherever
+ * `Source` has them. A missing or an extra key does not compile.
  */
 export type Translation<Source> = {
   readonly [K in keyof Source]: Source[K] extends string

@@ -11,7 +11,7 @@ export interface IoModel {
   readonly outputs: number;
 }
 
-/** The first model is the default, for an address that names none. */
+/** The supported models. The first is the default, used when a module's address does not name a model. */
 const models: readonly [IoModel, ...IoModel[]] = [
   // Moxa ioLogik E1214: six inputs, six relays. Its inputs must be set to "counter" on its web page, with
   // "power-on status: start".

@@ -1,6 +1,6 @@
-// Decodes the keyboard reports that readers and number pads send into key presses, with or without shift.
-// Pure. The format is HID 1.11 appendix B.1 (boot keyboard): modifiers, a reserved byte, and six usages of
-// keys that are down, in no particular order.
+// Decodes the USB keyboard reports of card readers and number pads into key presses, each with its shift
+// state. Pure. The format is HID 1.11 appendix B.1 (boot keyboard): modifiers, a reserved byte, and six
+// usages (key codes) of the keys that are down, in no particular order.
 
 export interface KeyPress {
   /** HID usage tables 1.5, chapter 10 (keyboard/keypad page). */
@@ -8,7 +8,7 @@ export interface KeyPress {
   readonly shift: boolean;
 }
 
-/** Usages that were down in the last report. */
+/** The HID usages (key codes) of the keys that were down in the previous keyboard report. */
 export type PressedKeys = readonly number[];
 
 export const nothingDown: PressedKeys = [];

@@ -3,11 +3,15 @@ import { constants } from "node:fs";
 import { access, realpath, stat } from "node:fs/promises";
 import { DeviceFault, toDeviceFault } from "../faults.ts";
 
-/** Names that are reassigned at every plugging in, so that one terminal's reader could become another's. */
+/**
+ * Matches device names that the kernel reassigns whenever a device is plugged in. With such a name, one
+ * terminal could end up using another terminal's card reader.
+ */
 const unstableNamePattern = /^\/dev\/(ttyUSB|ttyACM|hidraw)\d+$/;
 
 /**
- * Returns the folder of stable names for a port whose own name is unstable, or undefined if its name is fine.
+ * If a port's name can change when it is plugged in again (such as /dev/ttyUSB0), returns the folder that
+ * holds stable names for such ports. Otherwise returns undefined.
  */
 export const stableNamesFolder = (port: string): string | undefined => {
   const found = unstableNamePattern.exec(port)?.[1];

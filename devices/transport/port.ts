@@ -1,4 +1,4 @@
-// Devices that a transport finds.
+// Describes a device that a transport (serial, HID or PC/SC) has found on this computer.
 
 export interface FoundPort {
   /** The device's current path, valid until it is unplugged. */

@@ -43,7 +43,7 @@ export async function loadSerial(
 
 async function listPorts({ SerialPort }: Library): Promise<readonly FoundPort[]> {
   const ports = await SerialPort.list().catch((cause: NodeJS.ErrnoException) => {
-    // The library runs udevadm.
+    // serialport runs udevadm to list the ports, so ENOENT means that udev is not installed.
     if (cause.code === "ENOENT")
       throw new DeviceFault("library-missing", "udevadm", { debianPackage: "udev", cause });
     throw cause;

@@ -17,9 +17,9 @@ export const emptyLine: PartialLine = { text: "", at: 0, spoilt: false };
 export const maxLineCharacters = 128;
 
 /**
- * After a pause this long, a partial line is discarded: it is noise or a card that was pulled away, and must
- * not be joined to the next. A reader never pauses this long within a line, although 128 characters take 1.1
- * s at 1200 baud, the slowest in use.
+ * After a pause of this many ms, a partial line of text is discarded. It is noise, or comes from a card that
+ * was pulled away, and must not be joined to the next line. A working reader never pauses this long between
+ * two bytes, although a whole line of 128 characters takes 1.1 s at 1200 baud, the slowest speed in use.
  */
 export const silenceMs = 500;
 
@@ -27,7 +27,7 @@ const lineFeed = 0x0a;
 const carriageReturn = 0x0d;
 const startOfText = 0x02;
 const endOfText = 0x03;
-/** The NUL byte, which appears when a line is plugged in or at a break. */
+/** The NUL byte, which arrives when a serial cable is plugged in or at a serial break condition. */
 const nul = 0x00;
 
 export interface DecodedLines {

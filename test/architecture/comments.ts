@@ -9,8 +9,8 @@ export interface Passage {
 }
 
 /**
- * Returns a file's comments, with consecutive `//` lines joined. Comment-like text inside a string is
- * mistaken for a comment only after a space.
+ * Returns a file's comments, with consecutive `//` lines joined. A comment marker inside a string is mistaken
+ * for a real comment, but only if a space precedes it.
  */
 export function commentsOf({ text }: SourceText): Passage[] {
   const found: Passage[] = [];

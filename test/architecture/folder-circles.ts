@@ -1,5 +1,5 @@
-// Finds folders that import each other, directly or through others. dependency-cruiser's own check of folders
-// cannot leave out the lists of features.
+// Finds folders that import each other, directly or through other folders. dependency-cruiser's own check is
+// not used, because it cannot ignore the files that list all features, such as daemon/features.ts.
 import { featureLists } from "./import-rules.ts";
 
 export const folderCircleRule = {
@@ -17,7 +17,10 @@ export interface Import {
 /** For each folder, the folders that it imports, each with one import as an example. */
 type FolderGraph = ReadonlyMap<string, ReadonlyMap<string, Import>>;
 
-/** Returns the shortest circle through each folder that lies on one, as one import for each step. */
+/**
+ * For each folder that is part of an import cycle, returns the shortest such cycle, with one example import
+ * for each step.
+ */
 export function findFolderCircles(imports: readonly Import[]): Import[][] {
   const graph = buildFolderGraph(imports.filter(countsForCircles));
   const circles = new Map<string, Import[]>();

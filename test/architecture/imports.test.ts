@@ -55,7 +55,7 @@ function joinTrees(...trees: readonly Files[]): Files {
 interface PlantedImports {
   /** Each of these breaks the rule by itself. */
   readonly forbidden: readonly Files[];
-  /** All of these together do not. */
+  /** Imports that do not break the rule, even when all are planted together. */
   readonly allowed: readonly Files[];
 }
 
@@ -362,7 +362,8 @@ for (const [rule, { forbidden, allowed }] of Object.entries(planted)) {
   });
 }
 
-// Run only in sweeps, because `npm run check` reads the same graph in every run and fails if it sees no file.
+// Run only in sweeps. An ordinary test run does not need this test, because `npm run check` always reads the
+// same import graph and fails if the graph is empty.
 if (isSweep)
   test("the import graph of this tree is really read: its files, their types and their packages", async () => {
     const root = join(import.meta.dirname, "../..");

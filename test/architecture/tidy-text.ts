@@ -1,4 +1,5 @@
-// Tidy rules about what maintainers read: files and names that text mentions, and history.
+// Tidy rules for comments and documents: they check the files and identifiers that the text mentions, and
+// forbid notes about the project's history.
 import { dirname, join } from "node:path";
 import { commentsOf, type Passage, proseOf } from "./comments.ts";
 import type { SourceText, TidyRule } from "./tidy-rule.ts";

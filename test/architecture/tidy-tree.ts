@@ -107,7 +107,10 @@ const equalCatalogues: TidyRule = {
   },
 };
 
-/** Returns the path of every leaf in the file's exports, without the export's own name (`fr`, `en`). */
+/**
+ * Returns the key path of every message that a message catalogue file exports, without the export's own name
+ * (`fr`, `en`).
+ */
 async function keysOf(root: string, path: SourceText["path"]): Promise<Set<string>> {
   const keys = new Set<string>();
   const walk = (value: unknown, at: string): void => {

@@ -1,4 +1,5 @@
-// Benchmarks a cluster of three real boxes on this machine, and reports each figure beside its bound.
+// Benchmarks a cluster of three real boxes on this machine, and reports each result beside its target or
+// baseline.
 import { etcdBinary } from "../setup/etcd.ts";
 import { measureClusterGrowth } from "./cluster/growing.ts";
 import { measureHotAccount } from "./cluster/hot-account.ts";
@@ -40,7 +41,8 @@ async function runParts(known: number, parts: readonly Part[]): Promise<Figure[]
     console.error(`  ${part.name}, ${formatUserCount(known)} …`);
     const measured = await part(site).catch((error: unknown) => {
       reportFailure(site, error);
-      // A failure before the first figure means that there is no cluster to measure.
+      // If the benchmark fails before it has any result, the cluster never formed and nothing else can be
+      // measured.
       if (figures.length === 0) throw error;
       return [];
     });

@@ -1,5 +1,5 @@
-// Measures how soon seven copier pulses appear, at the copy price, in the usage chart of the user who is
-// signed in at the copier.
+// Simulates a copier that counts seven copies with seven pulses. Measures how soon the copies appear, at the
+// price of a copy, in the usage chart of the user signed in at the copier.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import {
   type BoxProcess,

@@ -1,4 +1,4 @@
-// Benchmark results ("figures") and their output format.
+// Types for benchmark results ("figures"), and the format in which they are printed.
 import { defined } from "../../daemon/domain/defined.ts";
 /**
  * One row of the benchmark table. `bound` is either a baseline measured in the same run or a fixed target.
@@ -32,7 +32,7 @@ export const figureAtMost = (
 export const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
-/** Returns the value that the share `p` of all values does not exceed. */
+/** Returns the `p` quantile of the values; for example, `p` = 0.5 gives the median. */
 export const quantile = (values: readonly number[], p: number): number =>
   values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * p))] ?? Number.NaN;
 

@@ -153,7 +153,7 @@ const counterWrites = (n: number, year: number): Write[] =>
     return [keys.account(id), openQuotaAccount(id, 500, `${2028 + year}-09-01`)];
   });
 
-/** Returns a leaver's records as `close-user` writes them. */
+/** Returns the store records of a user who has left, as the `close-user` command writes them. */
 const leaverWrites = (n: number, closedAt: number): Write[] => [
   [keys.user(idOf(n)), { ...userOf(n), cards: [], closed: true, closedAt }],
   ...[loginOf(n), `alias${n}`].map((login): Write => [keys.login("local", login), undefined]),

@@ -27,8 +27,8 @@ const connectionCounts = [8, 32];
 const targetRatios = { cupsd: 3, empty: 0.9 };
 
 /**
- * Files are removed only after all measurements: for a minute ext4 skips over recently freed inodes, which
- * would slow the following turns.
+ * Files are removed only after all measurements. For a minute after a deletion, ext4 skips the freed inodes
+ * when it creates files, which would slow the measurements that follow.
  */
 export async function runBenchmarks(): Promise<Figure[]> {
   const folder = await newDirectory();

@@ -1,5 +1,6 @@
-// Writes a university's year of rows into the ledger of a stopped box: half are jobs and half their charges.
-// The rows continue the hash chain. The indexes are built afterwards, which is fastest in SQLite.
+// Writes as many ledger rows as a university makes in a year into the ledger of a stopped box. Half the rows
+// record jobs, and half record the charges for those jobs. The rows continue the ledger's hash chain. The
+// indexes are built afterwards, which is fastest in SQLite.
 import { hash } from "node:crypto";
 import type { SQLInputValue } from "node:sqlite";
 import { BooksFile } from "../../daemon/books/books.ts";
@@ -20,7 +21,9 @@ const printers = 300;
 const activities = 40;
 const rowsAtOnce = 200_000;
 
-/** The rows of one release: its charge, its job and the job's facts. */
+/**
+ * The database rows written for one released job: its charge, the job itself, and the facts about the job.
+ */
 interface WrittenJob {
   readonly charge: string;
   readonly job: string;

@@ -10,8 +10,8 @@ import type { Figure } from "./figure.ts";
 import { boxPeer, cupsPeer, fillServer, measureInTurns, rateFigure, roomyConfig } from "./print-job.ts";
 
 /**
- * Files are removed only after all measurements: for a minute ext4 skips over recently freed inodes, which
- * would slow the following turns.
+ * Files are removed only after all measurements. For a minute after a deletion, ext4 skips the freed inodes
+ * when it creates files, which would slow the measurements that follow.
  */
 export async function runBenchmarks(): Promise<Figure[]> {
   const left: string[] = [];

@@ -8,7 +8,7 @@ import type { User } from "../../daemon/domain/user.ts";
 import { keys } from "../../daemon/state/keys.ts";
 
 export const maxPupils = 100_000;
-/** Users per transaction: each has three keys, and the store allows 512 per transaction. */
+/** Users per transaction: each user takes three store keys, and the store allows 512 keys per transaction. */
 const atOnce = 160;
 
 /** Adds the users numbered `from` up to, but not including, `to`. */

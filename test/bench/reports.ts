@@ -121,7 +121,8 @@ export async function runBenchmarks(): Promise<Figure[]> {
   const to = Math.floor(systemClock.now() / dayMs) * dayMs;
   const from = to - 365 * dayMs;
   const day = (at: number): string => dateOf(at).toISOString().slice(0, 10);
-  // The range does not align with whole months, so the rows at both ends are counted one by one.
+  // The report's date range does not align with whole months, so the ledger rows in the partial months at
+  // both ends are counted one by one.
   const year = `from=${day(from + 12 * dayMs)}&to=${day(to)}`;
   const box = await startBoxWithLedger(from, to);
   try {

@@ -1,5 +1,5 @@
-// `npm run bench`: runs the benchmarks and prints each figure beside its bound, as a table or, with `--
-// --json`, as one JSON object. Names after `--` select benchmarks.
+// `npm run bench`: runs the benchmarks and prints each result beside its target or baseline, as a table or,
+// with `-- --json`, as one JSON object. Names after `--` select benchmarks.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { prepareBundledBoxes } from "../e2e/bundled-boxes.ts";

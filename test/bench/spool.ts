@@ -1,5 +1,5 @@
 // Benchmarks durable writes to the spool against a minimal program that writes and syncs the same bytes. The
-// two alternate in short slices, so that changes in disk speed affect both alike.
+// two take short turns, so that changes in disk speed affect both alike.
 import { randomBytes } from "node:crypto";
 import { mkdir, mkdtemp, open, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -27,7 +27,7 @@ export interface Bench {
 const documentBytes = 29_800;
 const heldJobs = 20_000;
 const slices = 60;
-/** Number of unmeasured slices that let the JIT compile the code. */
+/** Number of short warm-up turns, which are not measured and let the JIT compile the code. */
 const warmUp = 10;
 const log = createLog({ level: "error" });
 
@@ -140,8 +140,8 @@ function createSinkAction(directory: string, document: Buffer): Act {
 }
 
 /**
- * Runs the two actions in alternating short slices with `clients` concurrent callers, and returns the median
- * rate of each.
+ * Runs the two actions in short alternating turns, each with `clients` concurrent callers, and returns the
+ * median rate of each action.
  */
 async function measureInTurns(acts: readonly [Act, Act], clients: number): Promise<[number, number]> {
   const took: [number[], number[]] = [[], []];
@@ -172,8 +172,8 @@ const rateFigure = (name: string, value: number, bound: number, note: string): B
 });
 
 /**
- * Fills a spool with copies of one job's file. It then behaves like a spool full of held jobs, as long as
- * nothing reads them.
+ * Fills a spool with copies of one job's file. As long as nothing reads the copies, the spool behaves as if
+ * it were full of held jobs.
  */
 async function fillSpool(from: string, to: string): Promise<void> {
   const [sample = ""] = (await readdir(from)).filter((name) => name.endsWith(".job"));

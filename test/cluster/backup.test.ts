@@ -1,5 +1,5 @@
-// Tests exporting a store as lines and importing it again. Truncated, altered, duplicated and foreign lines
-// must be refused.
+// Tests exporting the key-value store as lines of text and importing it again. The import must refuse lines
+// that were truncated, altered or duplicated, or that do not belong to the export.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
-// Tests the executor after an ambiguous commit: it retries, determines the outcome, or reports the ambiguity,
-// but never decides a command twice.
+// Tests the command executor when it cannot tell whether a commit succeeded. It may retry, find out the
+// outcome, or report that the outcome is unknown, but it must never run a command twice.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/index.ts";

@@ -1,5 +1,5 @@
-// Tests compressed feeds: each message arrives without delay, repeated content costs almost nothing, and
-// older boxes get plain lines.
+// Tests the compressed stream of changes that one box sends to another. Each message arrives without delay,
+// repeated content costs almost nothing, and boxes with older software get uncompressed lines.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
-// Tests that a store whose etcd is full reports each transaction's outcome truthfully. Several writers run at
-// once, so that some transactions are applied although etcd refuses them.
+// Tests that the store reports each transaction's true outcome when its etcd is full. With several concurrent
+// writers, etcd applies some transactions even though it answers them with an error.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { EtcdClient } from "../../cluster/etcd-client.ts";

@@ -193,7 +193,10 @@ describe("a learner that never comes", { skip }, () => {
 });
 
 describe("a voter that goes on alone", { skip }, () => {
-  /** More changes than etcd keeps in its log, so that it takes a snapshot after the learner was added. */
+  /**
+   * Make more changes than etcd keeps in its log, so that etcd takes a snapshot after the learner (a member
+   * that cannot vote yet) was added.
+   */
   const changes = 1_200;
   /** Number of concurrent writes that even a slow machine finishes within etcd's deadline. */
   const concurrency = 100;

@@ -1,5 +1,5 @@
-// Tests that a box's replica ends up equal to the store after any disruption, both through a voter's own
-// watch and through its relay.
+// Tests that a box's local replica ends up equal to the store after any disruption. Covers both a voter,
+// which watches the store itself, and an observer, to which a voter relays the changes.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -85,7 +85,7 @@ async function waitUntilEqual(
   assert.equal(replica.keys, items.filter(({ key }) => shows(key)).length);
 }
 
-/** Returns a map that a follower keeps up to date from the change notifications alone. */
+/** Returns a map that is kept up to date using only the replica's change notifications. */
 function followChanges(replica: Replica): Map<string, string> {
   const keys = new Map([...replica.scan("")].map(({ key, value }) => [key, value]));
   replica.follow(({ changes }: RevisionChanges) => {

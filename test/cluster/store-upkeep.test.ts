@@ -137,7 +137,10 @@ interface UpkeepStore {
   close(): Promise<void>;
 }
 
-/** Opens the first etcd's store with the upkeep that the executor's box runs. */
+/**
+ * Opens the store on the first etcd, together with the upkeep task that the cluster's leading box would run
+ * on it.
+ */
 async function openWithUpkeep(etcds: readonly Etcd[]): Promise<UpkeepStore> {
   const marks = new ReadMarks(clock);
   const store = createLateStore(() => (etcds[0] as Etcd).open(), clock, marks);

@@ -1,5 +1,5 @@
-// A client that keeps committing consecutive numbers and counts the acknowledgements. Each number is appended
-// once to a list whose head key holds the count.
+// A test client that keeps committing consecutive numbers to the store and counts the acknowledgements. Each
+// number is stored once, and a "head" key holds how many numbers there are.
 import assert from "node:assert/strict";
 import { AmbiguousOutcome, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
@@ -54,8 +54,8 @@ export class Writer {
   }
 
   /**
-   * Reads the head and commits the next number on condition that the head is unchanged. After an ambiguous
-   * outcome, the next call reads the head again.
+   * Reads the count from the head key, and commits the next number on condition that this key is unchanged.
+   * If the commit's outcome is unknown, the next call finds out by reading the key again.
    */
   async #next(): Promise<void> {
     const store = this.#stores();
@@ -72,7 +72,8 @@ export class Writer {
         { key: next, value: `${count + 1}` },
       ],
     });
-    // The compare can fail, because an earlier ambiguous commit may land after the head was read.
+    // The transaction's condition can fail: an earlier commit with an unknown outcome may have been applied
+    // after the count was read.
     if (committed) this.told = count + 1;
     await clock.sleep(this.#betweenMs);
   }

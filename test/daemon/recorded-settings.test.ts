@@ -1,5 +1,5 @@
-// Tests that changes to the settings that the ledger records reach it from a standalone box and from a
-// cluster, even if it is unreachable at first.
+// Tests that changes to audited settings are recorded in the ledger, both on a standalone box and in a
+// cluster, even if they cannot be recorded at the first attempt.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

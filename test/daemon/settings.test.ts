@@ -1,5 +1,5 @@
-// Tests changing settings in the console: they persist in the box's own file, the operator's file overrides
-// them, no edit is lost, and the box can always start.
+// Tests changing settings in the console. Changes persist in the box's own settings file, and the operator's
+// settings file overrides them. No edit is lost, and no edit keeps the box from starting.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

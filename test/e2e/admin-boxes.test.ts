@@ -35,8 +35,8 @@ async function checkScreen(window: Window, name: string): Promise<void> {
 }
 
 /**
- * Takes a screenshot of a kind of screen that `checkScreen` covers elsewhere in this file; axe checks it only
- * in sweeps.
+ * Takes a screenshot of a screen that resembles one that `checkScreen` covers elsewhere in this file. The axe
+ * accessibility check runs on it only in sweeps.
  */
 const checkSimilarScreen = (window: Window, name: string): Promise<void> =>
   isSweep ? checkScreen(window, name) : window.picture(name, true);
@@ -101,7 +101,8 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
 }
 
 /**
- * Checks that continuing alone is refused while both voters run, and then continues alone after one is lost.
+ * Checks that a box refuses to continue without the cluster while both voters are running. Then loses one
+ * voter, and lets the other continue alone.
  */
 async function continueAlone(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;

@@ -11,7 +11,10 @@ import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-/** Saves into a conflict with another administrator's change, and chooses to keep theirs. */
+/**
+ * Saves a form that another administrator has changed meanwhile, and resolves the conflict by keeping the
+ * other administrator's change.
+ */
 async function keepTheirs(page: Page): Promise<void> {
   const save = page.getByRole("dialog").getByRole("button", { name: /^Enregistrer(?! le)/ });
   await save.click();

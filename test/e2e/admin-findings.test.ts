@@ -14,7 +14,8 @@ test("a missing program is named with its package; what is not encrypted leads t
 }, async (t) => {
   const { box } = await startHall(t);
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/queues");
-  // Mock this finding, because the test machine has poppler. Another test checks that the box reports it.
+  // Mock the warning that poppler is missing, because the test machine has poppler. Another test checks that
+  // the box really reports it.
   const missing = {
     level: "advice",
     code: "no-poppler",

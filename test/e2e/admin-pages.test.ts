@@ -100,7 +100,8 @@ test("a language that is chosen stays", { skip, timeout }, async (t) => {
     await page.reload();
     await page.getByRole("heading", { name: heading }).waitFor();
   }
-  // On another device set to English, both the page and the box's own messages must be in English.
+  // On another device set to English, both the page's text and the messages that come from the box must be in
+  // English.
   const other = await openWindow(t, page.context().browser() as Browser, { language: "en" });
   await other.page.goto(new URL("/admin", box.ready.http).href);
   await submitSignIn(other.page, params.login, "en");

@@ -88,8 +88,8 @@ test("a report leads to the jobs behind a line, and the newer reports show what 
   await page.getByRole("row", { name: /^PDF/ }).getByText("3", { exact: true }).first().click();
   await page.getByText("Seulement : PDF").waitFor();
   await page.getByText("Exposé").first().waitFor();
-  // Consecutive reports are recognised by different texts, so that the previous table is not mistaken for the
-  // next.
+  // Wait for a different text in each report, so that the previous report's table is not mistaken for the
+  // next one.
   const shown = {
     "rarely-used": "hall",
     savings: "Physique",

@@ -94,7 +94,8 @@ test("two boxes of one mark: the second finds the name taken and has one of its 
     const reported = await second.client.call("GET /api/v1/certificate", {});
     return reported.local === other ? true : undefined;
   });
-  // Read the second box's log, because Avahi shares its machine and does not receive its announcements.
+  // Check the second box's log instead of asking Avahi. Avahi runs on the same machine as that box, and so
+  // does not receive its announcements.
   await until("its announcement", async () => (second.log().includes(other) ? true : undefined));
   await leadsTo(local, address);
   assert.equal(

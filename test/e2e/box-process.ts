@@ -304,8 +304,8 @@ export async function printJob(
 }
 
 /**
- * Returns the pause before the next poll: a twentieth of the time waited so far. Each poll costs the box and
- * the test about 6 ms of CPU.
+ * Returns the pause before the next poll: a twentieth of the time waited so far, between 50 and 250 ms. The
+ * pause grows because each poll costs the box and the test about 6 ms of CPU.
  */
 export const pauseAfter = (waitedMs: number): number => Math.min(250, Math.max(50, waitedMs / 20));
 

@@ -94,8 +94,9 @@ async function startHosted(config: string): Promise<BoxProcess> {
 }
 
 /**
- * Starts boxes that are not yet a cluster; a number means that many boxes with their own processes.
- * `settings` gives each box's extra settings, and `env` the environment of boxes with their own process.
+ * Starts boxes that are not yet a cluster. `wanted` says for each box whether it shares a process; if
+ * `wanted` is a number, that many boxes start in their own processes. `settings` gives each box's extra
+ * settings, and `env` the environment of boxes with their own process.
  */
 export async function startBoxes(
   wanted: number | readonly Housing[],

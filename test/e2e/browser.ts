@@ -119,8 +119,8 @@ export async function openWindow(
     )
       wrong.push(consoleMessage.text());
   });
-  // Leave closing the window to the browser: closing it separately afterwards waits forever for its service
-  // worker.
+  // Do not close the window here; it closes with the browser. Closing the window after the browser would wait
+  // forever for the window's service worker.
   t.after(() => assert.deepEqual(wrong, [], "the page's own errors"));
   await mkdir(screenshotFolder, { recursive: true });
   return {

@@ -114,8 +114,8 @@ test("three boxes become one, know the same, keep the same books, and go on when
 });
 
 /**
- * Checks that a stolen observer's key cannot move money, that its command line explains what to do, and that
- * an administrator signed in there can.
+ * Checks what an observer box may do. Its key, if stolen, cannot move money, and its command line explains
+ * what to do instead. An administrator who is signed in at the observer can move money.
  */
 async function checkObserverAuthority(boxes: Boxes): Promise<void> {
   const [first, second] = boxes.all as [BoxPlan, BoxPlan];

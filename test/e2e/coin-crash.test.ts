@@ -32,8 +32,8 @@ const coinsInAll = isSweep ? 250 : 20;
 const options = { skip: needs("socat"), timeout: 60_000 + coinsInAll * 6_000 };
 const coinsEach = 10;
 /**
- * Decides whether this round kills the box. Outside sweeps the two kinds of failure alternate, so that two
- * sessions cover both.
+ * Decides whether this round kills the box. Outside sweeps every second round does, so that two user sessions
+ * cover both kinds of failure.
  */
 const shouldKill = (chance: Chance, round: number): boolean => (isSweep ? chance.once(2) : round % 2 === 0);
 
@@ -88,8 +88,8 @@ class CoinSite {
         if (n++ === amid) void (this.#mishap = mishap());
         await systemClock.sleep(350 + chance.below(150));
       } else {
-        // After a rejected coin, wait for the screen as a user would, because five events fill the acceptor's
-        // buffer.
+        // After a rejected coin, wait for the terminal's screen as a user would. Retrying at once could
+        // overflow the coin acceptor's buffer, which holds only five events.
         await this.#mishap;
         await this.ready();
         await systemClock.sleep(1_500);

@@ -1,5 +1,5 @@
-// Tests coins in a real browser: the terminal's screen shows the inserted amount, and an operator counts the
-// acceptor in the console.
+// Tests coins in a real browser: the terminal's screen shows the inserted amount, and an operator enters the
+// counted contents of the coin acceptor in the console.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";

@@ -1,5 +1,5 @@
-// Tests a coin terminal with simulated ccTalk devices on a serial line: credit, change, and the count when
-// they are emptied.
+// Tests a coin terminal with simulated ccTalk devices on a serial line: crediting coins, giving change, and
+// counting the cash when the devices are emptied.
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -89,7 +89,8 @@ test("a coin becomes credit while its owner is signed in, is given back on deman
   );
 
   await pressKeys(box, "*");
-  // The acceptor takes coins until the box closes the slot, and those coins are in the till too.
+  // The coin acceptor keeps taking coins until the box closes its slot, and those coins count towards the
+  // till too.
   let held = 2_000;
   await until("the slot to close", async () => {
     if (!machine.insert(200)) return true;

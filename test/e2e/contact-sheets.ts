@@ -9,7 +9,10 @@ interface Picture {
   readonly png: Buffer;
 }
 
-/** Maximum number of columns for one screenshot; the rest of a long list shows nothing new. */
+/**
+ * Maximum number of columns that one tall screenshot may fill. The rest is cut off, because the end of a long
+ * page shows nothing new.
+ */
 const maxColumns = 3;
 
 /** A slice of a screenshot. A long page is split over several columns. */

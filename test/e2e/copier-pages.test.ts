@@ -95,8 +95,8 @@ test("a copier is added, tried with three copies and locked; then a card opens i
     await small.shows("1 document à imprimer", `copied-list-${size.width}`);
   }
 
-  // A copier with user codes: a counter file is charged, an older one raises an alarm, and that file is
-  // accepted once a reset is declared.
+  // Test a copier with user codes. An uploaded file of page counts is charged. An older file then raises an
+  // alarm, and is accepted once the counters are declared to have been reset.
   const params = { copier: "canon" as never };
   await box.client.call("PUT /api/v1/copiers/{copier}", {
     params,

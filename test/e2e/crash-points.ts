@@ -1,6 +1,7 @@
-// Finds and triggers every crash point of a release. A dry run under strace lists the daemon's write, sync,
-// rename, remove and send calls; each later run is killed on entering one of them. strace counts `when=N` per
-// thread, so one thread is traced at a time, and UV_THREADPOOL_SIZE=1 keeps all file work on one pool thread.
+// Finds and triggers every point at which the daemon can crash while it releases a job. A dry run under
+// strace lists the daemon's write, sync, rename, remove and send calls. Each later run is killed as it enters
+// one of those calls. strace counts `when=N` per thread, so only one thread is traced at a time.
+// UV_THREADPOOL_SIZE=1 keeps all file work on one pool thread.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -17,8 +18,8 @@ export interface CrashPoint {
   readonly call: string;
   readonly n: number;
   /**
-   * File or peer of the call in the dry run. Undefined for the extra point after the last call, which a run
-   * need not reach.
+   * The file or network peer that the system call used in the dry run. Undefined for the extra crash point
+   * after the last call, which a run need not reach.
    */
   readonly place?: string;
 }
@@ -114,8 +115,8 @@ export async function listCrashPoints(prepared: PreparedData): Promise<CrashPoin
 interface TracedPoint {
   readonly point: CrashPoint;
   /**
-   * The call writes a frame of the ledger's write-ahead log. Frames take effect only with the last one and
-   * the following sync.
+   * True if the system call writes a frame of the ledger's write-ahead log. Such frames take effect only once
+   * the last of them is written and synced.
    */
   readonly frame: boolean;
 }
@@ -205,8 +206,9 @@ async function waitForRelease(box: BoxProcess, { job }: PreparedData, trace: str
 }
 
 /**
- * Silence after which the release counts as finished. The keeper batches rows for 50 ms and then removes them
- * from the store; a busy machine takes several times as long.
+ * If no system call is traced for this long, the release counts as finished. The box collects ledger rows for
+ * 50 ms before it writes them and removes them from the store, and a busy machine takes several times as
+ * long.
  */
 const quietMs = 700;
 

@@ -1,7 +1,8 @@
-// Kills the real daemon at every write, sync, rename, unlink and send of a release. The job must be charged
-// at most once, for exactly the printed paper. `npm run sweeps -- crash` covers every call, and printers that
-// support only Print-Job; other runs cover the decisive calls. A printer that stays silent after the restart
-// is left to the simulator (`test/sim/`), because that takes a quarter of an hour.
+// Kills the real daemon at every write, sync, rename, unlink and send while it releases a job. The job must
+// be charged at most once, for exactly the pages printed. `npm run sweeps -- crash` covers every system call,
+// and also printers that support only Print-Job. Other runs cover only the most important calls. A printer
+// that stays silent after the restart is tested in the simulator (`test/sim/`), because that case takes a
+// quarter of an hour.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { MoneyRow, Row } from "../../daemon/domain/ledger.ts";
@@ -35,13 +36,13 @@ const priceOf = [0, 500, 2500, 3000];
 /** Maximum time for which a reservation may stay open after the printer has answered. */
 const promisedMs = 120_000;
 /**
- * Minimum share of the crash points that must be reached. At the others the release finished first, which is
- * checked too.
+ * Minimum share of the crash points at which the box must really be killed. At the other points the release
+ * finishes before the kill; those runs are checked too.
  */
 const minReachedShare = 0.75;
 /**
- * Number of concurrent runs, so that one starts its box while another waits for its printer. Outside sweeps
- * there are too few points for two.
+ * Number of concurrent runs. With two, one run can start its box while the other waits for its printer.
+ * Outside sweeps there are too few crash points to need two.
  */
 const lanesAtOnce = isSweep ? 2 : 1;
 
@@ -62,8 +63,8 @@ async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite
   const box = await startBoxProcess();
   t.after(() => removeDirectory(box.data));
   await furnishBox(box, printer.uri);
-  // Calibrate the printer, so that its count of 0 is trusted and the job is held again. At the uncalibrated
-  // one, such a job ends uncharged, for review.
+  // Calibrate the printer, so that the box trusts its report of 0 pages and holds the job again. At an
+  // uncalibrated printer, such a job ends uncharged and is listed for review.
   if (!printJobOnly)
     await box.client.call("POST /api/v1/printers/{printer}/calibration", {
       params: { printer: "hall" as never },
@@ -139,7 +140,10 @@ function assertFairCharge(
 
 interface Result {
   readonly point: CrashPoint;
-  /** Place of the kill; undefined if the release finished first. */
+  /**
+   * The file or network peer of the system call at which the box was killed; undefined if the release
+   * finished first.
+   */
   readonly killed: string | undefined;
   readonly sides: number;
   readonly again: boolean;
@@ -253,7 +257,8 @@ async function crashEverywhere(
       const again = findMissedPoints(group, results);
       if (again.length > 0) results.push(...(await crashAtEachPoint(t, lanes, again)));
     });
-  // Not every point recurs, because the store's page writes and the last send of a body vary between runs.
+  // Not every crash point of the dry run occurs again, because the store's page writes and the last send of a
+  // request body vary between runs.
   const expected = points.filter(({ place }) => place !== undefined);
   const killed = new Set(
     results.filter((result) => result.killed !== undefined).map(({ point }) => nameOf(point)),
@@ -284,7 +289,8 @@ const oneOfEach = (points: readonly CrashPoint[]): CrashPoint[] => [
 ];
 
 /**
- * Returns the points worth retrying: those that no run reached, and those at a place where no run was killed.
+ * Returns the crash points worth retrying: those that no run reached, and those that concern a file or
+ * network peer at which no run was killed.
  */
 function findMissedPoints(points: readonly CrashPoint[], results: readonly Result[]): CrashPoint[] {
   const died = results.filter(({ killed }) => killed !== undefined);
@@ -296,7 +302,8 @@ function findMissedPoints(points: readonly CrashPoint[], results: readonly Resul
 }
 
 /**
- * Calls that every release makes. If the enumeration lacked one, it would be missing the calls that matter.
+ * System calls that every release of a job makes. If the list of crash points lacked one of them, the test
+ * would miss the calls that matter most.
  */
 const everyRelease = [
   "pool thread: fdatasync store/store.lmdb", // the reservation and the charge
@@ -308,7 +315,7 @@ const everyRelease = [
   "pool thread: unlink spool/JOB.job",
   "pool thread: fsync spool",
 ];
-/** The calls tested outside sweeps, at which money or paper is committed or recorded. */
+/** The system calls tested outside sweeps: those that commit or record a charge or a print. */
 const decisive = everyRelease.slice(0, 4);
 const isDecisive = (point: CrashPoint): boolean => decisive.includes(kindOf(point, point.place));
 

@@ -120,7 +120,7 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   const lines = rows.flatMap((row) => ("till" in row && row.till ? [row.till] : []));
   const closings = (span: string): number => lines.filter(({ closing }) => closing?.span === span).length;
   assert.ok(closings("day") >= 10 && closings("month") >= 4, "the till of a school year, closed each time");
-  // In the first days of January the till has not been used in the new year, so the old one is still open.
+  // In the first days of January the till has not been used yet, so its previous year is still open.
   const years = new Set(rows.flatMap((row) => ("till" in row && row.till ? [day(row.at).slice(0, 4)] : [])));
   assert.equal(closings("year"), years.size - 1);
   assert.deepEqual(
@@ -164,8 +164,9 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
 });
 
 /**
- * Delays the simulation bar's jam request until the next side has printed. The whole job takes under two
- * seconds, less than a busy browser needs to draw that side and take a click.
+ * Delays the paper jam that the demo's simulation bar requests until the next side has printed. The test
+ * cannot time the click itself: the whole job takes under two seconds, less than a busy browser needs to draw
+ * that side and handle a click.
  */
 async function jamAfterNextSide(page: Page): Promise<void> {
   const sides = async (): Promise<number> => {

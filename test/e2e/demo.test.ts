@@ -1,6 +1,7 @@
-// Tests `npm run demo` as an external check calls it: one accurate JSON line, a printed page on disk, and no
-// leftovers. It runs with only loopback, in a checkout that has just the packages that `npm run demo`
-// installs, so that an accidental use of a dev tool fails too.
+// Tests `npm run demo` as an external check calls it. The demo must print one accurate JSON line, write a
+// printed page to disk, and leave no processes or files behind. The test runs with only a loopback network.
+// Its checkout has only the packages that `npm run demo` installs, so that an accidental use of a dev tool
+// fails too.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";

@@ -1,5 +1,6 @@
-// Tests a department's quota at three real boxes. Every box shows each print, and concurrent users never
-// exceed it, even while a link is cut; once the link is back they can use all of it.
+// Tests a department's quota at three real boxes. Every box shows each print. Users who print at the same
+// time never exceed the quota, even while a box is cut off. Once that box is reconnected, they can use the
+// whole quota.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { systemClock } from "../../daemon/runtime/clock.ts";

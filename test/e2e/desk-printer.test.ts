@@ -73,7 +73,7 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
       document,
     ]);
 
-  // Nothing is installed with a wrong key, or with a certificate that the script does not trust.
+  // Nothing is installed if the API key is wrong, or if the script does not trust the box's certificate.
   await assert.rejects(count(2, await keyFor("read"), "bureau"), /The box refuses this key/);
   await writeFile(script, buildLinuxCountingScript(box.ready.https ?? ""));
   await assert.rejects(count(2, key, "bureau"), /certificate.*No connection to https:/s);
@@ -133,7 +133,8 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   );
   assert.deepEqual([printer.paper.length, Buffer.concat(inkjet).length], [2, printedHere]);
 
-  // Without an answer, the document prints at the desk and is not held anywhere else.
+  // If its owner does not answer the offer of the shared copier, the document prints at the desk printer and
+  // is not held anywhere else.
   await count(2, key, "bureau");
   await print();
   const last = await waitForEndedJobs(box, 4);

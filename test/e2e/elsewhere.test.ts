@@ -45,7 +45,7 @@ test("sent at one box, released by card at another, printed and charged once", {
   const printer = await startFakePrinter();
   try {
     await furnishBox(boxes.at(0), printer.uri);
-    // One voter and two observers, which can print just as well.
+    // Form a cluster of one voter and two observers; observers can print just as voters can.
     await formCluster(boxes, 1);
     let sent = 0;
     for (const [at, to] of [

@@ -34,7 +34,10 @@ class ActionCounter {
   }
 }
 
-/** Outside a sweep, this page is checked in both languages and sizes, and two more pages only with axe. */
+/**
+ * Outside a sweep, only this page is checked in both languages and both screen sizes. Two more pages get only
+ * the axe accessibility check.
+ */
 const shownWhole = "1-code-wrong";
 const checked = ["4-printer", "8-ready"];
 

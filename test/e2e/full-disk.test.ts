@@ -229,7 +229,8 @@ test("the disk fills while a job prints: what came out is charged once there is 
   await until("the first side", async () => printer.paper.length > 0 || undefined);
   await disk.fill();
   await until("the last side", async () => printer.paper.length === 3 || undefined);
-  // The store may still have free pages to write the settlement; otherwise the money stays reserved.
+  // The store's file may still have enough free space to record the final charge. Otherwise the money stays
+  // reserved.
   const at = await until(
     "the settlement",
     async () => {

@@ -142,8 +142,8 @@ export async function releaseWithCard(box: TestBox, card = "C0FFEE"): Promise<vo
 }
 
 /**
- * Releases all jobs, repeating the sign-in as a user would while a new leading voter is elected and the
- * terminal says to try again.
+ * Releases all jobs at the terminal. While the cluster elects a new leader, the terminal says to try again;
+ * this helper then signs in again, as a user would.
  */
 export async function releaseWithRetries(box: TestBox, card = "C0FFEE"): Promise<void> {
   await until("the terminal to take the card", async () => {

@@ -54,8 +54,8 @@ export const hasFirstPages = (count) =>
     ({ complete, naturalWidth }) => complete && naturalWidth > 100,
   ).length >= count;
 /**
- * Lists the controls that are too small to touch. A checkbox includes its label and a field its frame; a link
- * inside a sentence may be as low as its line.
+ * Lists the controls that are too small to touch. A checkbox is measured with its label, and a text field
+ * with its frame. A link inside a sentence only needs to be as tall as the line of text.
  */
 export const smallTargets = (least) => {
   const targetOf = (each) => {

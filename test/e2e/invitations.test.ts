@@ -1,5 +1,5 @@
-// Tests inviting many boxes from one list: 200 tokens, simulated joining clients, and a real box that takes
-// its name from the list.
+// Tests inviting many boxes to a cluster from one list of boxes: 200 join tokens, simulated boxes that join,
+// and a real box that takes its name from that list.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join as path } from "node:path";
@@ -28,7 +28,10 @@ interface InvitedBox {
   readonly token: string;
 }
 
-/** Joins as a simulated box: has its key signed, and receives the cluster's details. */
+/**
+ * Joins the cluster as a simulated box: has the cluster sign the box's public key, and receives the cluster's
+ * details.
+ */
 async function joinWithToken(token: string): Promise<string> {
   const node = uuidv7(systemClock.now(), systemRandom);
   const applicant = {

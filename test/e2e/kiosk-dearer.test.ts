@@ -38,7 +38,7 @@ test("what costs less elsewhere is asked about, for one document and for several
     params: { login: "amelie" },
     body: { release: "automatic" },
   });
-  // Sign her in to the portal, so that her jobs are recognised by her address.
+  // Sign Amélie in to the portal, so that jobs from her IP address are recognised as hers.
   const portal = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(portal.page, "portal.to-print").waitFor();
   // Close the portal, because it would redraw for every document that comes and goes.
@@ -56,8 +56,8 @@ test("what costs less elsewhere is asked about, for one document and for several
     await card();
     await page.getByText("Imprimer ? Repassez votre carte.").waitFor();
     await shows(titles.length > 1 ? "2 documents à imprimer" : titles[0], `dearer-${size.width}`);
-    // Wait, because an earlier tap would count as the card still lying there, or as confirming an unread
-    // prompt.
+    // Wait before tapping the card again. An earlier tap would be taken for the card still lying on the
+    // reader, or would come before the user could have read the prompt.
     await systemClock.sleep(Math.max(sameCardMs, readingMs));
     await card();
     await waitForEndedJobs(box, all);

@@ -1,5 +1,5 @@
-// Tests a message on the terminal's screen: it is confirmed with its own button, and does not swallow a key
-// meant for the job list.
+// Tests a message on the terminal's screen. It is confirmed with its own button, and does not swallow a key
+// press meant for the list of jobs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";

@@ -1,5 +1,6 @@
-// Tests the terminal's screen with printers that jam or lack features: warnings before confirming, the other
-// printer, the prints of a user who left, and typing a login.
+// Tests the terminal's screen with printers that jam or lack features. Covers warnings before a user
+// confirms, suggesting the terminal's other printer, the prints of a user who has walked away, and typing a
+// login.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -119,8 +120,8 @@ test("who leaves while it prints: the next person sees that it goes on, begins a
   await press(/Tout imprimer/);
   await press(/Imprimer 18 pages/);
   await page.getByRole("heading", { name: "Impression en cours" }).waitFor();
-  // She leaves before the printer stops, because leaving at a stopped printer would cancel and refund the
-  // job.
+  // The user signs out before the printer stops, because signing out at a stopped printer would cancel and
+  // refund her job.
   await press(/Quitter/);
   await page.getByText(/salle imprime encore.: \d \/ 3\. Vous pouvez commencer\./).waitFor();
   await hinder({ trouble: "empty" });

@@ -1,5 +1,5 @@
-// Opens a screen bound to a real box's terminal, and checks that its contents are legible from one metre and
-// large enough to press.
+// Opens, in a browser, the touch screen of a real box's terminal. Checks that its contents are legible from
+// one metre and large enough to press.
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import type { Locator, Page } from "playwright-core";

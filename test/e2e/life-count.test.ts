@@ -1,5 +1,5 @@
-// Tests a printer that reports nothing over IPP and everything over SNMP, to one SNMP user only: its toner, a
-// job's pages, and pages that belong to no job.
+// Tests a printer that reports nothing over IPP, and reports everything over SNMP but only to one SNMP user.
+// Covers its toner level, the pages of a job, and printed pages that belong to no job.
 import assert from "node:assert/strict";
 import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

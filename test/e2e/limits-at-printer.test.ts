@@ -1,5 +1,6 @@
-// Tests rights, rules and activities in the user interfaces: a printer group in the console, falling back to
-// black in the portal, and restoring colour, a suggested printer and searching activities at the terminal.
+// Tests rights, print rules and activities in the three user interfaces. In the console: a group of printers.
+// In the portal: falling back to black. At the terminal: switching back to colour, a suggested printer, and
+// searching activities.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";

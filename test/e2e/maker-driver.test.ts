@@ -1,5 +1,5 @@
-// Tests passing jobs through a box that a vendor's driver wrote on a real CUPS server, and labels from a raw
-// queue.
+// Tests that a box passes on jobs that a printer vendor's driver generated on a real CUPS server. Also tests
+// printing labels from a raw queue.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";

@@ -1,5 +1,6 @@
-// Tests membership changes in one scenario with real daemons and etcd: a box continues alone, a lost one
-// returns, voters change, and one leaves and replaces another. No money may be lost.
+// Tests cluster membership changes in one scenario with real daemons and etcd. A box continues without the
+// others, a lost box returns, the voters change, and one box leaves and then replaces another. No money may
+// be lost.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
@@ -36,7 +37,10 @@ async function runSuccessfully(boxes: Boxes, i: number, ...args: string[]): Prom
 const pay = (boxes: Boxes, i: number): Promise<string> =>
   runSuccessfully(boxes, i, "topup", "amelie", "1.00", "--reason", "cash");
 
-/** Waits until box `i` shows `balance`, of which at least `spendable` and at most all can be spent. */
+/**
+ * Waits until box `i` shows the credit `balance`, and the part that can be spent there is between `spendable`
+ * and `balance`.
+ */
 async function waitForCredit(boxes: Boxes, i: number, balance: number, spendable = balance): Promise<void> {
   let last = "";
   const look = async (): Promise<boolean> => {
@@ -95,8 +99,8 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   for (const i of [0, 2]) await waitForCredit(boxes, i, 70_000, 60_000);
   await waitUntilVerified(boxes, 0);
 
-  // The box returns with an etcd from the previous incarnation, so it becomes an observer. It is then
-  // promoted and becomes the only voter.
+  // The lost box returns with etcd data from before the other voter continued alone, so it becomes an
+  // observer. It is then promoted and becomes the only voter.
   await boxes.restart(1);
   await waitForRole(boxes, 1, "observer", 1);
   await runSuccessfully(boxes, 0, "cluster", "promote", "box2");
@@ -105,12 +109,13 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await waitForRole(boxes, 1, "voter", 2); // the box may still be starting
   await runSuccessfully(boxes, 1, "cluster", "demote", "box1");
   await waitForRole(boxes, 0, "observer", 1);
-  await waitForRole(boxes, 1, "voter", 1); // the state has recorded it too
+  await waitForRole(boxes, 1, "voter", 1); // wait until the cluster's state has recorded the change too
   assert.match((await runCommand(boxes, 0, "cluster", "token")).text, /on a main box/, "it lets nobody in");
   await pay(boxes, 1);
   await waitUntilVerified(boxes, 1);
 
-  // One box leaves and is reset. Another dies while holding an allowance of one euro, which is freed.
+  // One box leaves the cluster and is reset. Another box dies while one euro of a user's credit is lent to
+  // it; that euro is freed.
   assert.match(await runSuccessfully(boxes, 0, "cluster", "leave"), /To confirm:/);
   assert.match(await runSuccessfully(boxes, 0, "cluster", "leave", "box1"), /starts as new/);
   await boxes.cutPower(2);

@@ -11,8 +11,8 @@ import type { BoxPlan } from "./boxes.ts";
 import { params, password } from "./console.ts";
 
 /**
- * Sends a command straight to `address`, authenticated with the key from this box's disk and bypassing its
- * daemon.
+ * Sends a command straight to the box at `address`, as a thief could: it authenticates with the private key
+ * from the given box's disk, and bypasses that box's daemon.
  */
 export async function sendCommandAs(
   { data, box }: BoxPlan,

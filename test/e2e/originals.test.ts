@@ -1,5 +1,5 @@
-// Tests passing driver files through to printers of each protocol: the bytes that arrive, a locked print, and
-// a file that prints more than the box counted.
+// Tests passing files that a printer driver generated through to printers, over each protocol. Covers the
+// bytes that arrive, a PIN-locked print, and a file that prints more pages than the box counted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { startLpdServer } from "../fakes/lpd-server.ts";

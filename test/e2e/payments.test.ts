@@ -1,5 +1,6 @@
-// Tests online payments with real boxes, a real browser and a simulated provider: from the button on a phone
-// to paper, and in a cluster of three that loses a box meanwhile.
+// Tests online payments with real boxes, a real browser and a simulated provider. Covers the whole path from
+// the pay button on a phone to the printed page, and a payment in a cluster of three that loses a box
+// meanwhile.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { deliverNotification } from "../../daemon/demo/payments/provider-server.ts";

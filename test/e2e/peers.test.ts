@@ -39,7 +39,8 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
   skip: needs("ipptool") || noIppeveprinter(),
   timeout,
 }, async (t) => {
-  // Give both the same formats and paper sizes, because each of them enables further tests.
+  // Give the box and CUPS's sample printer the same formats and paper sizes, because each format or size
+  // enables further conformance tests.
   const media = ["iso_a4_210x297mm", "na_letter_8.5x11in", "na_index-4x6_4x6in"] as const;
   const { box } = await startHall(t, { printer: { pageMs: 100, media } });
   await printAtOnce(box);

@@ -1,5 +1,5 @@
-// Tests, by searching a box's data directory, that titles disappear after their retention period and a user
-// after their erasure.
+// Tests that document titles disappear after their retention period, and that a user's personal data
+// disappears once the user is erased. Searches the box's data directory for them.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
-// Tests that a class of a real CUPS server becomes a pool of the same name at the box, and gets its members
-// back on undo.
+// Tests that a printer class of a real CUPS server becomes a printer pool of the same name at the box.
+// Undoing the move gives the CUPS class its member queues back.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
@@ -116,7 +116,8 @@ test("a class that was stopped half-way is finished by a second run, and goes ba
   const { west, cups, quoin, lp, saved } = await startSite(t, place);
   const before = await saved();
   await quoin("redirect", "floor");
-  // Recreate the state of a run that stopped after creating the new queue but before changing the members.
+  // Recreate the state left by a redirection that was interrupted after it created the new queue, but before
+  // it changed the class's members.
   for (const member of ["east", "west"]) await cups("lpadmin", "-p", member, "-c", "floor");
   await cups("lpadmin", "-p", "floor-quoin", "-r", "floor");
   await quoin("redirect", "floor");

@@ -1,5 +1,5 @@
-// Tests giving a CUPS server's queues back their printers while the box is off, including the jobs that were
-// waiting for the box.
+// Tests undoing the redirection of a CUPS server's queues while the box is off. The queues print straight to
+// their printers again, including the jobs that were waiting for the box.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";

@@ -156,7 +156,7 @@ test("twenty queues print through the box under their names, and get their print
     ["estimated", "estimated"],
   );
 
-  // Documents that were waiting in CUPS continue under their sender's name, and the sender pays.
+  // Documents that were waiting in CUPS go on to the box under their sender's name, and the sender pays.
   assert.equal((await endedTitles(box)).length, 0);
   for (const queue of ["salle-1", "Vie_scolaire"]) await cups("cupsenable", place, queue);
   const rows = await waitForEndedJobs(box, 2);
@@ -301,8 +301,8 @@ test("without its driver a queue sends documents that the box reads, and gets th
   assert.deepEqual([row?.impressions, row?.login], [3, "amelie"]);
   assert.match(paper().toString("latin1"), /\x1bE\x1b&l/);
 
-  // With a proprietary language, the command names both options, and replaces the driver only if the printer
-  // accepts another language.
+  // If a queue's driver writes a proprietary printer language, the command names both ways to proceed. It
+  // replaces the driver only if the printer accepts another language.
   const { runQuoinInProcess } = await import("../daemon/cli/quoin.ts");
   const { stdout } = await runQuoinInProcess([
     "print-server",

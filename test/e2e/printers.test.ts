@@ -38,8 +38,8 @@ test("a printer that stops taking bytes, never seen to count: after two minutes 
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box);
   await waitForScreen(box, /Sending to the printer|Printing/);
-  // Do not advance the clock yet: the kernel still accepts bytes for a while, and any progress would end an
-  // unattended session.
+  // Do not advance the clock yet. The kernel still accepts bytes for the stalled printer for a while. The box
+  // would take that as progress, and would sign out the unattended user.
   const stopped = await waitForScreen(box, /The printer has stopped: it stopped accepting the document/);
   assert.doesNotMatch(stopped, /stop and get a refund/);
   await clock.forward(box, 125);
@@ -171,7 +171,8 @@ const miscounts: readonly {
     review: "more-than-sent",
   },
   { says: "nothing at all", quirks: { counts: "none" }, impressions: 3, charged: 3000, review: "no-count" },
-  // A count of 0 at the end is no evidence, but the sheet count of a one-sided job is.
+  // A page count of 0 at the end of a job proves nothing. The box can use the sheet count instead, because
+  // the job is one-sided.
   { says: "0 at the end", quirks: { zeroAtEnd: true }, impressions: 3, charged: 3000, review: undefined },
   {
     says: "fewer than came out",
@@ -235,7 +236,8 @@ test("a printer that answers nonsense before it has the document: nothing is pri
     const screenText = await waitForScreen(box, /Nothing was printed or charged|charged/);
     assert.match(screenText, /still in your list/, `${kind}: ${screenText}`);
     assert.deepEqual([(await fetchUser(box)).balance, (await fetchUser(box)).reserved], [50_000, 0], kind);
-    // Return to the list by key, because a refused user does not tap the card again.
+    // Return to the list of jobs with a key press, because a user whose print was refused does not tap the
+    // card again.
     await pressKeys(box, "#");
     await waitForScreen(box, /to print.*0\.\d\d/);
   }

@@ -1,5 +1,6 @@
-// Tests setting up a new make of reader on a running box: its card format is learnt from a known card and
-// reused by another reader, and the profile cannot be removed while in use.
+// Tests setting up a new make of card reader on a running box. The box learns the reader's number format from
+// a known card and saves it as a profile. Another reader reuses the profile, which cannot be removed while it
+// is in use.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";

@@ -83,7 +83,10 @@ async function startTestBox(
   return box;
 }
 
-/** Asserts that the box has the release's data. `rows` is 0 if the ledger may be shorter. */
+/**
+ * Asserts that the box has the data that the previous software release wrote. `rows` is the expected number
+ * of ledger rows, or 0 if the ledger may be shorter.
+ */
 async function assertHasData(box: TestBox, { people, ended, rows, head }: ReleasedData): Promise<void> {
   for (const { login, balance } of people)
     assert.equal(

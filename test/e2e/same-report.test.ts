@@ -1,5 +1,5 @@
-// Tests reports in a cluster: three boxes produce byte-identical files, and a finished day is mailed once
-// even if the leading voter dies first.
+// Tests reports in a cluster. Three boxes produce byte-identical report files. The report on a finished day
+// is mailed once, even if the cluster's leader dies before sending it.
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { join } from "node:path";
@@ -93,8 +93,8 @@ test("three boxes make the same files of a report, and mail it once though the o
   assert.equal(server.mails.length, 0, "the day is not over");
   const nextLook = (): Promise<void> => clock.forward(boxes.at(living[0] ?? 0), lookS);
   for (let passed = 0; passed < leftS; passed += lookS) await nextLook();
-  // Wait before the last clock jump. A jump during sending would expire the box's claim, and another box
-  // would send again.
+  // Wait for the mail before the last clock jump. A jump while a box is sending would make its claim on the
+  // report expire, and another box would send the report again.
   for (let waitedS = 0; waitedS < 20 && server.mails.length === 0; waitedS++) await systemClock.sleep(1_000);
   if (server.mails.length === 0) await nextLook();
   const { text } = await server.mail();

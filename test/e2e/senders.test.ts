@@ -298,8 +298,9 @@ const greyPage = {
 const threePages = [greyPage, greyPage, greyPage];
 const pwg = pwgFile(threePages);
 /**
- * Client systems, each with its user name, its query before the job, and its document format. They follow the
- * systems' documentation; none was available to test.
+ * Client operating systems, each with the user name that it sends, the request that it makes before a job,
+ * and its document format. The values come from the systems' documentation; no real system was available to
+ * test.
  */
 const systems = [
   {

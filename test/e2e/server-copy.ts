@@ -58,8 +58,8 @@ export async function writePackage(folder: string, ...options: readonly string[]
 }
 
 /**
- * Runs the script in a copy of this machine, next to the files of `folder/given`. The files that it writes
- * there are in `folder/told` afterwards.
+ * Runs the script in a disposable copy of this machine, in a directory that holds the files of
+ * `folder/given`. The files that the script writes there end up in `folder/told`.
  */
 export async function runOnCopy(folder: string, script: string): Promise<void> {
   await writeFile(join(folder, "given", "script"), script);

@@ -7,8 +7,8 @@ const variable = "QUOIN_TEST_BROWSER";
 const picturesVariable = "QUOIN_TEST_PICTURES";
 
 /**
- * False in a run of all test files, which leaves screenshots and contrast checks to the sweeps because they
- * double the cost of a page.
+ * Whether browser tests take screenshots and check contrast. False when all test files are run, because this
+ * doubles the cost of each page; the sweeps do it instead.
  */
 export const takesPictures = process.env[picturesVariable] !== "none";
 export const withoutPictures: Readonly<Record<string, string>> = { [picturesVariable]: "none" };

@@ -51,7 +51,7 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   assert.equal(printer.paper.length, before + 2, "nothing more comes out of either");
   printer.resume();
 
-  // Refund at once, while the job's rows are only milliseconds old.
+  // Refund at once, while the job's ledger rows are only milliseconds old.
   const last = (await box.client.call("GET /api/v1/jobs", { query: { ended: "true" } })).jobs[0];
   const refund = { params: { job: last?.id } as never, body: { reason: "smudged" } };
   assert.ok((await box.client.call("PUT /api/v1/jobs/{job}/refund", refund)).givenBack > 0);

@@ -66,8 +66,8 @@ const made: { directory?: string; box?: Promise<StoppedBox> } = {};
 after(async () => made.directory && removeDirectory(made.directory));
 
 /**
- * Creates a stopped box on which Amélie got five euros in one run and a sixth in the next, and a backup with
- * all six.
+ * Creates a stopped box with a backup. Amélie got five euros, the box was restarted, and she got one more;
+ * the backup has all six.
  */
 async function makeStopped(): Promise<StoppedBox> {
   const directory = (made.directory = await newDirectory());

@@ -1,5 +1,5 @@
-// Tests trusted computers, whose users need not confirm their jobs: ipptool prints from a trusted address,
-// and CUPS by LPD under the same name from another.
+// Tests trusted computers, whose users need not confirm their jobs. ipptool prints from a trusted IP address.
+// CUPS prints by LPD under the same user name, from an address that is not trusted.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";

@@ -53,8 +53,9 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   await formCluster(boxes, 1);
   await lockCard(boxes);
 
-  // The boxes' first certificates last 365 days and are renewed from day 243. Jump in two steps, because the
-  // observer may see a jump before the voter, which would then sign with the earlier date.
+  // The boxes' first certificates last 365 days and are renewed from day 243. Advance the clock in two jumps,
+  // because the observer may see a jump before the voter does. The voter would then sign the renewed
+  // certificate with the date from before that jump.
   for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
   for (const { name, box } of boxes.all)
     await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);

@@ -1,4 +1,4 @@
-// Fake terminals for API tests. Each one displays and records the keys typed at it.
+// Fake terminals for API tests. Each one displays and records the key presses that it receives.
 import type { Accounting } from "../../daemon/accounting.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
 import type { Terminals } from "../../daemon/features/terminals/terminal-access.ts";

@@ -5,7 +5,10 @@
 // and Samsung follow their MIBs.
 import type { MibValue } from "./snmp-agent.ts";
 
-/** Page counts by kind. A3 pages are counted only in their own kinds; `print` is sides printed in black. */
+/**
+ * A copier's page counts, by kind of page. A3 pages have their own kinds and are not included in the others.
+ * `print` is the number of sides printed in black.
+ */
 export type CopierCounts = Readonly<
   Record<
     "copy" | "copy-color" | "copy-a3" | "copy-color-a3" | "scan" | "fax" | "fax-in" | "print" | "print-a3",

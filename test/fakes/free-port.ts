@@ -4,15 +4,15 @@ import { createServer, type ListenOptions, type Server } from "node:net";
 import { type Random, systemRandom } from "../../daemon/runtime/random.ts";
 
 /**
- * The range lies below the kernel's ephemeral ports, so that no outgoing connection takes a port while its
- * program restarts.
+ * Start of the port range. The range lies below the kernel's ephemeral ports, so that no outgoing connection
+ * can take a test program's port while that program restarts.
  */
 const first = 10_000;
 const count = 20_000;
 
 /**
- * Returns a port that stays reserved against other tests until this process exits, because its program may
- * start listening much later.
+ * Returns a free port. The port stays reserved against other tests until this process exits, because the
+ * program that uses it may start listening much later.
  */
 export async function freePort(random: Random = systemRandom): Promise<number> {
   for (;;) {

@@ -1,6 +1,6 @@
-// Imitates how Debian's ipp-usb exposes a USB printer (ipp-usb(8), device.go): plain HTTP on a loopback port,
-// announced on loopback under a host name that resolves to the machine's network address. Like some USB
-// printers, this one answers only to the host name localhost.
+// Imitates how Debian's ipp-usb exposes a USB printer (ipp-usb(8), device.go). It serves plain HTTP on a
+// loopback port. It announces the printer on loopback, under a host name that resolves to the machine's
+// network address. Like some USB printers, this one answers only requests for the host name localhost.
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";

@@ -1,9 +1,9 @@
-// Simulated MDB-USB adapter of Qibixx, with a card reader on its bus, or on the bus of a vending machine. It
-// keeps its state while the box's program restarts. No real adapter was compared with it. Sources:
+// Simulates Qibixx's MDB-USB adapter, connected either to a card reader or to a vending machine. The adapter
+// keeps its state while the box's program restarts. It was not compared with a real adapter. Sources:
 // docs.qibixx.com ("Cashless Master", "Vending Sessions Examples", "Accept a Vend Request from VMC in Always
 // Idle") and Qibixx's sample script for the cashless master; the error lists of the clients py_mdb_terminal
 // and avena_commons; Breeze Software, "MDB Modes and States"; MDB 4.2, 7.4.7, as quoted in a reader's
-// firmware: a reset between the approval and the end of a sale counts as its success.
+// firmware: if a reset comes between the approval and the end of a sale, the sale counts as successful.
 import { type PluggedMachine, plugInDevice } from "./cash-machine.ts";
 
 const formatAmount = (cents: number): string => (cents / 100).toFixed(2);
@@ -66,8 +66,8 @@ export const readers = {
 type MasterState = "OFF" | "RESET" | "INIT" | "IDLE" | "CREDIT" | "VEND" | "RESULT";
 
 /**
- * The adapter as cashless master, with a card reader. The card is debited on approval, and only `D,END,-1`
- * refunds it.
+ * The MDB adapter in its cashless master mode, in which it drives a bank card reader. The card is debited on
+ * approval, and only the command `D,END,-1` refunds it.
  */
 export class CardOnReader extends MdbAdapter {
   /** The card's balance, in cents. */
@@ -187,7 +187,10 @@ export class CardOnReader extends MdbAdapter {
 type SlaveState = "OFF" | "INACTIVE" | "DISABLED" | "ENABLED" | "IDLE" | "VEND" | "DISPENSING";
 export type VendOutcome = "success" | "failure" | "cancel" | "reset";
 
-/** The adapter as the cashless reader of a vending machine. */
+/**
+ * The MDB adapter in the mode in which it acts as a vending machine's card reader, together with that
+ * machine.
+ */
 export class VendingMachine extends MdbAdapter {
   /** Credit that the machine shows, in cents. */
   credit = 0;

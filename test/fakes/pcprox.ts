@@ -53,8 +53,8 @@ export class PcProx {
   }
 
   /**
-   * Handles an eight-byte SET_REPORT. The report that follows the selection of a configuration page writes
-   * that page.
+   * Handles an eight-byte SET_REPORT. If the previous report selected a configuration page, this report is
+   * written to that page.
    */
   setFeature(report: Uint8Array): void {
     if (this.stalls || report.length !== 8) throw new Error("ioctl (SFEATURE): Broken pipe");

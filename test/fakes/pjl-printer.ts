@@ -1,6 +1,6 @@
-// A fake PJL printer on a raw TCP port. Like most printers it serves one connection at a time; it logs what
-// it really printed and can simulate faults. Each JOB and EOJ resets its page numbers (HP, PJL Technical
-// Reference Manual, "USTATUS"), and a PIN-locked job is stored, not printed.
+// A fake PJL printer on a raw TCP port. Like most printers, it serves one connection at a time. It logs what
+// it really printed, and can simulate faults. Each JOB or EOJ command resets the page numbers that it reports
+// (HP, PJL Technical Reference Manual, "USTATUS"). A PIN-locked job is stored, not printed.
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { config, variables } from "./pjl-printer-info.ts";
@@ -111,7 +111,7 @@ class SimulatedPjlPrinter implements PjlPrinter {
     this.port = (server.address() as AddressInfo).port;
   }
 
-  /** Queues a connection; only the first in the queue is read. */
+  /** Queues a new connection. The printer reads only from the oldest connection in the queue. */
   #acceptConnection(socket: Socket): void {
     socket.on("error", () => undefined);
     socket.pause();

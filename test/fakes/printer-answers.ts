@@ -50,9 +50,9 @@ export interface FakePrinterOptions {
   readonly ready?: readonly [string, ...string[]];
   readonly mostCopies?: number;
   /**
-   * Values of `urf-supported`. Recorded Brother, Canon, Epson and HP inkjets report `CP1` here but 1 to 99 in
-   * `copies-supported`. Without a higher `CP`, a raster prints once whatever the ticket says
-   * (michaelrsweet/pappl 117, attah/ppm2pwg 30).
+   * Values of `urf-supported`, whose `CP` value is the maximum number of copies of a raster. Recorded
+   * Brother, Canon, Epson and HP inkjets report `CP1` here, but 1 to 99 in `copies-supported`. With `CP1`, a
+   * raster prints once however many copies the job requests (michaelrsweet/pappl 117, attah/ppm2pwg 30).
    */
   readonly urf?: readonly [string, ...string[]];
   /**
@@ -80,8 +80,8 @@ export interface FakePrinterOptions {
   /** Supply (`marker-*`) attributes to report instead of the default ones. */
   readonly supplies?: readonly Attribute[];
   /**
-   * The only IPP version that the printer supports. It answers other versions with `toOthers`: an error
-   * status, or an empty success.
+   * The only IPP version that the printer supports. `toOthers` says how it answers requests in other
+   * versions: with an error status, or with an empty success.
    */
   readonly speaks?: readonly [major: number, minor: number];
   readonly toOthers?: number;

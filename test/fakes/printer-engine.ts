@@ -53,18 +53,20 @@ export interface FakeJob {
  */
 export interface Quirks {
   /**
-   * Content of the job's counter: the `total`, one `copy` only, `sheets` instead of impressions, or `none` at
-   * all.
+   * What the printer reports as a job's page count: the `total`, the pages of one `copy` only, `sheets`
+   * instead of printed sides, or `none` at all.
    */
   counts?: "total" | "copy" | "sheets" | "none";
   countsBlankBacks?: boolean;
   /** Reports 0 once the job has ended. */
   zeroAtEnd?: boolean;
-  /** Reports this many more than were printed. */
+  /** The printer reports this many more pages than it printed. */
   overcount?: number;
   /** The counter lags by this many ms, even after the job has ended. */
   lagMs?: number;
-  /** Reports this many more while printing than at the end. */
+  /**
+   * While printing, the printer reports this many more pages than it does at the end, so its count goes down.
+   */
   goesBack?: number;
   /**
    * Attribute in which a jam is reported: the job's state, the job's reasons, only the printer's state, or

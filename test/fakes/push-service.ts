@@ -27,7 +27,7 @@ interface Registration {
 /** Host name of the push service in Debian's Chromium. */
 export const pushHost = "jmt17.google.com";
 
-/** Message tags and protocol version of the browser's connection. */
+/** Message tags and protocol version used on the browser's connection to the push service. */
 const heartbeatPing = 0;
 const heartbeatAck = 1;
 const loginRequest = 2;

@@ -1,5 +1,5 @@
-// Runs a real OpenLDAP server with a school's users: three realms, nested groups, one reader account with a
-// size limit and one without.
+// Runs a real OpenLDAP server with a school's users, in three separate directory trees ("realms") with nested
+// groups. One account for reading the directory has a limit on search results, and another has none.
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";

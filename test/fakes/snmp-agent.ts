@@ -75,8 +75,8 @@ export interface SnmpAgent {
   /** Replaces the simulated printer's state. */
   play(printer: FakePrinterMib): Promise<void>;
   /**
-   * Simulates a power cycle: the boot count rises and the uptime restarts. `users` may read from then on, in
-   * addition to the first of the previous users.
+   * Simulates a power cycle: the SNMP boot count rises and the uptime restarts. From then on, read access is
+   * granted to the SNMPv3 `users` and to the first of the previous users.
    */
   restart(users?: Parameters<typeof toUserLines>[0]): Promise<void>;
   close(): Promise<void>;

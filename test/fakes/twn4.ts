@@ -33,8 +33,8 @@ function crcOf(hex: string): string {
 
 export class Twn4 {
   /**
-   * Protocol mode. `silent` never responds, like a reader in binary mode that is sent text, or firmware that
-   * only writes lines.
+   * The reader's protocol mode. In `silent` mode it never responds. That simulates a reader in binary mode
+   * that receives text commands, or firmware that only sends a line of text per card.
    */
   mode: "ascii" | "ascii-crc" | "silent" = "ascii";
   version = "TWN4/B1.06/CCF4.51/PRS1.04/P";

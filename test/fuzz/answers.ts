@@ -106,7 +106,7 @@ function snmpValue(chance: Chance): Uint8Array {
   return berElement(tag, tag === 5 || tag === 0x82 ? [] : chance.bytes(chance.below(tag === 4 ? 60 : 6)));
 }
 
-/** Generates a response for the row that follows each of the requested `oids`. */
+/** Generates an SNMP response with the value that follows each of the requested `oids` in the MIB. */
 export function snmpAnswer(id: Uint8Array, oids: readonly Uint8Array[], chance: Chance): Uint8Array {
   const bindings = oids.map((oid) =>
     berElement(0x30, berElement(6, oid, [1 + chance.below(3)]), snmpValue(chance)),
@@ -222,7 +222,8 @@ const dnsSd: Protocol = {
   read(bytes) {
     announcements = undefined;
     wire.emit("message", Buffer.from(bytes), { address: "192.0.2.20" });
-    // Also query the missing records, because that encodes the names that were received.
+    // Also build the queries for the missing DNS records, because that tests encoding the names that were
+    // received.
     if (announcements !== undefined)
       line.query({ questions: [...(announcements as Announcements).missing()] });
     return (announcements as Announcements | undefined)?.printers();
@@ -231,7 +232,10 @@ const dnsSd: Protocol = {
 
 const protocols = { ipp, snmp, "dns-sd": dnsSd } as const satisfies Readonly<Record<string, Protocol>>;
 
-/** Size limit of one printer's record in the store. The parser must truncate its result to less. */
+/**
+ * Size limit of one printer's record in the store. Whatever a printer sends, the parsed result must be
+ * truncated to stay below this limit.
+ */
 const maxResultBytes = 64 * 1024;
 
 export const fuzzPrinterAnswer =

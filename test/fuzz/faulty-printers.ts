@@ -20,8 +20,8 @@ export interface FuzzedAnswerCounts {
 }
 
 /**
- * Loopback addresses, each with its own agent. Several are needed, because a box avoids an agent for minutes
- * after a malformed response.
+ * Loopback addresses, each with its own SNMP agent. Several are needed, because after a malformed response a
+ * box avoids that agent for minutes.
  */
 const hosts = Array.from({ length: 8 }, (_, i) => `127.0.77.${i + 1}`);
 
@@ -51,7 +51,8 @@ export async function runFaultyPrinters(
     ),
   );
   const probes = hosts.map(async (host, i) => {
-    // Change the URI each time, so that the box discards what it learned and queries again.
+    // Change the printer's URI each time, so that the box discards what it learned about the printer and
+    // queries it again.
     for (let n = 0; !stop.asked; n++)
       await box.setPrinter(`liar-${i}`, `ipp://${host}:${port}/ipp/print/${n}`);
   });
@@ -64,7 +65,10 @@ export async function runFaultyPrinters(
   return lies;
 }
 
-/** Sends a few hundred fuzzed announcements per second on each of this machine's networks, and no further. */
+/**
+ * Sends a few hundred fuzzed DNS-SD announcements per second on each of this machine's networks. They do not
+ * travel beyond those networks.
+ */
 async function announce(
   seed: number,
   lies: FuzzedAnswerCounts,

@@ -17,8 +17,8 @@ export interface GoodClient {
 const last = boolean("last-document", true);
 
 /**
- * Until `stop.asked` is set, keeps printing (in one request and in two), listing and canceling jobs from its
- * own address.
+ * Keeps printing, listing and canceling jobs from its own IP address until `stop.asked` is set. It prints
+ * both in one IPP request and in two.
  */
 export async function printMeanwhile(
   port: number,

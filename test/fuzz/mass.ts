@@ -39,8 +39,8 @@ export const kinds = {
 export type Kind = keyof typeof kinds;
 
 /**
- * Kinds that get a tenth of the inputs, because printers' responses are long and each I/O module response
- * needs connections.
+ * Kinds of fuzz input that are slow, and so run only a tenth as often. Printers' responses are long, and each
+ * I/O module response needs network connections.
  */
 const slowKinds: readonly Kind[] = [
   "answers by IPP",
@@ -54,8 +54,8 @@ export const countOf = (kind: Kind, count: number): number =>
   slowKinds.includes(kind) ? Math.ceil(count / 10) : count;
 
 /**
- * Groups of kinds that can be run separately. Payment devices and providers have their own group, because one
- * wrong bit there could be money.
+ * Groups of fuzz input kinds; each group can be run separately. Payment devices and providers have their own
+ * group, because one wrong bit there could cost money.
  */
 export const parts = {
   requests: ["requests"],
@@ -93,7 +93,7 @@ export async function runMass(
     }
     if (counts.inputs % pause !== 0) continue;
     progress(counts);
-    // Yield, so that work that an input deferred runs before the next input.
+    // Yield to the event loop, so that any work that this input deferred runs before the next input.
     await systemClock.sleep(0);
   }
   return counts;

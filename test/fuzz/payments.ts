@@ -43,7 +43,10 @@ function parseEventFrame(frame: Uint8Array, check: ChecksumKind) {
   return data && parseEventReply(data);
 }
 
-/** Fuzzes coin events. The box trusts only two identical responses, so each is corrupted separately. */
+/**
+ * Fuzzes a coin acceptor's reports of inserted coins. The box trusts a report only if it reads the same one
+ * twice, so the two responses are corrupted independently.
+ */
 export function fuzzCoinEvents(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
   const check = chance.pick(["sum", "crc"] as const);
@@ -105,8 +108,8 @@ export function fuzzMdbLines(seed: number, index: number): boolean {
 }
 
 /**
- * Fuzzes a hopper's coin type and lifetime count, which determine the amount booked as paid out. The box
- * trusts only two identical responses.
+ * Fuzzes a coin hopper's reports of its coin type and lifetime coin count, which determine the amount booked
+ * as paid out. The box trusts a report only if it reads the same one twice.
  */
 export function fuzzHopperAnswers(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);
@@ -159,7 +162,11 @@ export function fuzzNotifications(seed: number, index: number): boolean {
   const [provider, notify] = chance.pick([[stripe, stripeEvent] as const, [payzen, payzenForm] as const]);
   const [signature, body] = notify(`QN${String(index).padStart(26, "0")}`, 1 + chance.below(9_999));
   const hear = (given: string, text: string) =>
-    provider.parseNotification({ now: () => now }, { endpoint, password }, { query: "", signature: given, body: text });
+    provider.parseNotification(
+      { now: () => now },
+      { endpoint, password },
+      { query: "", signature: given, body: text },
+    );
   const change = (text: string): string => Buffer.from(mutateBytes(Buffer.from(text), chance, 2)).toString();
   const result = hear(change(signature), change(body));
   if (typeof result === "string") return false;

@@ -1,8 +1,8 @@
 // npm run fuzz -- [PART…] [--count N] [--seed S]. Feeds the parsers N mutated IPP requests, N messages for
 // each payment device, provider and card reader, and N/10 responses of I/O modules and printers. One request
-// in fifty also goes over a socket to a real box, which faulty printers surround while a well-behaved client
-// prints. Prints the counts; on any failure, exits 1 and says how to reproduce it. Parts: requests, printers,
-// money, box.
+// in fifty also goes over a socket to a real box. Meanwhile faulty printers answer that box, and a
+// well-behaved client prints to it. Prints the counts; on any failure, exits 1 and says how to reproduce it.
+// Parts: requests, printers, money, box.
 import { fork, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -53,8 +53,8 @@ if (
 }
 
 /**
- * Flag of a run inside a private network, which keeps the box's and the fuzzer's announcements on this
- * machine.
+ * Command-line flag that says the fuzzer is running inside a private network. That network keeps the box's
+ * and the fuzzer's DNS-SD announcements on this machine.
  */
 const confined = "--confined";
 if (!process.argv.includes(confined)) {

@@ -17,7 +17,9 @@ const listShot = (name: string, at: string, key: Key, row: string | RegExp): Sho
   },
 });
 
-/** Defines a screenshot of a record opened next to its list. */
+/**
+ * Defines a screenshot of a detail view, such as one user's, opened next to the list that it was chosen from.
+ */
 const recordShot = (name: string, at: string, see: Shot["see"]): Shot => ({
   name,
   as: "administrator",
@@ -28,7 +30,10 @@ const recordShot = (name: string, at: string, see: Shot["see"]): Shot => ({
   },
 });
 
-/** Takes a backup of the box and uploads it for restoring, once, so that both languages show the same one. */
+/**
+ * Takes a backup of the box and uploads it for restoring. This is done only once, so that the French and
+ * English screenshots show the same backup.
+ */
 async function uploadBackup({ box }: School): Promise<void> {
   const token = await readFile(join(box.data, "secrets", "api-token"), "utf8");
   const headers = { authorization: `Bearer ${token.trim()}` };

@@ -58,8 +58,8 @@ export async function openSchool(t: CleanupContext): Promise<School> {
     args: ["--https", "127.0.0.1:0", "--ipps", "127.0.0.1:0"],
   });
   t.after(() => box.kill());
-  // The English administrator is a user without a language preference, because the secretary's preference is
-  // French on every device.
+  // The English screenshots use an administrator without a language preference. The school secretary cannot
+  // be used, because that account's preference makes the pages French on every device.
   await box.client.call("PATCH /api/v1/users/{login}", {
     params: { login: administratorLogins.en },
     body: { roles: ["administrator"] },
@@ -76,8 +76,8 @@ export async function openSchool(t: CleanupContext): Promise<School> {
 }
 
 /**
- * Generates the school's history. It ends yesterday and, at any time of day, fits into the lists that show
- * the last thirty days.
+ * Generates the demo school's printing history. The history ends yesterday. Whatever the time of day, all of
+ * it falls within the last thirty days, which is the period that the pages show.
  */
 async function generateHistory(data: string, paper: string): Promise<void> {
   const now = dateOf(systemClock.now()).setHours(0, 0, 0, 0);
@@ -100,8 +100,8 @@ async function generateHistory(data: string, paper: string): Promise<void> {
 }
 
 /**
- * Returns a function that simulates printer problems through a bound screen, as the demo's simulation bar
- * does.
+ * Returns a function that simulates printer problems. Like the demo's simulation bar, it sends its requests
+ * as a screen that is bound to a terminal.
  */
 async function createTroubleControl({ client, ready }: BoxProcess): Promise<School["setPrinterTrouble"]> {
   const { token } = await client.call("POST /api/v1/terminals/{terminal}/screens", {

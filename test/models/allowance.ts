@@ -1,6 +1,7 @@
-// Model of the allowance protocol: three monotonic counters for one box and one account of three units. Links
-// are cut, and messages are lost, delayed, duplicated and reordered. Invariant: the account is never
-// overspent, whatever the box believes about its link.
+// Model of the protocol that lends a user's credit to a box for offline use (an allowance). It has one box,
+// one account with three units of credit, and three counters that only grow. Links are cut, and messages are
+// lost, delayed, duplicated and reordered. Invariant: the account is never overspent, whether or not the box
+// believes that it is connected.
 import type { Model } from "./explore.ts";
 
 interface State {
@@ -13,13 +14,16 @@ interface State {
   readonly knownSpent: number;
   readonly knownReturned: number;
   /**
-   * The box's counters, fsynced before it prints or responds. `seen` is the allowance total that it last saw,
-   * which may be stale.
+   * The box's counters, which it fsyncs before it prints or responds. `seen` is the total credit lent to the
+   * box as the box last saw it, which may be out of date.
    */
   readonly spent: number;
   readonly returned: number;
   readonly seen: number;
-  /** Messages in flight: allowance totals to the box (`feed`), and its reports to the cluster. */
+  /**
+   * Messages in flight. `feed` carries the total credit lent from the cluster to the box; the box's reports
+   * travel the other way.
+   */
   readonly feed: readonly number[];
   readonly reports: readonly (readonly [spent: number, returned: number])[];
   readonly spentElsewhere: number;
@@ -100,8 +104,8 @@ function* box(state: State, weakness: Weakness | undefined): Generator<readonly 
   if (!linked) yield ["the link heals", { ...state, linked: true }];
   const given =
     weakness === "what was returned is believed to the projection" ? state.knownReturned : returned;
-  // The box may spend even while it is linked, so that safety does not depend on it knowing the state of its
-  // link.
+  // The box may spend its lent credit even while it is connected, so that safety does not depend on the box
+  // knowing whether it is connected.
   if (seen - spent - given > 0) {
     yield ["the box spends a unit", { ...state, spent: spent + 1 }];
     yield ["the box returns a unit", { ...state, returned: returned + 1 }];

@@ -1,6 +1,6 @@
-// Model of booking a box's journal. Messages are lost, delayed and duplicated, the box crashes or its disk is
-// copied, and the cluster is restored from a backup. Invariant: every entry is booked once and in order, or
-// the box is quarantined and an operator is told.
+// Model of how the cluster books the journal that a box wrote while cut off. Messages are lost, delayed and
+// duplicated, the box crashes or its disk is copied, and the cluster is restored from a backup. Invariant:
+// every journal entry is booked once and in order, or else the box is quarantined and an operator is told.
 import type { Model } from "./explore.ts";
 
 interface Entry {
@@ -13,7 +13,7 @@ interface Entry {
 interface Cluster {
   readonly drained: number;
   readonly head: string;
-  /** Entries that are booked or in suspense, in commit order. */
+  /** Journal entries that the cluster has booked, or has put in suspense for review, in commit order. */
   readonly booked: readonly Entry[];
 }
 
@@ -21,9 +21,9 @@ interface Box {
   readonly journal: readonly Entry[];
   /** Position before which the journal's entries have been trimmed. */
   readonly kept: number;
-  /** Last entry that the box believes to be booked; lost in a crash. */
+  /** The last journal entry that the box believes the cluster has booked. The box forgets this in a crash. */
   readonly believes: number;
-  /** The head of the chain, as the cluster last reported it. */
+  /** The id of the last booked journal entry (the head of the chain), as the cluster last reported it. */
   readonly head: string;
 }
 
@@ -47,8 +47,8 @@ export type Weakness =
 const empty: Cluster = { drained: 0, head: "", booked: [] };
 
 /**
- * Builds the model. `entries` is the number that each machine writes; three give thirty times as many states
- * as two.
+ * Builds the model. `entries` is the number of journal entries that each machine writes. Three entries give
+ * thirty times as many states as two.
  */
 export const drainModel = (entries: number, weakness?: Weakness): Model<State> => ({
   start: {
@@ -122,8 +122,8 @@ function* boxMoves(
 }
 
 /**
- * The box receives the cluster's response. It compares the chain head, because a different entry may have
- * been booked under its sequence number.
+ * The box receives the cluster's response. The box checks the id of the last booked journal entry, because
+ * the cluster may have booked a different entry under the same sequence number.
  */
 function receiveResponse(state: State, name: "box" | "copy", weakness: Weakness | undefined): State {
   const box = state[name] as Box;
@@ -143,8 +143,9 @@ function* wireMoves(state: State, weakness: Weakness | undefined): Generator<rea
 }
 
 /**
- * The cluster books an entry in one transaction, conditional on the key that holds the sequence and head.
- * Entries of an ended epoch, which go to suspense, count the same.
+ * The cluster books a journal entry in one transaction. The transaction succeeds only if the stored sequence
+ * number and id of the last booked entry are unchanged. Entries from an epoch that has ended go to suspense,
+ * but are treated like booked entries here.
  */
 function bookEntry(state: State, entry: Entry, weakness: Weakness | undefined): State | undefined {
   const { cluster } = state;
@@ -159,8 +160,8 @@ function bookEntry(state: State, entry: Entry, weakness: Weakness | undefined): 
 }
 
 /**
- * Handles an entry whose sequence number is not the next one: quarantines the box if a different entry is
- * booked under that number.
+ * Handles a journal entry whose sequence number is not the next one expected. Quarantines the box if a
+ * different entry is already booked under that number.
  */
 function handleOutOfSequence(state: State, { id, sequence }: Entry): State | undefined {
   const other = state.cluster.booked[sequence - 1];

@@ -1,25 +1,30 @@
-// Model of handing a job's document from its spool box to one of two other boxes that may release it, with
-// cut links, crashes and one box declared dead. Invariant: a job released once prints once, and every print
-// is charged or in suspense. Box c may hold a second copy, which it prints only if the spool box does not
-// answer (it asks the executor first) or if c is cut off. The job may then have printed elsewhere too, so
-// only a person may request this, each print is charged separately, and no print undoes another.
+// Model of handing a job's document from the box that stores it (the spool box) to one of two other boxes
+// that may release the job. Links are cut, boxes crash, and one box is declared dead. Invariant: a job
+// released once prints once, and every print is charged or put in suspense. Box c may hold a second copy of
+// the document. It prints that copy in only two cases: the spool box does not answer (c then asks the command
+// executor first), or c itself is cut off. The job may then have printed elsewhere too. So only a person may
+// request such a print, each print is charged separately, and no print undoes another.
 import type { Model } from "./explore.ts";
 
 type OtherBox = "b" | "c";
 
 interface OtherBoxState {
-  /** Number of the attempt that this box has reserved and not yet resolved; 0 if none. */
+  /**
+   * Number of the print attempt for which this box has a reservation that is not yet settled or voided; 0 if
+   * none.
+   */
   readonly wants: number;
   readonly hasBytes: boolean;
   /**
-   * Progress of the print: a SENDING record is fsynced, then the paper is out, then the result is reported.
+   * Progress of the print, in order. "sending": a SENDING record is fsynced. "printed": the paper is out.
+   * "told": the result is reported.
    */
   readonly stage: "before" | "sending" | "printed" | "told";
   readonly linked: boolean;
   readonly dead: boolean;
   /**
-   * State of the second copy: whether the job was still held when the link was cut, and (`alone`) what the
-   * box has printed since.
+   * State of the box that holds the document's second copy. `waited` says whether the job was still held when
+   * the box was cut off, and `alone` what the box has printed since.
    */
   readonly waited: boolean;
   readonly alone: LonePrint;
@@ -28,15 +33,18 @@ interface OtherBoxState {
 type LonePrint = "nothing" | "printed" | "drained";
 
 interface State {
-  /** The replicated state starts here: the current attempt, its reservation and the resolutions. */
+  /**
+   * The fields of the cluster's replicated state start here: the current print attempt, its reservation, and
+   * how each attempt ended.
+   */
   readonly attempt: number;
   readonly reserved: { readonly by: OtherBox | "spool"; readonly attempt: number } | null;
   /** Resolution of each attempt, starting with attempt 1. */
   readonly resolved: readonly ("settled" | "voided" | null)[];
   readonly ended: boolean;
   /**
-   * The spool box's state: the hand-over that it fsynced, its last view of the replicated state, and what it
-   * printed while cut off.
+   * State of the box that stores the document: the hand-over to another box that it has fsynced, its last
+   * view of the replicated state, and what it printed while cut off.
    */
   readonly handed: { readonly to: OtherBox; readonly attempt: number } | null;
   readonly seen: { readonly resolved: readonly ("settled" | "voided" | null)[]; readonly ended: boolean };
@@ -48,7 +56,10 @@ interface State {
   readonly crashes: number;
   readonly deaths: number;
   readonly prints: number;
-  /** Number of prints from the second copy that the spool box did not confirm. */
+  /**
+   * Number of prints made from the document's second copy without confirmation from the box that stores the
+   * original.
+   */
   readonly blind: number;
   readonly charged: number;
   readonly suspense: number;
@@ -118,7 +129,9 @@ const resolveAttempt = (
   how: "settled" | "voided",
 ): State["resolved"] => Object.assign([...resolved], { [attempt - 1]: how });
 
-/** Tells whether the document is free to hand over, as far as the spool box knows. */
+/**
+ * Tells whether the box that stores the document may hand it to another box, as far as the storing box knows.
+ */
 const isFree = ({ handed, seen }: State): boolean =>
   handed === null || (seen.resolved[handed.attempt - 1] ?? null) !== null;
 
@@ -145,8 +158,8 @@ function* spoolBox(state: State, options: ModelOptions): Generator<readonly [str
 }
 
 /**
- * Books the spool box's offline print. If a second copy is being printed elsewhere, the job stays open for
- * that box to end.
+ * Books a print that the box storing the document made while cut off. If another box is printing the
+ * document's second copy, the job stays open until that other box ends it.
  */
 function bookOfflinePrint(state: State, { weakness, copied = false }: ModelOptions): State {
   const { reserved } = state;
@@ -158,8 +171,8 @@ function bookOfflinePrint(state: State, { weakness, copied = false }: ModelOptio
 }
 
 /**
- * Steps that print from the second copy, because the spool box does not answer or has already printed, or
- * because no box answers.
+ * Steps in which a box prints from its second copy of the document. It does so when the box that stores the
+ * original does not answer or has already printed, or when no other box answers.
  */
 function* copyMoves(state: State, options: ModelOptions): Generator<readonly [string, State]> {
   const { c, linked, alone, blind, cuts } = state;

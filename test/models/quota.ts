@@ -1,6 +1,7 @@
-// Model of quotas: each print counts against three accounts at once, one box may be cut off, and a period may
-// end meanwhile. Invariants: no account gives more than its limit per period, and the three always agree. A
-// second model covers own money and granted credit.
+// Model of quotas. Each print counts against three quotas at once: the user's, the department's and the
+// activity's. One box may be cut off, and a quota period may end meanwhile. Invariants: no quota allows more
+// than its limit per period, and the three quotas always agree. A second model covers own money and granted
+// credit.
 import type { Model } from "./explore.ts";
 
 /** Page counts of the user, their department and the activity. */
@@ -14,7 +15,7 @@ interface State {
   readonly spent: readonly [PageCounts, PageCounts];
   /** Number of prints that count in each period. */
   readonly prints: readonly [number, number];
-  /** Progress of a print whose three debits are made one by one instead of atomically. */
+  /** Progress of a print that debits its three quotas one by one instead of atomically. */
   readonly half: number;
   readonly period: 0 | 1;
   readonly linked: boolean;
@@ -113,7 +114,7 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
       },
     ];
   if (period === 0) {
-    // Lent pages keep counting in the period that they were taken from.
+    // Pages lent to the cut-off box keep counting in the quota period that they were taken from.
     const free =
       weakness === "a new period takes back what is lent"
         ? { left: withPeriod(left, 1, plus(left[1], plus(lent[0], spent[0], -1))) }
@@ -123,8 +124,8 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
 }
 
 /**
- * The box's steps: it spends lent pages, even after their period has ended, and reports that once it is
- * linked.
+ * The box's steps in the model. It spends the pages lent to it, even after their quota period has ended, and
+ * reports what it spent once it is reconnected.
  */
 function* boxMoves(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   const { lent, spent, prints, linked, cuts, period, left } = state;
@@ -161,8 +162,8 @@ function* boxMoves(state: State, weakness: Weakness | undefined): Generator<read
 }
 
 /**
- * Model of own and granted money: granted credit is spent first, and a refund returns to its source, where it
- * lapses if the grant has ended.
+ * Model of a user's own money and granted credit. Granted credit is spent first. A refund returns each amount
+ * to the kind of credit that it came from; refunded granted credit is lost if the grant has ended.
  */
 export const pocketsModel = (weakness?: "a refund is one's own money"): Model<Pockets> => ({
   start: { own: 2, granted: 2, taken: [0, 0], ended: false, refunds: 0 },

@@ -1,5 +1,5 @@
-// Finds breaking changes between two interfaces: anything that a client of the former one can no longer use,
-// or must now supply.
+// Finds breaking changes between two versions of Quoin's public interface: anything that a client of the
+// older version can no longer use, or must now supply.
 import { isDeepStrictEqual } from "node:util";
 import type { Content, Method, Operation, Parameter, Schema } from "../../daemon/http/openapi-document.ts";
 import type { Interface } from "./interface.ts";

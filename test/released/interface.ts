@@ -18,8 +18,8 @@ export interface Interface {
 
 export async function currentInterface(): Promise<Interface> {
   const { paths, components } = buildOpenApiDocument(contract, "");
-  // Drop `required`: the schema lists every section there, although an omitted section just gets its
-  // defaults.
+  // Drop the schema's top-level `required`. It lists every section of the settings, although an omitted
+  // section just gets its defaults.
   const { required: _sections, ...settings } = z.toJSONSchema(configSchema, {
     io: "input",
     unrepresentable: "any",
@@ -50,7 +50,10 @@ const withoutText = (whole: Interface): Interface =>
     JSON.stringify(whole, (name, value) => (textKeys.has(name) && !isSchema(value) ? undefined : value)),
   );
 
-/** Tells a field that is merely named like a text key (it holds a schema) from real descriptive text. */
+/**
+ * Tells whether a value is a JSON schema. This distinguishes a real API field that happens to be named, say,
+ * "description" from a schema's descriptive text.
+ */
 const isSchema = (value: unknown): boolean =>
   typeof value === "object" && value !== null && ("type" in value || "$ref" in value || "anyOf" in value);
 

@@ -135,8 +135,8 @@ test("a true history passes", () => {
 });
 
 /**
- * Audits a run in which box 2 deducts 5.00 while box 1 charges a print to its allowance; `shownAt` shows that
- * charge before it is booked.
+ * Audits a sample run in which box 2 deducts 5.00 from a user while box 1 pays for a print from the credit
+ * lent to it. `shownAt` names the box that already shows the print's charge before that charge is booked.
  */
 function auditUnbookedCharge(shownAt: string): string[] {
   const sample = new SampleRun();

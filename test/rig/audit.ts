@@ -1,5 +1,6 @@
-// Audits the healed boxes against the recorded requests and the printed paper, using its own sums instead of
-// the product's. Each violation states what was expected and what was found.
+// Audits the boxes after all faults have been repaired, comparing them with the recorded requests and the
+// printed paper. It computes its own sums instead of trusting the product's. Each violation states what was
+// expected and what was found.
 import { isMoneyRow, type Leg, type MoneyRow, type Row } from "../../daemon/domain/ledger.ts";
 import { type BoxFacts, rowsOf, type SiteFacts } from "./final-state.ts";
 import type { History, Movement } from "./history.ts";
@@ -61,8 +62,8 @@ function firstDifference(a: string, b: string): string {
 }
 
 /**
- * Checks that each row sums to zero per currency, and that each account's rows are consecutive, with correct
- * running balances that are never negative.
+ * Checks that the amounts in each ledger row sum to zero per currency. Also checks that each account's rows
+ * are numbered consecutively, with correct running balances that are never negative.
  */
 function* sumViolations(box: BoxFacts): Generator<string> {
   const places = new Map<string, { n: number; balance: number; login: string }>();
@@ -108,7 +109,10 @@ function* follows(
   if ((leg.balance ?? 0) < 0) yield `${where} should leave nothing below 0; it leaves ${leg.balance}`;
 }
 
-/** Comparison of the acknowledged manual movements of money with the ledger. */
+/**
+ * Result of comparing the ledger with the manual money movements (such as top-ups) that the boxes
+ * acknowledged.
+ */
 export interface MoneyAudit {
   readonly acknowledged: number;
   readonly lost: number;
@@ -137,8 +141,8 @@ function reasonsIn(rows: readonly Row[]): Map<string, MoneyRow[]> {
 }
 
 /**
- * Checks that each acknowledged movement is in the ledger exactly once and as reported, each refused one
- * never, and each unknown one at most once.
+ * Checks money movements against the ledger. An acknowledged movement must appear exactly once and as it was
+ * reported. A refused one must not appear, and one with an unknown outcome may appear at most once.
  */
 function* movementViolations(movements: readonly Movement[], rows: readonly Row[]): Generator<string> {
   const byReason = reasonsIn(rows);

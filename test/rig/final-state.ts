@@ -56,7 +56,8 @@ export async function waitForFinalState(site: Site): Promise<SiteFacts> {
   for (let before = ""; ; ) {
     const boxes = await Promise.all(site.stations.map((_, i) => readCreditsAndJobs(site, i)));
     const isLate = systemClock.monotonic() > end;
-    // Read the ledgers only once everything else is quiet, because they are large after a long run.
+    // Read the ledgers only once no job is printing and nothing is reserved, because ledgers are large after
+    // a long run.
     if (isLate || boxes.every(isQuiet)) {
       const dumps = await Promise.all(site.stations.map((_, i) => readLedgerDump(site, i)));
       const now = JSON.stringify([
@@ -112,7 +113,7 @@ const readVerification = async (site: Site, i: number): Promise<BoxFacts["verifi
 
 const maxPageSize = 1_000;
 
-/** Reads all pages of a list, keeping only the named fields of each entry. */
+/** Reads all pages of a paginated API list, keeping only the named fields of each item. */
 async function readWholeList<T>(
   site: Site,
   i: number,

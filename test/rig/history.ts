@@ -1,4 +1,5 @@
-// Records all requests and responses of a run. The audit trusts only this history and the printed paper.
+// Records all requests and responses of a soak test. The audit trusts only this history and the printed
+// paper.
 import type { RequestOutcome } from "./request.ts";
 
 interface HistoryAct {
@@ -17,8 +18,8 @@ export interface Movement extends HistoryAct {
   readonly login: string;
   readonly amount: number;
   /**
-   * The balances reported in responses, each with its box and time. `alone` marks a cut-off box, which
-   * reports only what it knows.
+   * The balances that boxes reported in their responses, each with the box and the time. `alone` marks a box
+   * that was cut off from the cluster, and so reported only its local view.
    */
   readonly told: {
     readonly box: string;
@@ -28,13 +29,13 @@ export interface Movement extends HistoryAct {
   }[];
 }
 
-/** A document sent to a box. Its id is its title in the paper log. */
+/** A document sent to a box. The submission's id is also the document's title in the log of printed paper. */
 export interface Submission extends HistoryAct {
   readonly kind: "submission";
   readonly id: string;
   readonly login: string;
   readonly pages: number;
-  /** The IPP job-id at that box. */
+  /** The IPP job-id at the box that received the document. */
   number?: number;
 }
 

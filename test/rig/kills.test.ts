@@ -1,4 +1,5 @@
-// Tests measuring an outage: it ends only with a linked box's response to a request sent after the kill.
+// Tests how an outage is measured. The outage ends only when a box that is connected to the cluster answers a
+// request that was sent after the leader was killed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Movement } from "./history.ts";

@@ -1,5 +1,6 @@
-// Checks ordering: a movement acknowledged before another was requested comes first in the account, and a box
-// never shows a balance older than one that it has already acknowledged.
+// Checks two ordering rules. If one money movement was acknowledged before another was requested, it comes
+// first in the account. A box never shows a balance older than one that the same box has already
+// acknowledged.
 import { isMoneyRow, type Row } from "../../daemon/domain/ledger.ts";
 import type { SiteFacts } from "./final-state.ts";
 import type { BalanceReading, History, Movement } from "./history.ts";
@@ -29,7 +30,7 @@ export function* orderViolations(
   }
 }
 
-/** Returns each user's rows in their account's order. */
+/** Returns each user's ledger rows, in the order in which they were booked to the user's account. */
 function accountsOf(
   history: History,
   nameOf: ReadonlyMap<string, string>,
@@ -92,9 +93,10 @@ function* current(
 }
 
 /**
- * Returns the balances that a box may show. Charges and payments on its own allowance go through its journal,
- * even while it is connected, so it shows them before they are booked, possibly after other boxes' rows. The
- * rig cannot see which charges took that path, so any of them may have.
+ * Returns the balances that a box may correctly show. Charges and payments on the box's allowance (the credit
+ * set aside for it) go through its local journal, even while it is connected. The box therefore shows them
+ * before they reach the ledger, where they may come after other boxes' rows. The rig cannot see which charges
+ * went through the journal, so it assumes that any of them may have.
  */
 function possibleBalances(
   box: string,
@@ -117,7 +119,7 @@ function possibleBalances(
 /** Maximum time by which a box's replica may lag behind its response (`daemon/accounting.ts`). */
 const copyLagsMs = 2_000;
 
-/** Tracks, for one account, the newest row that each box had acknowledged at any time. */
+/** Tracks, for one account and each moment, the newest ledger row that each box had acknowledged. */
 class AnsweredRows {
   readonly #byBox = new Map<string, { readonly endedAt: number; readonly n: number }[]>();
 

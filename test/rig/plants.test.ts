@@ -1,4 +1,5 @@
-// Tests that the line that each planted bug replaces still exists in the product.
+// Tests that each planted bug can still be applied: the source line that it replaces must exist in the
+// product.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -54,7 +54,8 @@ const toJobKey = ({ box, number }: { readonly box: string; readonly number: numb
   `${box} ${number}`;
 
 /**
- * Groups the paper log by submission id, which is searched for because the printer's job name has a prefix.
+ * Groups the log of printed paper by submission id. The id is searched for within the printer's job name,
+ * because that name has a prefix.
  */
 function bySubmission(paper: readonly PaperEntry[]): Map<string, PaperEntry[]> {
   return Map.groupBy(paper, ({ name }) => /act-\d+-of-rig/.exec(name)?.[0] ?? name);

@@ -21,8 +21,8 @@ interface Line {
   readonly to: number;
   readonly asking: Socket;
   /**
-   * Socket to the target box. Unset if the link was cut when the connection arrived, so that it never got a
-   * response.
+   * Socket to the target box. Unset if the link was cut when the connection arrived; the caller then never
+   * gets a response.
    */
   readonly answering?: Socket;
 }
@@ -104,8 +104,8 @@ class ProxyLinks implements CountingLinks {
   }
 
   /**
-   * Queues a new connection, so that one read of the table serves a batch. Etcds retry an absent peer faster
-   * than the table can be read.
+   * Queues a new connection, so that one read of the kernel's connection table serves a whole batch. An etcd
+   * reconnects to an absent peer faster than that table can be read.
    */
   #queueArrival(arrival: Arrival): void {
     arrival.asking.on("error", () => undefined);

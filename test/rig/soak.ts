@@ -35,8 +35,8 @@ export interface SoakResult {
 }
 
 /**
- * Default number of concurrent users, each pausing `pauseMs` on average. There are enough that work continues
- * while some wait for an election.
+ * Default number of concurrent users, each pausing `pauseMs` on average. The number is high enough that some
+ * users keep working while others wait for a leader election.
  */
 const defaultUserCount = 40;
 const pauseMs = 1_000;

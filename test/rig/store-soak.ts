@@ -1,5 +1,5 @@
-// Simulates years of store activity in minutes: it writes the changes of many jobs to an etcd with the boxes'
-// usual upkeep. The file must grow only to the size that the live keys need.
+// Simulates years of store activity in minutes: it writes the changes of many jobs to an etcd, which gets the
+// same upkeep as on a box. The etcd's database file must grow only to the size that the live keys need.
 
 import { EtcdClient } from "../../cluster/etcd-client.ts";
 import { defaultStoreBytes } from "../../cluster/etcd-member.ts";
@@ -14,8 +14,8 @@ const people = 500;
 const pollMs = 1_000;
 const lines = 10;
 /**
- * Maximum growth factor from the first half of the jobs to the second. A file that kept all history would
- * double.
+ * Maximum factor by which etcd's database file may grow from the first half of the jobs to the second. A file
+ * that kept all history would double.
  */
 const maxGrowth = 1.25;
 const quiet = { info: () => undefined, warn: () => undefined, error: () => undefined };
@@ -24,8 +24,8 @@ const quiet = { info: () => undefined, warn: () => undefined, error: () => undef
 const record = (what: string): string => what.padEnd(450, ".");
 
 /**
- * Writes a job's five transactions of three keys each: accepted, priced, reserved, settled, and its row
- * removed from the outbox.
+ * Writes the five transactions of one job, each with three etcd keys. They stand for accepting, pricing,
+ * reserving, settling, and removing the job's ledger row from the outbox.
  */
 async function writeJob(store: StateStore, n: number): Promise<void> {
   const job = `/q/job/${n}`;

@@ -19,8 +19,8 @@ const maxPages = 4;
 /** Maximum number of attempts for one request. */
 const maxAttempts = 3;
 /**
- * Time after which the next user goes ahead of one who waits, so that one hanging box does not stall the
- * workload.
+ * Time after which the next simulated user starts although the previous one still waits for a response, so
+ * that one hanging box does not stall the workload.
  */
 const overtakeAfterMs = 2_000;
 /**
@@ -128,8 +128,9 @@ export class Workload {
   }
 
   /**
-   * Simulates one place that always has a user, until `over` is aborted; a user who waits too long lets the
-   * next one go ahead. The actions, users and boxes come from the seed, but their interleaving does not.
+   * Simulates a steady stream of users, one after the other, until `over` is aborted. If a user waits too
+   * long for a response, the next one starts anyway. The seed determines the actions, users and boxes, but
+   * not how they interleave.
    */
   async live(chance: Chance, pauseMs: number, over: AbortSignal): Promise<void> {
     const under = new Set<Promise<void>>();
@@ -189,7 +190,10 @@ export class Workload {
     return this.#move(order, [this.#everywhere()]);
   }
 
-  /** Debits one account at all boxes at once, each by `share` of its balance, which is more than half. */
+  /**
+   * Debits one account at all boxes at once. Each debit is the fraction `share` of the balance; `share` is
+   * more than half, so any two debits exceed the balance.
+   */
   async #overspend(login: string, at: number, share: number): Promise<void> {
     const balance = await this.#look(login, at);
     const amount = -Math.max(100, Math.ceil(((balance ?? 0) * share) / 100) * 100);

@@ -1,5 +1,5 @@
-// Selects the program that test boxes run: in a whole run a bundle, as in the Debian package, and otherwise
-// the sources.
+// Selects the program that test boxes run. A full test run uses a bundle, as the Debian package does; other
+// runs use the source files.
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { bundleProgram } from "../../image/joined-program.ts";

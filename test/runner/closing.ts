@@ -9,7 +9,7 @@ export interface Step {
   readonly failures: readonly string[];
   /** Results by file, for steps that run test files. */
   readonly results?: readonly FileResult[];
-  /** The deadlines after which tests got a second try. */
+  /** The timeout failures after which tests got a second try. */
   readonly secondTries?: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-// Tells a test that ran into a deadline, which a busy machine can explain, from one that failed for any other
+// Distinguishes a test that timed out, which a busy machine can explain, from one that failed for any other
 // reason.
 import { AssertionError } from "node:assert";
 import type { ChildProcess } from "node:child_process";

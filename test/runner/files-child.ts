@@ -12,8 +12,8 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
  */
 const graceMs = 500;
 
-// Ignore SIGHUP: this process leads its session, so a pseudo-terminal that a test opens becomes its
-// controlling terminal and hangs it up on closing.
+// Ignore SIGHUP. This process is a session leader, so a pseudo-terminal that a test opens becomes its
+// controlling terminal. Closing that terminal then sends SIGHUP to this process.
 process.on("SIGHUP", () => {});
 
 // The IPC channel keeps the process alive, even while a test waits only for one of the product's timers. An

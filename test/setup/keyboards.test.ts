@@ -1,5 +1,6 @@
-// Tests the root service that assigns chosen keyboard-style readers to the box: only USB ids get into its
-// rules, whatever the box's Unix user writes.
+// Tests the service, run as root, that assigns the chosen keyboard-emulating card readers to the box. Only
+// USB ids may get into the rules that the service generates, whatever the box's Unix user writes into its
+// input.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";

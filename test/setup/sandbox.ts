@@ -2,8 +2,8 @@
 import { findSandbox, type Sandbox } from "../../daemon/runtime/sandbox.ts";
 
 /**
- * Wraps the cached promise of `findSandbox` in a new one. Otherwise node:test attributes the tests declared
- * after the await to the file that called it first.
+ * Wraps the cached promise of `findSandbox` in a new one. Otherwise node:test would attribute the tests
+ * declared after the await to whichever test file called `findSandbox` first.
  */
 export const machineSandbox = (): Promise<Sandbox> =>
   new Promise((resolve, reject) => void findSandbox().then(resolve, reject));

@@ -1,5 +1,5 @@
 // The simulator's auditor. It derives what is correct only from acknowledged responses and printed paper,
-// never from the state.
+// never from the box's stored state.
 import { type Account, spendableCredit } from "../../daemon/domain/account.ts";
 import { type JobId, type ReservationId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
 import type { Job } from "../../daemon/domain/job.ts";
@@ -82,7 +82,7 @@ export class Auditor {
     yield* this.#checkPaper(printer);
     for (const { value } of recordsUnder(durable, "/q/account/")) {
       const account = value as Account;
-      // A tracked queue never refuses, so its sides can take a quota below 0.
+      // A tracking queue never refuses a job, so the sides printed through it can take a quota below 0.
       const below = isQuotaAccount(account.id) ? -this.#trackedSides() : 0;
       if (account.limited && (account.balance < below || spendableCredit(account) < below))
         yield `account ${account.id} is overspent`;
@@ -157,8 +157,8 @@ export class Auditor {
   }
 
   /**
-   * Checks that no charge exceeds the printed paper, and that it matches exactly if the printer counts
-   * correctly and was queried in time.
+   * Checks that no job is charged for more than was printed. The charge must match the paper exactly if the
+   * printer counts correctly and was queried in time.
    */
   *#checkCharges(rows: readonly Row[], printer: SimPrinter): Generator<string> {
     const ended = new Set<string>();

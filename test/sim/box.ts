@@ -1,6 +1,6 @@
-// One run of a simulated box: the production accounting, intake, arrivals, releases, delivery and recovery on
-// a simulated clock, disk, store and printer. A crash freezes all its pending steps, and a new run starts
-// from the durable data.
+// A simulated box from one start until its crash. It runs the production code for accounting, intake,
+// arrivals, releases, delivery and recovery on a simulated clock, disk, store and printer. A crash freezes
+// all pending steps, and a new instance starts from the durable data.
 import { createExecutor, followProjection, type StateStore } from "../../cluster/index.ts";
 import { BoxAccounting } from "../../daemon/accounting.ts";
 import { type DocumentFacts, plainTicket } from "../../daemon/domain/document.ts";

@@ -92,7 +92,8 @@ export const plants = {
   "SENDING is not durable": { spool: (spool) => ({ ...spool, sending: async () => {} }) },
   "the end of a job is forgotten": {
     fate: (fate) => (id) => (fate(id) === "ended" ? "unknown" : fate(id)),
-    // Also hide the outbox from accept-job, where a job's row would show that the job has already ended.
+    // Also hide the outbox of ledger rows from the accept-job command, because the job's row there would
+    // reveal that the job has already ended.
     decide: (decide) => (command, read, stamp) => {
       const log = (key: string): boolean => command.name === "accept-job" && key.startsWith("/k/row/");
       const decision = decide(command, (key) => (log(key) ? undefined : read(key)), stamp);
@@ -166,7 +167,7 @@ export const plants = {
       }),
     pay: (pay) => (command) =>
       pay(command).catch((error: unknown) => {
-        // correct, because this store wrote nothing
+        // Refusing is correct here, because this error means that the store wrote nothing.
         if (error instanceof StoreUnavailable) return refuse("job-not-possible");
         throw error;
       }),

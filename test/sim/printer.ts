@@ -7,7 +7,9 @@ import type { BoxLifetime, SimTime } from "./clock.ts";
 import type { Chance } from "./random.ts";
 import type { StepName } from "./steps.ts";
 
-/** The printer's counting behaviour. Only with "honest" must the charge equal the paper. */
+/**
+ * How the printer reports its page counts. The charge must equal the printed paper only if this is "honest".
+ */
 export type Quirk = "honest" | "silent" | "zero-at-completed" | "forgets";
 
 interface PrinterJob {
@@ -16,7 +18,10 @@ interface PrinterJob {
   readonly title: string;
   readonly wanted: number;
   out: number;
-  /** Document bytes received. Until the first one, the box may retry on its own. */
+  /**
+   * Number of document bytes received. Until the first byte has arrived, the box may retry sending on its
+   * own.
+   */
   bytes: number;
   state: "receiving" | "printing" | "stopped" | "completed" | "aborted" | "canceled";
   jamAt: number | undefined;
@@ -24,7 +29,10 @@ interface PrinterJob {
 
 const pageMs = 500;
 const pollMs = 250;
-/** Time after which a job whose bytes have stopped is aborted (IPP's multiple-operation-time-out). */
+/**
+ * Time after which the printer aborts a job whose data has stopped arriving (IPP's
+ * multiple-operation-time-out).
+ */
 const receiveMs = 60_000;
 
 export class SimPrinter {
@@ -60,7 +68,8 @@ export class SimPrinter {
   }
 
   /**
-   * Returns the printer driver for one run of the box. `step` is called at each exchange with the printer.
+   * Returns the printer driver that the box uses from its start until its next crash. `step` is called at
+   * each exchange with the printer.
    */
   device(life: BoxLifetime, step: (name: StepName) => Promise<void>): PrinterDevice {
     return {

@@ -1,5 +1,5 @@
-// The simulation's three quotas: one user's, their department's, and that of the activity that all users
-// print for.
+// The simulation's three quotas: one for a single user, one for the users' department, and one for the
+// activity that all users print for.
 import type { UserId } from "../../daemon/domain/ids.ts";
 import { money } from "../../daemon/domain/money.ts";
 import { type QuotaAccount, type QuotaOwner, quotaAccount } from "../../daemon/domain/quota.ts";
@@ -67,7 +67,10 @@ export function* findQuotaMismatches(
 
 type Writes = ReadonlyMap<string, string | undefined>;
 
-/** Planted bug: the department's quota reservation is released without being charged. */
+/**
+ * Planted bug: the pages reserved from the department's quota are given back instead of being counted as
+ * used.
+ */
 export function withoutDepartment(
   read: (key: string) => { readonly value: string } | undefined,
   writes: Writes,

@@ -10,8 +10,8 @@ import { BoxSimulation, type Outcome } from "./simulation.ts";
 import { Tally } from "./tally.ts";
 
 /**
- * With at least this many seeds, every kind of step must have had a crash; otherwise the simulation is not
- * reaching it.
+ * With at least this many seeds, a box must have crashed at every kind of crash point. Otherwise the
+ * simulation never reaches that point.
  */
 const seedsForAllSteps = 2000;
 /** With at least this many money simulations, every kind of event must have occurred. */

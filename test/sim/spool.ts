@@ -17,8 +17,8 @@ export interface Disk {
   readonly deliveries: Map<JobId, { reservation: ReservationId; handle?: string }>;
   lastNumber: number;
   /**
-   * Undo functions that a crash runs, newest last. Only planted bugs add any, for writes that they wrongly
-   * treat as durable.
+   * Undo functions that run when the box crashes, newest last. Only planted bugs add any: each takes back a
+   * write that the bug wrongly treats as durable.
    */
   readonly unsynced: (() => void)[];
 }

@@ -1,5 +1,5 @@
-// Totals many simulations and checks their coverage, because a bug that stops all activity would violate no
-// invariant.
+// Sums up the events of many simulations and checks that every kind occurred. Without this, a bug that stops
+// all activity would pass, because it violates no invariant.
 import type { Outcome } from "./simulation.ts";
 import { type StepName, stepNames } from "./steps.ts";
 

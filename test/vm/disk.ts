@@ -9,10 +9,13 @@ import { cutUnderLoad } from "./cuts.ts";
 import { makeStick, stickPluggedOptions } from "./machine.ts";
 import type { Site } from "./site.ts";
 
-/** A user's login, which appears in every part of the data and so reveals unencrypted content. */
+/**
+ * A user's login that appears in every part of the box's data. Finding it on the raw disk therefore reveals
+ * unencrypted content.
+ */
 const secret = Buffer.from("amelie");
 
-/** Another box's key, which is on the USB stick before the first start. */
+/** Another box's disk key, which is already on the USB stick before the first start. */
 export const otherKey = "AAAAA-CCCCC-DDDDD-EEEEE-FFFFF-GGGGG";
 
 /** Searches the disk, beyond its two system slots, for the login in plain text. */
@@ -27,8 +30,8 @@ async function isReadable(disk: string): Promise<boolean> {
 }
 
 /**
- * Tests a computer without a TPM: it restarts after a power cut, its key is where the console says, and
- * another box's key on the stick is preserved.
+ * Tests a computer without a TPM. The box must restart after a power cut, and its disk key must be where the
+ * console says. Another box's key on the USB stick must be preserved.
  */
 export async function testWithoutTpm(site: Site, place: "stick" | "disk"): Promise<void> {
   const { box, folder, say } = site;

@@ -102,8 +102,8 @@ async function startTpm(folder: string): Promise<string> {
   const socket = join(folder, "tpm-socket");
   if (!existsSync(state)) {
     await mkdir(state);
-    // Enable only the SHA-256 bank, as on retail computers. Each further bank makes the emulated firmware
-    // hash the whole system again.
+    // Enable only the TPM's SHA-256 PCR bank, as on retail computers. Each further bank makes the emulated
+    // firmware hash the whole system again.
     execFileSync("swtpm_setup", ["--tpm2", "--tpm-state", state, "--pcr-banks", "sha256"], {
       stdio: ["ignore", "ignore", 2],
     });

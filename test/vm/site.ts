@@ -82,7 +82,7 @@ export async function claim({ box, say }: Site): Promise<void> {
 }
 
 /**
- * Types a card number while no program reads the keyboard, to check that the keys do not reach the text
+ * Types a card number while no program reads the keyboard. Checks that the keystrokes do not reach the text
  * console, which would display them.
  */
 export async function checkKeysAreHidden({ machine, say }: Site): Promise<void> {
@@ -192,8 +192,8 @@ export async function sendWord(site: Site): Promise<void> {
 const showAgainMs = 30_000;
 
 /**
- * Types the card's number until it has an effect. On a busy host, a key may arrive too late to count as part
- * of the number.
+ * Types the card's number, as a keyboard-style reader does, and repeats this until it has an effect. On a
+ * busy host, a keystroke may arrive too late to count as part of the number.
  */
 async function showCard(
   machine: Machine,
@@ -210,7 +210,10 @@ async function showCard(
   });
 }
 
-/** Prints with a card, and checks that its number is in no log and that the monitor shows the terminal. */
+/**
+ * Prints with a card. Checks that the card's number appears in no log, and that the machine's monitor shows
+ * the terminal screen.
+ */
 export async function printWithCard(site: Site): Promise<void> {
   const { machine, box, say } = site;
   const before = await countPrintedSides(site);
@@ -256,8 +259,8 @@ export async function insertCoin({ machine, box, coins, say }: Site): Promise<vo
 }
 
 /**
- * Checks that an image built with `--touch` shows the first terminal automatically, and that a touched digit
- * reaches the box.
+ * Checks that an image built with `--touch` shows the first terminal's screen automatically, and that a digit
+ * touched on that screen reaches the box.
  */
 export async function touchScreen({ machine, box, say }: Site): Promise<void> {
   const five = { x: 0.79, y: 0.47 } as const;
@@ -296,8 +299,8 @@ export async function setNetwork({ box, say }: Site): Promise<void> {
 }
 
 /**
- * Moves the box into a VLAN that the switch does not have. Checks that its frames are tagged, and that it
- * rolls back without a confirmation.
+ * Moves the box into a VLAN that the switch does not have. Checks that the box's Ethernet frames carry the
+ * VLAN tag, and that the box rolls the change back when nobody confirms it.
  */
 export async function checkVlanRollback({ machine, box, folder, say }: Site): Promise<void> {
   const file = join(folder, "cable.pcap");

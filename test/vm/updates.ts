@@ -1,5 +1,5 @@
-// Tests updates of a box in a virtual machine: a working one stays, a broken one rolls back, and one signed
-// by a foreign key is refused.
+// Tests software updates of a box in a virtual machine: a working update stays installed, a broken one is
+// rolled back, and one signed with an untrusted key is refused.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash, createPrivateKey, generateKeyPairSync, type KeyObject } from "node:crypto";
@@ -64,7 +64,8 @@ export async function tryUpdates(site: Site): Promise<void> {
 
   const trialMinutes = (minutes: string) =>
     box.sendRequest("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
-  // Extend the trial period, because an emulated box takes a minute to start, or five on a busy host.
+  // Extend the time that an update has to prove that it works, because an emulated box takes a minute to
+  // start, or five on a busy host.
   await trialMinutes("8");
   await box.sendRequest("POST /api/v1/update", signSystem(system, later(1), key));
   await waitForUpdateResult(site, built + 1, "installed");
@@ -73,7 +74,8 @@ export async function tryUpdates(site: Site): Promise<void> {
   await trialMinutes("1");
   const broken = join(folder, "broken.squashfs");
   const packing = ["-comp", "gzip", "-Xcompression-level", "1", "-no-xattrs", "-quiet", "-no-progress"];
-  // Build a system that boots but whose box does not start. The other paths are left out for speed.
+  // Build a system image that boots, but on which Quoin does not start because its program is missing. The
+  // other paths listed here are left out of the image only for speed.
   const lacking = [
     "lib/quoin/daemon/main.js",
     "lib/quoin/node_modules",

@@ -1,5 +1,5 @@
-// Tests the console's API page: the contract's English texts have French translations, the examples run in a
-// shell, and every word is searchable.
+// Tests the console's API reference page: the API contract's English texts have French translations, the
+// examples run in a shell, and every word is searchable.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
@@ -29,7 +29,7 @@ function callOf(name: string): Call {
 
 const french = buildOpenApiDocument(contract, "0.1.0", "fr");
 
-/** Notes on the fields of all requests and answers, in the order of the description. */
+/** Lists the notes on the fields of all requests and responses, in the order of the OpenAPI document. */
 function listNotes(description: ApiDocument): string[] {
   const calls = findCallsBySubject(description, "", () => "").flatMap(({ calls }) => calls);
   const notes: string[] = [];

@@ -1,4 +1,5 @@
-// Tests that a report's figures link to the underlying jobs or movements, with all of the report's filters.
+// Tests that each figure of a report links to the jobs or ledger entries behind it, and that the link keeps
+// all of the report's filters.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ReportView } from "../../daemon/features/reports/routes/reports.ts";

@@ -1,4 +1,4 @@
-// Tests which imports the build follows when it collects the sentences of a page.
+// Tests which imports the build follows when it collects the translated texts that a page uses.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findAllImports, findStaticImports } from "../../webui/catalogue-parts.ts";

@@ -12,7 +12,8 @@ const released =
 
 test("every address of the released console has its page", async () => {
   const { pages } = await loadConsolePages();
-  // The first run and the confirmation of a new address are routed outside the menu.
+  // The setup wizard and the page that confirms a new network address have routes of their own, outside the
+  // menu.
   const main = await readFile(join(folder, "main.tsx"), "utf8");
   const isRoute = (path: string): boolean =>
     pages.some(({ at }) => at === `/admin/${path}`) || new RegExp(`path="/admin/${path}["/]`).test(main);

@@ -2,7 +2,10 @@
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-/** The part of `webui/admin/pages.tsx` that tests read. Its own types need the browser's. */
+/**
+ * The part of `webui/admin/pages.tsx` that tests read. It is declared again here, because that file's types
+ * depend on the browser's DOM types.
+ */
 interface ConsolePages {
   readonly pages: readonly { readonly at: string; readonly help: string }[];
   readonly records: ConsolePages["pages"];

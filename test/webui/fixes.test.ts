@@ -1,4 +1,5 @@
-// Tests that every finding in the console links to an existing page or offers a command to copy.
+// Tests that every problem that the console reports (a finding) links to an existing page or offers a command
+// to copy.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -50,7 +51,8 @@ test("every finding has a page of the console or a command", async () => {
     "no-engine": "apt install poppler-utils",
     "sandbox-none": "apt install util-linux",
   });
-  // Add the codes that cannot appear here, because they never occur together with others of their kind.
+  // Add the finding codes that this test cannot trigger, because they never occur together with other
+  // findings of the same kind.
   for (const code of ["no-poppler", "sandbox-limits"]) commands.set(code, "");
   const all = await codes();
   assert.ok(all.length > 35, `${all.length} codes were read`);

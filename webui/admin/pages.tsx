@@ -1,5 +1,5 @@
-// Arranges the pages that each folder declares into the console's menu. The router and the search read it
-// too.
+// Builds the console's menu from the pages that each folder declares in its `pages.tsx`. The router and the
+// search use the same list of pages.
 import {
   IconChartBar,
   IconCoins,
@@ -104,7 +104,7 @@ export const recordPages: readonly RecordPage[] = peopleRecords;
 
 type HasPermission = (permission: Permission) => boolean;
 
-/** Says whether a user may open a page: one of its permissions is enough. */
+/** Says whether a user may open a page. Having any one of the permissions that the page lists is enough. */
 export const mayOpenPage = ({ permissions }: Pick<ConsolePage, "permissions">, may: HasPermission): boolean =>
   permissions.some(may);
 

@@ -1,5 +1,5 @@
-// Loaders for the console's translations. webui/catalogue-parts.ts splits each language into the texts for
-// the first view and the rest.
+// Loaders for the console's translations. webui/catalogue-parts.ts splits each language in two: the texts
+// that the first screen needs, and the rest.
 import type { Catalogues } from "../shared/words.tsx";
 
 export const catalogues: Catalogues = {

@@ -72,7 +72,10 @@ ${here === undefined ? "" : renderContents(book, here)}</div>`;
     .replace("{{body}}", () => main);
 }
 
-/** Link to the same chapter in another language. The page's script appends the current heading. */
+/**
+ * Link to the same chapter in another language. The page's script appends the current heading's anchor to the
+ * link.
+ */
 function renderLanguageLink(
   target: Language,
   language: Language,

@@ -30,7 +30,7 @@ export interface Chapter {
   readonly links: readonly string[];
 }
 
-/** A mistake in the manual's source, such as an unknown key. It fails the build and the tests. */
+/** A mistake in the manual's source, such as an unknown translation key. It fails the build and the tests. */
 export class ManualError extends Error {
   override readonly name = "ManualError";
 }

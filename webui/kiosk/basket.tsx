@@ -137,7 +137,10 @@ export function DeletionScreen({ screen }: { readonly screen: ScreenOf<"deleting
   );
 }
 
-/** Screen with the old and the new price: # accepts, * leaves the document waiting. */
+/**
+ * Screen with the old and the new price. The keypad key # accepts the new price, and * leaves the document
+ * waiting.
+ */
 export function PriceChangedScreen({ screen }: { readonly screen: ScreenOf<"price-changed"> }) {
   const { say, title, money, printerName, language } = useWording();
   const { printer, before, total, effect } = screen;

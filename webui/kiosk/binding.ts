@@ -7,7 +7,7 @@ import type { KioskView } from "./screens.ts";
 /** Remove the token from the address bar before rendering, so that nobody can read it off the screen. */
 let token = location.hash.slice(1);
 if (token !== "") history.replaceState(null, "", location.pathname);
-// Any CSRF value works here, because a page from another origin cannot send the header at all.
+// Any CSRF token works here, because a page from another origin cannot send the CSRF header at all.
 setCsrfToken("kiosk");
 
 /** Polling interval for the terminal's settings. Printer states arrive on the live stream instead. */

@@ -1,4 +1,5 @@
-// Screens for a document's paper and finishing: the list of options, and the values of one option.
+// Screens for choosing a document's paper and finishing: one lists the options, and one lists the values of a
+// single option.
 import {
   IconArrowLeft,
   IconCheck,

@@ -24,7 +24,9 @@ interface KeyButtonProps {
   readonly disabled?: boolean;
   /** Click handler for a button that does not simply send keys. */
   readonly act?: () => void;
-  /** Show the button only on screens too small to display its options directly. */
+  /**
+   * The button leads to more options. Show it only on screens too small to display those options directly.
+   */
   readonly tight?: boolean;
 }
 

@@ -14,7 +14,7 @@ export function Countdown({ seconds }: { readonly seconds: number }) {
   // Screen readers announce only the initial value, not every second.
   const [initialSeconds] = useState(seconds);
   const stay = (): void => {
-    // Ignore a second touch, because its key would reach the screen underneath.
+    // Ignore a second touch, because it would send a key press to the screen underneath the countdown.
     if (touched.current) return;
     touched.current = true;
     press("*");

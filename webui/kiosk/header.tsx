@@ -56,7 +56,10 @@ export function KioskHeader({
   );
 }
 
-/** An empty job list shows the copy count itself, so the header must not repeat it. */
+/**
+ * Says whether the screen already shows the number of photocopies made, as an empty job list does. The header
+ * must then not repeat it.
+ */
 const isCopierShown = (screen: SignedInScreen): boolean => screen.state === "list" && screen.jobs === 0;
 
 type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;

@@ -40,7 +40,7 @@ export function JobScreen({ screen }: { readonly screen: JobState }) {
   const hasOverflow = optionButtons.length > maxOptions;
   const { price, impressions } = row;
   const ready = price !== undefined && impressions !== undefined && missing === undefined;
-  // If this printer is stopped, the print button uses the other printer at this terminal.
+  // If the document's printer is stopped, the print button uses the other printer at this terminal.
   const fallbackPrinter = row.stopped && row.nearest?.here ? row.nearest : undefined;
   return (
     <>
@@ -115,7 +115,7 @@ function JobNotices({ screen }: { readonly screen: JobState }) {
     <div role="status" className={parts.told} tabIndex={0}>
       {row.checking && <p className={css.text}>{say("screen.examining.hint")}</p>}
       {row.refusal && <p className={css.warning}>{problem(row.refusal)}</p>}
-      {/* Show first the warning that disables the button, because the smallest screen must scroll for the rest. */}
+      {/* Put the warning that disables the print button first, because on the smallest screen the other warnings are visible only after scrolling. */}
       {missing !== undefined && (
         <p className={css.warning}>{say("screen.missing", { missing: money(missing) })}</p>
       )}

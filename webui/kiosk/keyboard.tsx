@@ -8,14 +8,19 @@ import { useWording } from "./wording.ts";
 
 const digits = "1234567890";
 
-/** Full layouts: three rows of ten, then a short row that leaves room for three control keys. */
+/**
+ * Full keyboard layouts: three rows of ten keys, then a short row that leaves room for three control keys.
+ */
 const fullLayouts = {
   fr: [`${digits}azertyuiopqsdfghjklm`, "wxcvbn."],
   en: [`${digits}qwertyuiopasdfghjkl.`, "zxcvbnm"],
   signs: [`${digits}@.-_+'"!?,;:/\\()[]{}`, "#$%&*=~"],
 } as const;
 
-/** Layers for the smallest screen, each with at most 26 keys to leave room for two control keys. */
+/**
+ * Character sets between which the keyboard switches on the smallest screen. Each has at most 26 keys, to
+ * leave room for two control keys.
+ */
 const compactLayers = ["abcdefghijklmnopqrstuvwxyz", `${digits}.-_@+'"!?,;:/&#*`, "\\()[]{}$%=~"] as const;
 
 type EditText = (change: (text: string) => string) => void;

@@ -1,4 +1,4 @@
-// Sends every touch to the box as a key press, in order. The box decides what each key means.
+// Sends every touch to the box as a press of a keypad key, in order. The box decides what each key means.
 import { createContext, useContext, useEffect } from "react";
 import { callApi } from "../shared/api.ts";
 import { omitUndefined } from "../shared/omit-undefined.ts";
@@ -7,16 +7,17 @@ export type Press = (keys: string) => void;
 
 const PressContext = createContext<Press>(() => undefined);
 export const PressProvider = PressContext.Provider;
-/** Returns the function that sends keys to the terminal. */
+/** Returns the function that sends keypad key presses to the terminal. */
 export const usePress = (): Press => useContext(PressContext);
 
-/** The API's limit on keys per request. */
+/** The API's limit on key presses per request. */
 const maxKeys = 64;
 
 /**
- * Creates the key sender. It sends one request at a time to keep the order; keys pressed meanwhile go in the
- * next. `cards` returns the number of card taps seen so far and is sent along, so that on a slow network a
- * late key cannot act on the screen that a newer card opened.
+ * Creates the function that sends key presses to the box. It sends one request at a time to keep their order;
+ * keys pressed meanwhile go in the next request. Each request includes the number of card taps seen so far,
+ * which `cards` returns. On a slow network, this stops a late key press from acting on the screen that a
+ * newer card opened.
  */
 export function createPress(cards: () => number | undefined): Press {
   let queued = "";
@@ -27,8 +28,8 @@ export function createPress(cards: () => number | undefined): Press {
     while (queued !== "") {
       const keys = queued.slice(0, maxKeys);
       queued = queued.slice(maxKeys);
-      // Drop the queued keys on failure, so that they cannot act later on another screen. The page shows that
-      // the connection is lost.
+      // Drop the queued key presses on failure, so that they cannot act later on another screen. The page
+      // shows that the connection is lost.
       await callApi("POST /api/v1/kiosk/keys", {
         body: { keys, ...omitUndefined({ cards: cardsAtPress }) },
       }).catch(() => void (queued = ""));
@@ -51,7 +52,10 @@ const keypadKeys: Readonly<Record<string, string>> = {
   "*": "*",
 };
 
-/** Forwards a physical keypad or keyboard to the terminal, as if it had no screen. */
+/**
+ * Forwards key presses from a physical keypad or keyboard to the terminal, just as on a terminal without a
+ * screen.
+ */
 export function useKeyboard(press: Press): void {
   useEffect(() => {
     const handleKey = (event: KeyboardEvent): void => {

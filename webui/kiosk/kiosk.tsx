@@ -126,7 +126,8 @@ function useLanguageReset(screen: KioskScreen | undefined): void {
   useEffect(() => {
     const previousState = previousStateRef.current;
     previousStateRef.current = state;
-    // Returning to idle after erasing a code does not count, because the same person is still there.
+    // Do not reset the language when the screen returns to idle after a typed code was erased, because the
+    // same person is still there.
     if (state === "idle" && previousState !== "idle" && previousState !== "code") lend(undefined);
   }, [state, lend]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a language chosen again starts its time anew

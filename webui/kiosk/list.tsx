@@ -23,7 +23,7 @@ import { useWording } from "./wording.ts";
 
 type ListState = ScreenOf<"list">;
 
-/** Screen with the current page of the list, or a notice that no document is waiting. */
+/** Screen with the current page of the user's waiting documents, or a notice that no document is waiting. */
 export function JobListScreen({ screen }: { readonly screen: ListState }) {
   const { say } = useWording();
   const { jobs, page, pages, unlisted, unchosen } = screen;
@@ -69,7 +69,7 @@ function EmptyList({ copied }: { readonly copied: ListState["copied"] | undefine
   );
 }
 
-/** How many rows fit in one column, on smaller screens and on the largest. */
+/** How many documents fit in one column of the document list, on smaller screens and on the largest. */
 export const rowsPerColumn = 4;
 export const rowsPerLargeColumn = 6;
 
@@ -121,8 +121,8 @@ function JobRow({ row, number }: { readonly row: ListRow; readonly number: numbe
 }
 
 /**
- * Title of a row. A trailing number is kept visible when the title is cut, to tell "Sheet 12.pdf" from "Sheet
- * 13.pdf".
+ * A document's title in the document list. A trailing number stays visible when the title is cut, to tell
+ * "Sheet 12.pdf" from "Sheet 13.pdf".
  */
 function RowTitle({ text }: { readonly text: string }) {
   const numberAt = text.search(/ \(?\d{1,4}\)?(\.\w{2,4})?$/);
@@ -152,7 +152,7 @@ function ListButtons({ screen }: { readonly screen: ListState }) {
   const selectedPrinters = rows.filter((row) => row.chosen).flatMap(({ printer }) => printer ?? []);
   return (
     <ButtonBar>
-      {/* With a selection, send * twice: once to clear it and once to sign out. */}
+      {/* If documents are selected, send the * key twice: once to clear the selection and once to sign out. */}
       <KeyButton keys={chosen > 0 ? "**" : "*"} icon={IconLogout} label={say("kiosk.leave")} />
       {choosable > 0 && <KeyButton keys="0" icon={IconChecks} label={say("kiosk.list.all")} />}
       {choosable === 0 && chosen > 0 && <KeyButton keys="*" icon={IconX} label={say("kiosk.list.clear")} />}
@@ -164,7 +164,10 @@ function ListButtons({ screen }: { readonly screen: ListState }) {
   );
 }
 
-/** Says whether the document can print here now. If so, a cheaper printer elsewhere is only mentioned. */
+/**
+ * Says whether the document can print at this terminal now. If it can, a cheaper printer elsewhere is merely
+ * mentioned to the user.
+ */
 const printsHere = ({ price, stopped, refusal }: ListRow): boolean =>
   price !== undefined && !stopped && !refusal;
 
@@ -234,8 +237,8 @@ function PrintButton({ screen }: { readonly screen: ListState }) {
 }
 
 /**
- * Button that selects all documents and opens their price screen. It shows the total if all prices are on
- * this page.
+ * Button that selects all documents and opens the screen with their total price. The button itself shows the
+ * total if the current page of the document list has every document's price.
  */
 function PrintAllButton({ screen: { rows, jobs } }: { readonly screen: ListState }) {
   const { say, money } = useWording();

@@ -14,7 +14,7 @@ const forgetMs = 30_000;
 export interface LiveScreen {
   readonly screen?: KioskScreen;
   readonly printers?: KioskView["printers"];
-  /** Number of card taps at this terminal before this screen. */
+  /** Number of card taps that this terminal had seen when the box sent `screen`. */
   readonly cards?: number;
   /** The connection is lost, and `screen` is the last one received. */
   readonly lost: boolean;

@@ -5,7 +5,7 @@ import { callApi } from "../shared/api.ts";
 import { TextEntry } from "./text-entry.tsx";
 import { useWording } from "./wording.ts";
 
-/** An unfinished entry is discarded after this idle time, as an unfinished code is. */
+/** A half-typed login or password is discarded after this idle time, just as a half-typed code is. */
 const idleMs = 30_000;
 
 export default function LoginScreen({ done }: { readonly done: () => void }) {

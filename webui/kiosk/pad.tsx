@@ -11,11 +11,11 @@ const digits = ["1", "2", "3", "4", "5", "6", "7", "8", "9"] as const;
 
 interface KeypadProps {
   readonly disabled?: boolean;
-  /** At least one digit is typed, so the confirm and erase keys are enabled. */
+  /** At least one digit has been typed, so the keypad's confirm and erase keys are enabled. */
   readonly begun: boolean;
 }
 
-/** Keypad with digits, * and #; the last two are disabled until `begun`. */
+/** Keypad with the digits, * and #. The * and # keys are disabled until a digit has been typed (`begun`). */
 export function Keypad({ disabled = false, begun }: KeypadProps) {
   const { say } = useWording();
   return (

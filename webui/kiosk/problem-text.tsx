@@ -1,4 +1,5 @@
-// Text of a refusal on the sign-in screen. It is in its own file so that it loads after the first view.
+// Text of a refusal on the sign-in screen. It has its own file so that it is downloaded only after the first
+// screen is shown.
 import { useWords } from "../shared/words.tsx";
 import { useJobWording } from "./job-wording.ts";
 import type { Problem } from "./screens.ts";

@@ -60,7 +60,8 @@ function ActivityPicker({
     mutationFn: (typed: string) => callApi("POST /api/v1/kiosk/activity", { body: { search: typed } }),
     onSuccess: () => setTexts(undefined),
   });
-  // If the screen has a text, it is the title of a custom job field, whose value may be typed freely.
+  // A non-empty `screen.text` is the title of a custom job field that the question asks for. The user may
+  // type any value for such a field.
   const isField = screen.text !== "";
   const question = isField
     ? screen.text

@@ -52,7 +52,8 @@ function ResultSummary({ screen, whole }: { readonly screen: ResultState; readon
   const { say, money } = useWording();
   const { impressions, charged, ended } = screen;
   const unknownCount = ended.filter(isOutcomeUnknown).length;
-  // Count refunds only for pages known not to have printed. A job that is held again was never charged.
+  // Count a refund only for pages that are known not to have printed. A job that went back to waiting was
+  // never charged, so it has no refund.
   const refunded = ended.reduce(
     (sum, each) => sum + (each.waits || isOutcomeUnknown(each) ? 0 : (each.refunded ?? 0)),
     0,

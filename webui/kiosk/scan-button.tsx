@@ -12,12 +12,15 @@ const CutUploadPanel = lazyComponent(() => import("./scan-panel.tsx").then((file
 
 /** Polling interval while the scan panel is open, to update its page count. */
 const refreshMs = 1_000;
-/** Polling interval for noticing an interrupted upload from a scanner that is operated from its own panel. */
+/**
+ * Polling interval for noticing that a scan's upload was interrupted, when the user started the scan at the
+ * scanner's own control panel.
+ */
 const uploadRefreshMs = 4_000;
 
 /**
- * The last interrupted upload that the user dismissed. It is module state because the button is remounted
- * with the list.
+ * The last interrupted scan upload whose warning the user dismissed. It is kept in the module, because React
+ * state would be lost whenever the job list and this button are remounted.
  */
 let dismissedUpload: string | undefined;
 

@@ -8,8 +8,8 @@ export type EndedJob = ScreenOf<"result">["ended"][number];
 export type Problem = ScreenOf<"message">["problem"];
 
 /**
- * The states before a user is signed in. They share one page, so that the keypad does not move under the
- * finger.
+ * The screen states before a user is signed in. They share one layout, so that the on-screen keypad does not
+ * move while the user is typing.
  */
 export type SignInState = ScreenOf<"idle" | "identify" | "code" | "checking" | "pin" | "message">;
 const signInStates: ReadonlySet<KioskScreen["state"]> = new Set([
@@ -24,8 +24,8 @@ const signInStates: ReadonlySet<KioskScreen["state"]> = new Set([
 export const isSignInState = (screen: KioskScreen): screen is SignInState => signInStates.has(screen.state);
 
 /**
- * Returns a key that changes when the screen's layout changes, but not when its data updates. It is used to
- * ignore touches meant for the previous screen.
+ * Returns a string that changes when the screen's layout changes, but not when only its data updates. It is
+ * used to ignore touches meant for the previous screen.
  */
 export const stageOf = (screen: KioskScreen): string => {
   if (screen.state === "job" && screen.more) return "more";

@@ -27,8 +27,8 @@ export function useSimulation(): SimulationState {
 }
 
 /**
- * Shows the simulation panel. In a small window it calls `acted` after a card is presented, so that the panel
- * closes and reveals the screen.
+ * Shows the simulation panel. In a small window, it calls `acted` after a simulated card is presented, so
+ * that the panel closes and reveals the kiosk screen.
  */
 export function Simulation({ acted }: { readonly acted: () => void }) {
   return <SimulationPanel acted={() => (matchMedia(largeWindowQuery).matches ? undefined : acted())} />;

@@ -22,13 +22,13 @@ export function useWording(): Wording {
   return useMemo(() => buildWording(words), [words]);
 }
 
-/** Extends the page's words with formatters for job titles and printer state reasons. */
+/** Extends the page's translation helpers with formatters for job titles and printer state reasons. */
 export const buildWording = (words: Words): Wording => ({
   ...words,
   title: (title) => sanitizeText(title) || words.say("screen.untitled"),
   reasons: (keywords) => {
-    // Printers add technical keywords to the meaningful reason, so show raw keywords only if no reason has a
-    // translation.
+    // Printers report technical keywords alongside the meaningful reason for their state. So show the raw
+    // keywords only if no reason has a translation.
     const meaningful = keywords.filter((reason) => reason !== "none");
     const translated = translateReasons(words.language, meaningful);
     return (

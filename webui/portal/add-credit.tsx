@@ -20,8 +20,8 @@ const pollMs = 2_000;
 const maxPayments = 5;
 
 /**
- * Says whether the browser has just returned from a payment provider, and removes that marker from the URL so
- * that a reload does not count again.
+ * Says whether the browser has just returned from a payment provider. It also removes the marker of that
+ * return from the URL, so that a reload is not taken for another return.
  */
 function consumeReturnMarker(): boolean {
   const search = new URLSearchParams(location.search);

@@ -1,5 +1,5 @@
-// Prints several jobs with one button, on one printer, for a total that the box calculates. Each job is still
-// released and reported separately.
+// Prints several jobs with one button, on one printer, for a total price that the box calculates. Each job is
+// still released separately, and has its own result.
 import { ActionIcon, Button, Group, NativeSelect, Paper, Stack, Text } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";

@@ -9,7 +9,10 @@ import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 
-/** Polling interval while the user is at a reader, because an unknown card triggers no live event. */
+/**
+ * Polling interval while the user is presenting a new card at a reader. Polling is needed because an unknown
+ * card triggers no live event.
+ */
 const pollMs = 1_000;
 
 type CardChange =
@@ -85,8 +88,8 @@ interface CardRowProps {
 }
 
 /**
- * One card with its remove button. Removing asks for confirmation, because it cannot be undone without the
- * card.
+ * One card with its remove button. Removing asks for confirmation, because the user needs the physical card
+ * to add it again.
  */
 function CardRow({ card: { ends, addedAt }, remove }: CardRowProps) {
   const { say, when } = useWords();

@@ -7,7 +7,7 @@ import classes from "./folded.module.css";
 
 interface Props {
   readonly title: string;
-  /** Open from the start. */
+  /** The section is open from the start. */
   readonly open?: boolean;
   readonly children: ReactNode;
 }

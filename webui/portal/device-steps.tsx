@@ -85,7 +85,10 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
   );
 }
 
-/** Systems that reject an unknown certificate. The others ask the user or trust it on first use. */
+/**
+ * Operating systems that reject an unknown certificate. The others ask the user, or trust the certificate on
+ * first use.
+ */
 const strictSystems: readonly DeviceSystem[] = ["windows", "chromeos"];
 
 function CertificateHint({ system, uri }: Pick<StepsProps, "system" | "uri">) {

@@ -37,7 +37,7 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
     mutationFn: (body: JobChange) =>
       callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
     onSettled: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
-    // Send a job's changes one at a time, so that the later of two quick taps wins.
+    // Send a job's option changes to the box one at a time, so that the later of two quick taps wins.
     scope: { id: job.id },
   });
   return (
@@ -216,14 +216,14 @@ function PaperSelect({
 }
 
 /**
- * Documents with more pages than this get no tiles, only the text field: nobody searches among hundreds of
- * tiles.
+ * For a document with more pages than this, the page picker shows only its text field and no tile per page,
+ * because nobody searches among hundreds of tiles.
  */
 const maxTiles = 48;
 
 /**
- * Selects pages by tile or as typed ranges; no selection means all pages. Typed text is saved only on blur or
- * Enter, because a half-typed range is invalid.
+ * Selects the pages to print, by tapping a tile per page or by typing ranges; no selection means all pages.
+ * Typed text is saved only on blur or Enter, because a half-typed range is invalid.
  */
 function PagePicker({ job, set }: { readonly job: MyJobView; readonly set: (pages: string) => void }) {
   const { say } = useWords();

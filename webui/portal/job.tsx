@@ -199,8 +199,8 @@ function useJobPrinter({ places }: MyJobView): {
 } {
   const pagePrinter = useChosenPrinter();
   const [choice, setChoice] = useState<{ readonly page: string; readonly printer: string }>();
-  // Decide only when the user's selection changes, so that later data from the box never switches the printer
-  // without asking.
+  // Choose the job's printer again only when the user changes the printer selected on the page. Later data
+  // from the box must never switch the printer without asking.
   if (pagePrinter !== null && places.length > 0 && choice?.page !== pagePrinter) {
     const [only, ...others] = places;
     const isElsewhere = only !== undefined && others.length === 0 && only.printer !== pagePrinter;

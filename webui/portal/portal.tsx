@@ -46,8 +46,8 @@ const touchTheme = {
 
 export function Portal() {
   const { visit } = useSession();
-  // Payment providers send everyone back to the account page, so redirect a visitor without an account to the
-  // guest page.
+  // Payment providers return every payer to the account page. A visitor without an account is redirected from
+  // there to the guest page.
   if (!visit) return <PortalLayout />;
   location.replace(`/guest${location.search}`);
   return <PageSpinner />;

@@ -13,8 +13,8 @@ interface Props {
 }
 
 /**
- * Fetches the breakdown once per job and price. Otherwise every live event would refetch it for each listed
- * job.
+ * Fetches the price breakdown once per job and price. Otherwise every live event from the box would refetch
+ * the breakdown of each listed job.
  */
 export function PriceBreakdown({ job: { places: _, ...job }, printer, price }: Props) {
   const { data, isPending } = useQuery({

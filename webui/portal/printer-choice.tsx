@@ -1,5 +1,5 @@
-// The printer selected on this device. Only the user changes it, never data from the box, or a tap could
-// print on the wrong printer.
+// Keeps the printer selected on this device. Only the user changes the selection. If data from the box could
+// change it, a tap could print on the wrong printer.
 import { NativeSelect } from "@mantine/core";
 import { useEffect, useSyncExternalStore } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
@@ -10,8 +10,8 @@ const codeStorageKey = "quoin-printer-code";
 const listeners = new Set<() => void>();
 
 /**
- * Selects the printer whose QR code opened the portal. A code from the printer's screen also proves that the
- * user is standing there.
+ * Selects the printer whose QR code opened the portal. If the QR code was shown on the printer's screen, it
+ * also proves that the user is standing there.
  */
 function adoptScannedPrinter(): void {
   const params = new URLSearchParams(location.search);
@@ -25,7 +25,9 @@ adoptScannedPrinter();
 
 let selected: string | null = localStorage.getItem(printerStorageKey);
 
-/** Returns the scanned code to send with a release, if it belongs to this printer. */
+/**
+ * Returns the code from the scanned QR code, to send when a job is released, if it belongs to this printer.
+ */
 export function scannedCodeOf(printer: string): { readonly code?: string } {
   const { printer: scannedPrinter, code } = JSON.parse(sessionStorage.getItem(codeStorageKey) ?? "{}") as {
     printer?: string;
@@ -65,7 +67,10 @@ const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
     ).values(),
   ].sort((a, b) => a.printer.localeCompare(b.printer, undefined, { numeric: true }));
 
-/** Printer select at the top of the page. It defaults to the box's first suggestion and then keeps it. */
+/**
+ * Printer select at the top of the page. It defaults to the first printer that the box suggests, and keeps
+ * that printer even if the suggestion changes.
+ */
 export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] }) {
   const { say, printerName } = useWords();
   const printer = useChosenPrinter();

@@ -1,5 +1,5 @@
-// Shows how print rules and rights affect a job, and offers to keep its colour, to print it in black, or to
-// use a cheaper printer.
+// Shows how print rules and access rights affect a job. It offers to keep the job in colour, to print it in
+// black, or to use a cheaper printer.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";

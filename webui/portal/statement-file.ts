@@ -15,8 +15,8 @@ interface Movement extends Pick<MyStatementRow, "kind" | "amount"> {
 }
 
 /**
- * Returns the label key of a ledger entry. A reversal that adds credit undoes an earlier reversal, so it is
- * "reinstated".
+ * Returns the translation key that labels a ledger entry. A payment reversal that adds credit undoes an
+ * earlier reversal, so it is labelled "reinstated".
  */
 export const movementKindOf = ({ kind, amount, means }: Movement) =>
   means === "reversal" && amount > 0 ? "reinstated" : (means ?? kindOf(kind));
@@ -26,7 +26,10 @@ type StatementQuery = { readonly search?: string; readonly printed?: boolean };
 /** The API's limit on rows per response. */
 const pageSize = 200;
 
-/** Fetches every page of a list, newest first, and reports the number of rows so far to `onProgress`. */
+/**
+ * Fetches every page of a paginated API list, newest first, and reports the number of rows so far to
+ * `onProgress`.
+ */
 async function fetchAllPages<R extends { readonly id: string }>(
   fetchPage: (page: { readonly before?: string; readonly limit: number }) => Promise<readonly R[]>,
   onProgress: (rows: number) => void,
@@ -120,7 +123,10 @@ export function toHistoryCsv(words: Words, jobs: readonly MyEndedJobView[]): str
   ]);
 }
 
-/** Returns the text key for a job that was not printed, whose title the ledger does not keep. */
+/**
+ * Returns the translation key of the text to show for a job that was not printed. The ledger does not keep
+ * the title of such a job.
+ */
 export const unprintedTextKeyOf = ({ state, reason }: MyEndedJobView) =>
   reason === "retention"
     ? "portal.history.too-late"

@@ -1,5 +1,5 @@
-// Public page that helps a device trust the box's self-issued certificate: compare the fingerprint, install
-// it, and reopen the portal.
+// Public page that helps a device trust the box's self-issued certificate. The user compares the fingerprint,
+// installs the certificate, and reopens the portal.
 import {
   Accordion,
   Anchor,

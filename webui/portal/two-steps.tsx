@@ -1,4 +1,5 @@
-// Two-factor section of the account page, shown to users who have a role or are required to use it.
+// Two-factor authentication section of the account page. It is shown to users who have a role, and to users
+// who must use a second factor.
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useSession } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";

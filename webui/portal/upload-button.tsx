@@ -30,8 +30,8 @@ export const buildAcceptAttribute = (formats: readonly string[] = []): string =>
 
 export interface FilePicker {
   /**
-   * The hidden file input. It must stay mounted while the picker is open, even if the button is gone, because
-   * it receives the files.
+   * The hidden file input, which receives the chosen files. It must stay mounted while the browser's file
+   * dialog is open, even if the upload button is gone.
    */
   readonly field: ReactNode;
   open(): void;

@@ -97,7 +97,7 @@ export function cancelUpload(key: number): void {
   setUploadState(key, { is: "canceled" });
 }
 
-/** Removes an upload from the list. */
+/** Removes an upload from the displayed list of uploads. */
 export const dismissUpload = (key: number): void =>
   setUploads(uploads.all.filter((upload) => upload.key !== key));
 

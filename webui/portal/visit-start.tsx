@@ -1,4 +1,5 @@
-// Start page for printing without an account. Choosing a document opens a visit and uploads it at once.
+// Start page for printing without an account. Choosing a document starts a visitor session and uploads the
+// document at once.
 import { Anchor, Button, Card, Center, FileButton, Group, Stack, Text, Title } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";

@@ -1,5 +1,5 @@
-// Mutation hooks for changing data on the box. Both refetch all queries afterwards; one also retries until it
-// gets a response.
+// Mutation hooks for changing data on the box. Both refetch all queries afterwards; `useIdempotentAction`
+// also retries until it gets a response.
 import { type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
 import { newIdempotencyKey, Problem, UnreachableError } from "./api.ts";

@@ -45,7 +45,10 @@ export const apiHeaders = (): Record<string, string> => ({
   ...(language === "" ? {} : { "accept-language": language }),
 });
 
-/** Returns the box's state revision at this page's first request. The page may not reflect later changes. */
+/**
+ * Returns the revision number that the box's state had at this page's first request. Changes after that
+ * revision may not be shown on the page yet.
+ */
 export const firstRevision = (): number | undefined => initialRevision;
 
 type Options<N extends RouteName> = ClientInput<Contract[N]> & {

@@ -10,7 +10,7 @@ export function extendCatalogue(language: string, words: object): true {
 
 const fullyLoaded = Promise.withResolvers<unknown>();
 
-/** Resolves once all translations are loaded, not only those of the first view. */
+/** Resolves once all translations are loaded, not only those that the first screen needs. */
 export const whenCatalogueLoaded = (): Promise<unknown> => fullyLoaded.promise;
 /** Makes {@link whenCatalogueLoaded} wait for this promise, which loads the remaining translations. */
 export const trackCatalogueLoading = (loading: Promise<unknown>): void => fullyLoaded.resolve(loading);

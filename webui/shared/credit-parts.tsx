@@ -12,7 +12,8 @@ export function CreditParts({
 }) {
   const { say, money, language } = useWords();
   const { own, grants, nextGrant } = credit;
-  // An unlimited user's balance already shows their debt, so show it separately only if a grant hides it.
+  // For a user with no credit limit, a negative balance already shows the debt. So list the debt separately
+  // only if a grant offsets it in the balance.
   const debt = credit.limited || grants.length > 0 ? credit.debt : undefined;
   if (grants.length === 0 && !nextGrant && debt === undefined) return null;
   const formatDate = (date: string): string => formatDay(language, Date.parse(date), "UTC");

@@ -16,7 +16,10 @@ interface Props {
 export function Delegations({ delegations, give, end }: Props) {
   const { say, language } = useWords();
   const zone = useZone();
-  /** A delegation's end is exclusive, so its last day is the one just before it. */
+  /**
+   * A delegation's end time is exclusive, so its last day is the day that contains the millisecond before the
+   * end.
+   */
   const formatLastDay = (end: number): string => formatDay(language, end - 1, zone);
   const [to, setTo] = useState("");
   const [until, setUntil] = useState("");

@@ -1,4 +1,4 @@
-// Loads a component when it is first shown, once its translations are there. If loading fails, the rest of
+// Loads a component when it is first shown, after the translations have loaded. If loading fails, the rest of
 // the page keeps working.
 import { type ComponentType, type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { whenCatalogueLoaded } from "./catalogues.ts";
@@ -8,7 +8,7 @@ export interface LazyFallback {
   readonly coming: ReactNode;
   /** Renders the fallback for a failed load. `again` reloads the page if the box is reachable. */
   readonly lost: (again: () => void) => ReactNode;
-  /** Preload the component right after the first view, before it is needed. */
+  /** Preload the component right after the page's first screen is shown, before the component is needed. */
   readonly early: boolean;
 }
 
@@ -46,8 +46,8 @@ function LazyLoader<Props extends object>({
 }) {
   const [state, setState] = useState<"coming" | "here" | "lost">(source.Part ? "here" : "coming");
   useEffect(() => {
-    // A preloaded component may arrive between the render and this effect. It still needs another render, so
-    // check the state rather than `source.Part`.
+    // A preloaded component may finish loading between the render and this effect, and then still needs
+    // another render. So check the React state here, and not `source.Part`, which would already be set.
     if (state !== "coming") return;
     // Wait for the remaining translations first, because the component may use them.
     void whenCatalogueLoaded()

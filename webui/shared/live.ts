@@ -40,8 +40,8 @@ export function useLiveUpdates(): boolean {
         const isReconnect = failures > 0;
         failures = 0;
         setConnected(true);
-        // The first message only reports the current revision, so refetch if it differs. Every later message
-        // is a change.
+        // The socket's first message only reports the box's current state revision, so refetch only if that
+        // differs from the revision that the page shows. Every later message reports a change.
         if (isReconnect || !isFirstMessage || knownRevision !== revision) refetchAll();
         isFirstMessage = false;
         knownRevision = revision;

@@ -1,4 +1,5 @@
-// Handles actions that need re-authentication: a dialog asks for the password, then the action is retried.
+// Handles actions that need re-authentication: a dialog asks for the user's password, and then the action is
+// retried.
 import { Problem } from "./api.ts";
 
 /** Asks the user to re-authenticate. Resolves to false if they cancel. */

@@ -57,15 +57,15 @@ const waitForFirstPaint = (): Promise<void> =>
     });
     observer.observe({ type: "paint", buffered: true });
   });
-/** Stop waiting for the paint after this long, because a background tab is never painted. */
+/** Stop waiting for the first paint after this long, because a background tab is never painted. */
 const paintTimeoutMs = 3_000;
 
 /** Wait this long for the first queries, so that the page usually renders only once. */
 const prefetchWaitMs = 400;
 
 /**
- * Renders a page. `queries` are those that the first view needs; they are prefetched while the translations
- * load.
+ * Renders a page. `queries` are the queries that the page's first screen needs; they are prefetched while the
+ * translations load.
  */
 export async function renderApp(
   page: ReactNode,

@@ -13,8 +13,8 @@ import { useWords } from "./words.tsx";
 const secondFactorKey = ["me", "second-factor"];
 
 /**
- * Sets up and manages the user's second factor. `done`: shown once the factor is on, below the recovery
- * codes.
+ * Sets up and manages the user's second factor. `done` is extra content, shown below the recovery codes once
+ * the second factor is on.
  */
 export function SecondFactor({ done }: { readonly done?: ReactNode }) {
   const { say } = useWords();

@@ -1,5 +1,5 @@
 // Provides the signed-in user's session, or shows the sign-in form. When a session expires, the page is
-// hidden but kept, so that the same user can continue.
+// hidden but stays mounted, so that the same user can continue after signing in again.
 import { Alert } from "@mantine/core";
 import { IconCloudOff } from "@tabler/icons-react";
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query";
@@ -113,7 +113,8 @@ function LanguageSync({ language }: { readonly language: string | undefined }) {
   }, [language, choose]);
   // Refetch after a language change, because cached responses contain text in the previous language.
   useEffect(() => {
-    // Cancel running requests first, or a first fetch would still complete in the old language.
+    // Cancel running requests first. Otherwise a query that is loading for the first time would still
+    // complete in the old language.
     if (fetchedLanguage.current !== uiLanguage)
       void client.cancelQueries(nonSessionQueries).then(() => client.invalidateQueries(nonSessionQueries));
     fetchedLanguage.current = uiLanguage;
@@ -128,7 +129,10 @@ export function useSession(): SessionView {
   return session;
 }
 
-/** Switches to a new session. The same user's cached data is refreshed; another user's is discarded. */
+/**
+ * Switches to a new session. If the same user signed in again, the cached data is refreshed; if it is another
+ * user, the cached data is discarded.
+ */
 async function switchSession(client: QueryClient, session: SessionView, isSameUser: boolean): Promise<void> {
   // Cancel any session request from before the sign-in, because its response would sign the user out again.
   await client.cancelQueries({ queryKey: sessionKey, exact: true });

@@ -16,8 +16,8 @@ const refusals: Readonly<Record<string, Key>> = {
 
 export interface SignInResult {
   /**
-   * One-time proof that this browser completed the sign-in at the service. It is missing if the sign-in was
-   * refused.
+   * One-time token that proves that this browser completed the sign-in at the single sign-on service. It is
+   * missing if the sign-in was refused.
    */
   readonly proof?: string;
   readonly refusal?: Key;

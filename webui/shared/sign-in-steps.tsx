@@ -15,7 +15,7 @@ interface SignInReturnStepProps {
   readonly children: ReactNode;
 }
 
-/** Exchanges the proof from a single sign-on service for a session. */
+/** Completes a single sign-on: exchanges the one-time token that the browser returned with for a session. */
 export function SignInReturnStep({ entered, children }: SignInReturnStepProps) {
   const { say } = useWords();
   const [result] = useState(() => {

@@ -39,7 +39,8 @@ interface Props {
   /** Notice that explains why the user must sign in. */
   readonly why?: string | undefined;
   /**
-   * Set when a session has expired: the login of its user, and a function that discards their hidden page.
+   * Set when a session has expired. It holds that session's login, and a function that discards the page that
+   * was kept hidden for that user.
    */
   readonly ended?: { readonly login: string; readonly leave: () => void };
 }

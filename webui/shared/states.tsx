@@ -106,8 +106,8 @@ const printerTones: Readonly<Record<string, Tone>> = {
   unreachable: "cutoff",
 };
 /**
- * Returns the colour tone of a printer's state. Pass the `uri` if known, because the state of a printer that
- * is only counted is meaningless.
+ * Returns the colour tone of a printer's state. Pass the `uri` if known: it identifies a printer whose jobs
+ * the box only counts, and such a printer's state is meaningless.
  */
 export const toneOfPrinter = (state: string, uri?: string): Tone =>
   (uri?.startsWith("counted:") ? undefined : printerTones[state]) ?? "unknown";

@@ -18,7 +18,7 @@ export interface TableView {
   readonly hide: (keys: readonly string[]) => void;
 }
 
-/** Cycles a column's sort: ascending, descending, then the box's original order. */
+/** Cycles a column's sort: ascending, descending, then the order in which the box returned the rows. */
 const nextSort = (current: Sort | undefined, key: string): Sort | undefined =>
   current?.key !== key ? { key, down: false } : current.down ? undefined : { key, down: true };
 

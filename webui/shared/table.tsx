@@ -1,5 +1,5 @@
-// The table behind every console list, with filter, sorting, column choice, CSV export and a card layout on
-// phones. Its view state is in the URL.
+// The table component used for every list in the console, with filter, sorting, column choice, CSV export and
+// a card layout on phones. The filter, sort order and hidden columns are kept in the URL.
 import {
   ActionIcon,
   Button,
@@ -31,8 +31,8 @@ export interface Column<Row> {
   readonly key: string;
   readonly head: string;
   /**
-   * The cell's text. It is used for filtering, and for display, sorting and export unless `show`, `sort` or
-   * `cell` is given.
+   * The cell's text, which is used for filtering. It is also used for display unless `show` is given, for
+   * sorting unless `sort` is given, and for export unless `cell` is given.
    */
   readonly text: (row: Row) => string;
   readonly show?: (row: Row) => ReactNode;
@@ -159,7 +159,10 @@ export function DataTable<Row>(props: TableProps<Row>) {
 /** Screens too wide for the phone's card layout but too narrow for all columns. */
 const smallScreen = "(min-width: 701px) and (max-width: 900px)";
 
-/** Marks the `spare` columns as `seldom` (hidden by default) on a small screen. */
+/**
+ * On a small screen, also hides by default the columns that are marked `spare`. It does so by setting their
+ * `seldom` flag.
+ */
 function useResponsiveColumns<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[] {
   const isSmall = useMediaQuery(smallScreen, false, { getInitialValueInEffect: false });
   return useMemo(
@@ -420,8 +423,8 @@ function TableRow<Row>({ row, of, columns, selection, isUrgent }: TableRowProps<
 }
 
 /**
- * Returns a value that alternates whenever the row's text changes, which restarts its CSS highlight. Changing
- * the language or columns does not count.
+ * Returns a value that alternates whenever a table row's text changes, which restarts the row's CSS
+ * highlight. A change of language or of columns does not trigger the highlight.
  */
 function useChangeHighlight<Row>(row: Row, columns: readonly Column<Row>[]): "once" | "again" | undefined {
   const [previous, setPrevious] = useState<{ row: Row; turn?: "once" | "again" }>({ row });
@@ -432,7 +435,7 @@ function useChangeHighlight<Row>(row: Row, columns: readonly Column<Row>[]): "on
   return turn;
 }
 
-/** Link from a row to its record's page. */
+/** Link from a table row to the page of the item that the row shows. */
 export function RowLink({
   to,
   quiet,

@@ -44,8 +44,8 @@ export const theme = createTheme({
 });
 
 /**
- * Status tones for printers, boxes, devices and jobs, each with its own icon. `held` is a job's normal wait,
- * so it is not a warning.
+ * Status tones for printers, boxes, devices and jobs, each with its own icon. `held` is for a job that waits
+ * to be released, which is normal and so not shown as a warning.
  */
 export type Tone = "ready" | "held" | "waiting" | "needs" | "cutoff" | "unknown";
 export const toneColor: Readonly<Record<Tone, string>> = {

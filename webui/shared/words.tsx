@@ -62,8 +62,8 @@ const storageKey = "quoin-language";
 
 type CatalogueLoader = () => Promise<{ readonly words: object }>;
 /**
- * Loaders per language: `first` for the texts of an app's first view, `rest` for the others (see
- * webui/catalogue-parts.ts).
+ * Translation loaders for each language: `first` loads the texts that an app's first screen needs, and `rest`
+ * loads the others (see webui/catalogue-parts.ts).
  */
 export type Catalogues = Readonly<
   Record<Language, { readonly first: CatalogueLoader; readonly rest: CatalogueLoader }>
@@ -81,7 +81,8 @@ export const getInitialLanguage = (): Language =>
   languageOf(localStorage.getItem(storageKey) ?? navigator.language);
 
 /**
- * Provider for {@link useWords}: keeps the page's language, and loads a catalogue before it switches to it.
+ * Provider for {@link useWords}. It holds the page's language, and loads a language's translations before
+ * switching to that language.
  */
 export function WordsProvider({
   catalogues,
@@ -97,7 +98,8 @@ export function WordsProvider({
   useEffect(() => {
     document.documentElement.lang = language;
   }, [language]);
-  // Counts language changes, so that the latest of two quick changes wins whichever catalogue loads first.
+  // Counts language changes, so that the later of two quick changes wins, no matter whose translations finish
+  // loading first.
   const latestRequest = useRef(0);
   const loadThenApply = useCallback(
     async (target: Language, apply: () => void): Promise<void> => {

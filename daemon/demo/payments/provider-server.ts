@@ -41,7 +41,10 @@ export interface ProviderPayment {
   disputes?: SimulatedDispute[];
 }
 
-/** All refunds of a payment. `succeeded` is the provider's status name, used for the `refunded` shorthand. */
+/**
+ * Returns all refunds of a payment. `succeeded` is this provider's word for a successful refund; it becomes
+ * the status of the refund that the `refunded` field stands for.
+ */
 export const refundsOf = (
   { refunded, refunds = [] }: ProviderPayment,
   succeeded: string,

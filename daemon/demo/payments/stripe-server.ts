@@ -50,7 +50,8 @@ interface StripeAccount {
 
 export interface StripeServer extends ProviderServer, StripeAccount {
   /**
-   * Builds a signed event for the payment's current state. A refund or dispute event contains the newest one.
+   * Builds a signed webhook event for the payment's current state. An event about a refund or dispute
+   * contains the payment's newest refund or dispute.
    */
   event(payment: ProviderPayment, options?: EventOptions): SentNotification;
 }

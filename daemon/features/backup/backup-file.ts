@@ -71,9 +71,9 @@ export interface BackupEnd {
 export const isEndOfBackup = (line: string): boolean => line.startsWith('{"section":"end"');
 
 /**
- * Says whether a file is part of a box's identity: its id, console settings, keys for cards, codes and PINs,
- * and the authorities and certificates that devices trust. The spool key is excluded so that a backup cannot
- * decrypt documents.
+ * Says whether a file is part of a box's identity. These files hold the box's id, its console settings, the
+ * secret keys for cards, codes and PINs, and the authorities and certificates that devices trust. The key
+ * that encrypts spooled documents is excluded, so that a backup cannot decrypt them.
  */
 export const isIdentityFile = (name: string): boolean =>
   name === "box.json" ||

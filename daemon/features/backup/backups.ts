@@ -27,10 +27,16 @@ interface Parts extends Pick<BackupContext, "data" | "log"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
 }
 
-/** Boxes per command. Each box writes one key, and a transaction takes at most 512. */
+/**
+ * Maximum number of boxes whose backup progress one command records. Each box needs one write, and a
+ * transaction takes at most 512.
+ */
 const boxesPerCommand = 200;
 
-/** Creates the API's backup operations: to a file, which is recorded, and as a download, one at a time. */
+/**
+ * Creates the API's two backup operations. One writes a backup to a file and records that it was made. The
+ * other serves a backup as a download, one at a time.
+ */
 export function createBackups({
   data,
   backup,
@@ -76,8 +82,9 @@ export const createNightlyBackups = (parts: NightlyParts): NightlyBackups =>
   });
 
 /**
- * Records a stored backup, so that boxes may drop the journal entries it covers and a local file is deleted
- * when its retention ends. Downloads are not recorded, because they may never have arrived.
+ * Records that a backup was stored. Boxes may then drop the offline journal entries that the backup covers,
+ * and a local backup file is deleted when its retention ends. Downloads are not recorded, because they may
+ * never have arrived.
  */
 async function recordStoredBackup(
   { data, accounting, log, clock }: Omit<Parts, "backup">,
@@ -104,8 +111,9 @@ async function recordBackedUpJournals(
 }
 
 /**
- * Opens the finished backup file and unlinks it, so that nothing remains however the download ends. Streaming
- * straight from the store would let a slow client pin its pages.
+ * Opens the finished backup file and unlinks it, so that nothing remains however the download ends. A file is
+ * used because streaming straight from the store would let a slow client keep the store's old pages from
+ * being freed.
  */
 async function openAndUnlink(file: string, signal: AbortSignal): Promise<Readable> {
   const input = createReadStream(file);

@@ -103,11 +103,12 @@ export function createLocalBackupFolder({
     remove: ({ name, box: maker }) =>
       rm(join(folder, basename(name))).then(
         () => true,
-        // A missing file counts as deleted only at the box that made it: in a cluster the same path may be
-        // another disk at each box.
+        // A missing file counts as deleted only if this box made it. In a cluster, the same path may lead to
+        // a different disk on each box.
         (error: NodeJS.ErrnoException) => error.code === "ENOENT" && maker === box,
       ),
-    // Nothing to do: `daemon/features/privacy/backup-files.ts` maintains this list for all local backups.
+    // Nothing to do: `daemon/features/privacy/backup-files.ts` maintains the list of erased users for all
+    // local backups.
     keepErased: async () => undefined,
   };
 }

@@ -1,5 +1,5 @@
-// Restores a backup that was uploaded to the console: into a file, verified beside the data, compared with
-// the current data, and put in force by a restart.
+// Restores a backup that was uploaded in the console. The upload is saved to a file, verified in a separate
+// folder and compared with the current data. A restart then replaces the current data with it.
 import { open, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
@@ -112,7 +112,8 @@ export function createRestores(parts: RestoreParts): { readonly restores: Restor
         const { prepared } = uploaded;
         const lost = await summarizeLostRows(parts, prepared);
         const { about, places } = prepared;
-        // The restored state may be older than these erasures: the box repeats them when it starts.
+        // Save the list of erased users. The backup may be older than their erasure, so the box erases them
+        // again when it starts.
         await saveErasedList(parts.data, parts.accounting.query({ name: "erasures" }));
         const request = {
           id,
@@ -188,8 +189,8 @@ async function buildRestoreView(
     lost: await summarizeLostRows(parts, prepared),
     documents: {
       here: jobs.filter(isHeld).length,
-      // Held documents survive a restore onto the same box: it can decrypt them, and their files name the
-      // owners.
+      // Held documents survive if the backup is from this same box. The box can still decrypt them, and each
+      // document's file names its owner.
       kept: isSame ? jobs.filter(isHeld).length : 0,
       missing: [...held].filter((job) => !isSame || !currentJobIds.has(job)).length,
     },
@@ -199,8 +200,8 @@ async function buildRestoreView(
 }
 
 /**
- * Sums up the ledger rows that a restore would lose. If the ledger does not continue from the backup's last
- * row, all its rows are lost.
+ * Sums up this box's ledger rows that a restore would lose. If this box's ledger is not a continuation of the
+ * backup's ledger, all of its rows would be lost.
  */
 async function summarizeLostRows(
   parts: RestoreParts,

@@ -1,4 +1,5 @@
-// The cluster in the API and on the command line. The work of a member is done in `daemon/boxes/`.
+// The API routes and commands for managing the cluster. The code that makes a box work as a cluster member is
+// in `daemon/boxes/`.
 import type { ClusterService } from "./service.ts";
 
 export { handlers } from "./handlers.ts";

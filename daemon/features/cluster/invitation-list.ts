@@ -9,8 +9,8 @@ const headerWords: ReadonlySet<string> = new Set(["name", "nom", "box", "boîtie
 const maxPlaceLength = 100;
 
 /**
- * Reads a name and a place from each row, skipping a header row. Names are made fit for addresses: "Salle des
- * profs" becomes salle-des-profs.
+ * Reads a box's name and place from each spreadsheet row, skipping a header row. Names are converted for use
+ * in addresses: "Salle des profs" becomes salle-des-profs.
  */
 export function parseInvitedBoxes(rows: readonly (readonly string[])[]): InvitedBox[] {
   const hasHead = headerWords.has((rows[0]?.[0] ?? "").toLowerCase());

@@ -1,4 +1,4 @@
-// What the handlers of the cluster need besides the core.
+// The dependencies that the cluster's API handlers need in addition to `Core`.
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 

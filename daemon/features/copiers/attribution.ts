@@ -43,8 +43,8 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
   const next = { ...rest, look: { at, counts }, visits: filterUnsettledSessions(record.visits, at, lateMs) };
   if (!before) return next;
   const made = pagesMadeBetween(toComparableCounts(before.counts, counts), counts, sizeRuleOf(look));
-  // Without a successful trial the earlier reading is not trusted (it may be from another machine), so no
-  // alarm is raised.
+  // Until the copier has passed a trial, the earlier reading may be from another machine. An implausible
+  // difference then raises no alarm.
   if (typeof made === "string")
     return control === "none" ? next : { ...next, ...raiseCounterAlarm(record, { before, look, why: made }) };
   if (look.hasPrinted) return next;
@@ -66,9 +66,9 @@ export function applyCounterTrial(
 }
 
 /**
- * Makes an old reading comparable. Quoin's second release stored readings without a layout, partly from other
- * counters; only counters still read from the same place are compared, and the rest start at their current
- * values.
+ * Makes an old counter reading comparable with a new one. Quoin's second release stored readings without
+ * naming their SNMP layout, and read some values from other counters. Only the counters that are still read
+ * from the same place are compared; the others start at their current values.
  */
 function toComparableCounts(before: Counts, counts: Counts): Counts {
   if (before.layout !== undefined || counts.layout === undefined) return before;
@@ -123,8 +123,8 @@ function ownerOf(
 }
 
 /**
- * Adds pages to the unbooked list. Pages with the same owner are merged into one job until booking of that
- * job starts.
+ * Adds pages to those waiting to be booked. Pages with the same owner are merged into one job, until the
+ * booking of that job starts.
  */
 export const addUnbookedPages = (
   all: readonly UnbookedPages[],

@@ -24,7 +24,10 @@ async function findBoxId({ client, language }: Context, name: string): Promise<B
   return box.id as BoxId;
 }
 
-/** Returns two table cells: the evidence for a profile, and the counters that it does not know. */
+/**
+ * Returns two table cells for a copier profile: how well it has been verified, and which counters it cannot
+ * read.
+ */
 const supportCells = (
   language: Language,
   { proof, counters }: Pick<CopierView, "proof" | "counters">,

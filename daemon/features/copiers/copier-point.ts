@@ -36,7 +36,7 @@ export interface CopierUser {
   copied(soFar: CopierSessionTotals): void;
 }
 
-/** Controls a user's running session at a copier. */
+/** A handle for controlling the session of a user who is signed in at a copier. */
 export interface CopierSessionHandle {
   /** Charges all further copies to this activity. */
   copyFor(activity: string): void;
@@ -78,14 +78,15 @@ const idlePollMs = 30_000;
 const jobGapMs = 1_500;
 const responseTimeoutMs = 3_000;
 /**
- * Counters that keep moving are processed after this long anyway, so that a long copy run keeps its user
- * signed in.
+ * If the counters keep rising for this long, they are processed without waiting for them to settle. This
+ * keeps the user signed in during a long copy job.
  */
 const maxSettleMs = 5_000;
 /** How often an ongoing session is recorded on disk. */
 const heartbeatMs = 10_000;
 /**
- * How long a terminal keeps a user signed in without its box: the idle timeout plus the sign-out countdown.
+ * How long a terminal keeps a user signed in after losing contact with its box: the idle timeout plus the
+ * sign-out countdown.
  */
 const terminalSignOutMs = 40_000;
 /** Delay before retrying a failed booking, for example while the box is cut off from the cluster. */
@@ -114,8 +115,8 @@ export class CopierPoint {
   constructor(parts: CopierPointParts) {
     this.#parts = parts;
     const { movedAt } = parts.copier;
-    // Another box has counted this copier since the file was written. Drop the old counters, or that box's
-    // pages would be booked twice.
+    // Another box has read this copier's counters since this box saved them. Drop the saved counter values,
+    // or the pages that the other box booked would be booked again.
     if (movedAt !== undefined && movedAt !== parts.file.record.movedAt)
       void this.#write(({ unbooked }) => ({ visits: [], unbooked, movedAt }));
     const { look, visits, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
@@ -168,8 +169,8 @@ export class CopierPoint {
   }
 
   /**
-   * Runs a trial whose copies are not booked. If the trial counts any, the current counter values are trusted
-   * from then on.
+   * Runs a copier trial, in which the operator makes test copies that are not charged. If any test copies are
+   * counted, the current counter values are trusted from then on.
    */
   trial<T extends object>(action: (meter: CopierMeter) => Promise<T | undefined>): Promise<T | undefined> {
     return this.#enqueue(async () => {
@@ -205,7 +206,8 @@ export class CopierPoint {
    */
   listCodes(people: readonly UserId[]): Promise<void> {
     return this.#enqueue(async () => {
-      // Earlier files were imported at another box, so the counter values are unknown until the next import.
+      // Earlier counter files were imported at another box, so this box does not know the counter values
+      // until the next import.
       if (this.#parts.copier.trial && !this.record.files) return;
       await this.#write((record) => ({
         ...record,
@@ -254,7 +256,8 @@ export class CopierPoint {
 
   get #isBusy(): boolean {
     const { file, clock, meter } = this.#parts;
-    // Keep polling until a reading falls after the counters' lag; later pages belong to no session.
+    // The counters lag behind the printed pages, so keep polling until one reading is taken after that lag
+    // has passed. Pages counted later belong to no session.
     const last = this.#silentSince === undefined ? this.#processedAt : clock.now();
     return (
       this.#session !== undefined ||
@@ -446,8 +449,8 @@ export class CopierPoint {
   }
 
   /**
-   * Books pending pages in order, once no more are following them. Pages that cannot be booked now are
-   * retried later.
+   * Books the pending pages in order, once no further pages are being added to them. Pages that cannot be
+   * booked now are retried later.
    */
   async #book(): Promise<void> {
     const { file, clock } = this.#parts;

@@ -59,7 +59,7 @@ interface TerminalSession {
   activity?: string;
 }
 
-/** The copiers that this box counts. */
+/** Manages the copiers whose counters this box reads. */
 export class Copiers {
   readonly #parts: CopiersParts;
   readonly #running = new Map<CopierName, RunningCopier>();
@@ -67,7 +67,9 @@ export class Copiers {
   readonly #stopping = new Map<CopierName, Promise<void>>();
   /** Printers of the jobs that are being printed. */
   readonly #printing = new Map<JobId, PrinterName>();
-  /** Copiers counted by another box at whose terminal a user signed in through this box. */
+  /**
+   * Copiers whose counters another box reads, although a user signed in at their terminal through this box.
+   */
   readonly #missed = new Set<CopierName>();
   /** The open terminal sessions, kept so that they resume when a copier is restarted. */
   readonly #sessions = new Set<TerminalSession>();
@@ -118,7 +120,10 @@ export class Copiers {
     );
   }
 
-  /** Copiers that a sign-in at this box did not reach, because another box counts them. */
+  /**
+   * Lists the copiers that this box could not unlock when a user signed in at their terminal, because another
+   * box reads their counters.
+   */
   missed(): readonly Copier[] {
     return this.#copiersOfOtherBoxes().filter(({ name }) => this.#missed.has(name));
   }
@@ -145,7 +150,10 @@ export class Copiers {
     return [...this.#running.values()].filter(({ copier }) => isOpenedAt(copier, terminal));
   }
 
-  /** Returns a copier's point, or undefined if this box does not count that copier. */
+  /**
+   * Returns the `CopierPoint` that runs a copier, or undefined if this box does not read that copier's
+   * counters.
+   */
   point(name: CopierName): CopierPoint | undefined {
     return this.#running.get(name)?.point;
   }
@@ -256,8 +264,8 @@ export class Copiers {
 }
 
 /**
- * Serialises a copier's configuration. `found` is left out so that a counter report does not restart the
- * copier.
+ * Serialises a copier's configuration, to detect changes. The detected counters (`found`) are left out, so
+ * that detecting them does not restart the copier.
  */
 const serializeSetup = (copier: Copier | undefined): string =>
   JSON.stringify({ ...copier, found: undefined });

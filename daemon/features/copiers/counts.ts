@@ -6,8 +6,8 @@ export const counterNames = ["copy", "copy-color", "scan", "fax", "fax-in"] as c
 export type CounterName = (typeof counterNames)[number];
 
 /**
- * Counters for one paper size: black, colour and all copies (subsets of the basic counters), and the same
- * three for everything the machine outputs, prints included.
+ * The counters that exist per paper size. Three count copies: black, colour and all; these pages are also in
+ * the basic counters. Three more count the same for everything the machine outputs, prints included.
  */
 export type SizeCounter =
   `${"copy" | "copy-color" | "copies" | "machine-black" | "machine-color" | "machine"}:${CountedSize}`;

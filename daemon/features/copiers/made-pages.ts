@@ -11,7 +11,7 @@ import {
   maxPagesBetweenReadings,
 } from "./counts.ts";
 
-/** Sides in black and in colour. */
+/** Numbers of printed page sides, in black and in colour. */
 export interface Sides {
   readonly mono: number;
   readonly color: number;
@@ -27,8 +27,8 @@ export interface MadePages extends Sides {
 }
 
 /**
- * How many counts one large side adds to the counters. `isAssumed` means no trial has measured this; "unused"
- * means a trial showed that the size counters are wrong.
+ * How far one side of large paper advances the copier's counters. `isAssumed` means that no trial has
+ * measured this. "unused" means that a trial showed the paper-size counters to be wrong.
  */
 export type SizeRule = (LargeSteps & { readonly isAssumed?: true }) | "unused";
 
@@ -69,8 +69,8 @@ interface SizeDelta {
 }
 
 /**
- * Lists the paper sizes whose counters moved. For counters that include prints, only the part that prints
- * cannot explain counts as copies.
+ * Lists the paper sizes whose counters advanced. Where a counter also includes prints, only the increase that
+ * prints cannot explain is taken as copies.
  */
 export function sizeCounterDeltas(before: Counts, after: Counts): readonly SizeDelta[] {
   const moved = (name: AnyCounter): number => counterDelta(before, after, name);
@@ -89,8 +89,9 @@ export function sizeCounterDeltas(before: Counts, after: Counts): readonly SizeD
 }
 
 /**
- * Adds paper sizes to the copies. Assumed steps are used only if they explain the counters exactly, since
- * they give the lowest possible side count.
+ * Works out the paper sizes of the copies from the size counters. If the counts per large side are only
+ * assumed, they are used only when they explain the counters exactly, since they give the lowest possible
+ * number of sides.
  */
 function applySizeRule(copies: Sides, movements: readonly SizeDelta[], rule: SizeRule): Sides {
   if (rule === "unused" || movements.length === 0) return copies;

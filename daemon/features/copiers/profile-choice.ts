@@ -6,8 +6,8 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { copierProfiles, findCopierProfile } from "./profiles.ts";
 
 /**
- * Resolves the profile that a change selects, by its name or by a brand that uses it. Returns undefined if
- * there is nothing to resolve.
+ * Finds the copier profile that a change of settings asks for, by the profile's name or by a brand that uses
+ * it. Returns undefined if the change needs no profile lookup.
  */
 export function resolveProfile(
   { accounting }: Core,

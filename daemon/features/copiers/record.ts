@@ -17,7 +17,10 @@ export interface UnbookedPages extends MadePages {
   readonly review?: CopierReview;
   /** Time of the last page among them, ms since 1970. */
   readonly at: number;
-  /** Assigned just before booking. From then on no more pages are added to this entry. */
+  /**
+   * The job under which these pages are booked, assigned just before booking. From then on, new pages are no
+   * longer merged with these.
+   */
   readonly job?: { readonly id: JobId; readonly number: number };
 }
 
@@ -33,7 +36,10 @@ export interface CounterDoubt {
   readonly believed: CounterSnapshot;
   /** The first implausible counter values. */
   readonly first: Counts;
-  /** Set if a session ended or a job printed while in doubt, so the pages cannot be attributed to a user. */
+  /**
+   * Set if a session ended or a job printed while the counters were not trusted. The pages counted in that
+   * time then cannot be attributed to a user.
+   */
   readonly isMixed?: true;
 }
 
@@ -44,8 +50,8 @@ export interface CopierRecord {
   /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
   readonly printedAt?: number;
   /**
-   * The copier's `movedAt` when these counters were read. A different value means that another box has
-   * counted since.
+   * The copier's `movedAt` at the time these counters were read. If the copier now has a different value,
+   * another box has read its counters in the meantime.
    */
   readonly movedAt?: number;
   readonly visits: readonly CopierSession[];
@@ -59,9 +65,9 @@ export interface CopierRecord {
 }
 
 /**
- * The record as stored. Readings with a layout go under `current`, which Quoin's second release ignores;
- * otherwise, after a rollback, it would compare them with its own different counters and charge the
- * difference.
+ * A copier's record as stored on disk. Readings that name an SNMP layout are stored under `current`, which
+ * Quoin's second release ignores. That release reads different counters, so after a rollback it would
+ * otherwise compare unrelated values and charge the difference.
  */
 interface StoredRecord extends CopierRecord {
   readonly current?: Pick<CopierRecord, "look" | "doubt">;
@@ -73,8 +79,8 @@ function toStored(record: CopierRecord): StoredRecord {
 }
 
 /**
- * A top-level `look` takes precedence over `current`, because the second release wrote it later, after a
- * rollback.
+ * Converts the stored form to a `CopierRecord`. A counter reading in the top-level `look` wins over one under
+ * `current`: Quoin's second release wrote it after a rollback, so it is newer.
  */
 const fromStored = ({ current, ...record }: StoredRecord): CopierRecord =>
   record.look ? record : { ...record, ...current };

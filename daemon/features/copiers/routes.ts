@@ -37,7 +37,10 @@ const trialResult = z.object({
   at: time,
   made: z.int(),
   counted: z.int(),
-  /** Other price categories whose counters the same pages advanced, which fails the trial. */
+  /**
+   * Other price categories whose counters were also advanced by the test pages. Any such category makes the
+   * trial fail.
+   */
   alsoMoved: z.array(z.enum(trialPrices)).readonly().exactOptional(),
   /** For the A3 trial only: how far the total copy counter advanced. */
   total: z.int().exactOptional(),
@@ -272,7 +275,10 @@ export const routes = defineRoutes({
       /** Column headings that were not recognised, and codes whose row has no numbers. Neither is charged. */
       unreadColumns: z.array(z.string()).readonly().exactOptional(),
       unreadCodes: z.array(z.string()).readonly().exactOptional(),
-      /** True if this file was already imported before a later one. Nothing is charged. */
+      /**
+       * True if this is an old counter file: it was imported before, and a newer one has been imported since.
+       * Nothing is charged.
+       */
       repeat: z.literal(true).exactOptional(),
     }),
   },

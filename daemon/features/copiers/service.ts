@@ -1,4 +1,4 @@
-// What the handlers of copiers need besides the core.
+// The dependencies that the copier API handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { Copiers } from "./copiers.ts";

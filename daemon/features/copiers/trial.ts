@@ -37,7 +37,10 @@ const neededFeatures: Readonly<Partial<Record<TrialPart, CounterFeature>>> = {
   a3: "sizes",
 };
 
-/** The price categories that each part's pages must advance. No other category may move. */
+/**
+ * For each part of the trial, the price categories whose counters its test pages must advance. No other
+ * category's counter may advance.
+ */
 const expectedPrices: Readonly<Record<TrialPart, readonly TrialPrice[]>> = {
   counted: ["copy"],
   stopped: ["copy"],
@@ -80,7 +83,8 @@ export async function runCopierTrial(
   try {
     const until = clock.monotonic() + firstPageTimeoutMs;
     let moved = await poll();
-    // A scan counter can move long before the first copy of a cold machine comes out.
+    // On a cold machine, the scan counter can advance long before the first copy comes out. So keep waiting
+    // for a copy, unless scanning is being tested.
     while (copiesIn(moved) === 0 && !(part === "scan" && moved.scan !== 0) && clock.monotonic() < until)
       moved = await poll();
     if (trialPrices.every((price) => moved[price] === 0)) return undefined;
@@ -120,8 +124,8 @@ function judgePart(part: TrialPart, moved: PriceMovements): Omit<TrialResult, "a
 }
 
 /**
- * Merges one part's result into the trial. Other parts are kept, except that a new black-copy result discards
- * the lock test.
+ * Adds the result of one trial part to the copier's earlier trial results. The other parts' results are kept,
+ * except that a new result for black copies discards the result of the lock test.
  */
 export function mergeTrialPart(
   before: CopierTrial | undefined,

@@ -21,7 +21,7 @@ export function toMistakeView({ books }: Core, mistake: BookMistake): MistakeVie
 export const sumVat = (mistakes: readonly BookMistake[]): number =>
   mistakes.reduce((sum, { vat = [] }) => vat.reduce((total, { amount }) => total + amount, sum), 0);
 
-/** Corrects the mistakes of one row, or of all rows, in as many commands as that takes. */
+/** Corrects the mistakes in one ledger row, or in all ledger rows, submitting as many commands as needed. */
 export async function correctMistakes(
   { books, accounting }: Core,
   row: string | undefined,

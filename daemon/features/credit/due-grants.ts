@@ -25,8 +25,8 @@ export const startBookingDueGrants = (parts: DueGrantsParts): ScheduledTask =>
   runEvery(checkIntervalMs, "book regular grants", () => bookGrants(parts), parts);
 
 /**
- * Books the grants that are due, a page of users at a time. Any voter may do it: each grant is due once,
- * whichever box books it.
+ * Books the grants that are due, one batch of users at a time. Any voting box of the cluster may run this,
+ * because each grant is booked only once, whichever box submits it.
  */
 export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
   if (

@@ -1,4 +1,4 @@
-// Measures requests that raise regular grants, for the approval rule.
+// Computes how much money a request adds to recurring grants, to decide whether the request needs approval.
 
 import type { Core } from "../../core.ts";
 import { findGrantPlan, type GrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";

@@ -10,7 +10,7 @@ import { refundRowOf } from "./refunds.ts";
 import type { ReceiptView } from "./routes/receipts.ts";
 import { jobDetailsOf } from "./statement.ts";
 
-/** Refuses a row that does not concern the user's own account. */
+/** Returns the receipt for a ledger row. Refuses if that row does not concern the user's own account. */
 export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refusal {
   const found = core.books.entry(id);
   const own = found?.row.legs.find(({ account }) => account === userAccount(me.id));

@@ -48,7 +48,10 @@ export function planDecision(
   return { request, before, charge, pages, amount };
 }
 
-/** Files a request for the first charge of a user's job that nobody has reviewed yet. */
+/**
+ * Files a user's refund request for a job. It applies to the first of the job's charges that has not been
+ * reviewed yet.
+ */
 export async function requestRefund(
   core: Core,
   user: UserId,

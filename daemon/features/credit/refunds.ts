@@ -30,8 +30,9 @@ export function refundRowOf({ books }: Pick<Core, "books">, id: ReservationId): 
 }
 
 /**
- * Returns a job's charges, starting with the one that its own row names. A job has several if a cut-off box
- * also printed it; a free job has one without a money row.
+ * Returns a job's charges, starting with the one named in the job's own ledger row. A job has several charges
+ * if a box that was cut off from the cluster also printed it. A free job has one charge, for which no money
+ * movement is recorded.
  */
 export function chargesOfJob(context: Pick<Core, "books">, ending: JobRow): readonly JobCharge[] {
   const own = chargeIdOf(ending);
@@ -104,7 +105,8 @@ export function planRefund(core: Core, id: JobId, body: RefundBody) {
 }
 
 /**
- * Refunds a job for an operator. `name` is the job's id or number as the request gave it, for the refusal.
+ * Refunds a job at an operator's request. `name` is the job's id or number as given in the request; it is
+ * quoted if the refund is refused.
  */
 export async function refundJob(
   core: Core,

@@ -1,5 +1,5 @@
-// Sets the initial PINs from imported lists. Hashing one takes 200 ms, so they are queued, encrypted, in a
-// file and set one by one in the background.
+// Sets the initial PINs from imported user lists. Hashing a PIN takes 200 ms, so the PINs wait in an
+// encrypted form in a file and are set one by one in the background.
 import { createHash } from "node:crypto";
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -86,8 +86,8 @@ export class ImportedPins {
   }
 
   /**
-   * Removes the PINs set by an import. Returns, per user, whether the PIN was removed; one that they changed
-   * since stays.
+   * Removes the PINs set by an import, except those that their user has changed since. Returns, for each
+   * user, whether the PIN was removed.
    */
   async takeBack(from: string, by: Actor): Promise<ReadonlyMap<UserId, boolean>> {
     const { accounting } = this.#parts;

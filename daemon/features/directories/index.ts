@@ -1,4 +1,5 @@
-// People from lists and directories: imports, a new school year, and sources that are read on a schedule.
+// Brings users in from spreadsheet files and LDAP directories: one-time imports, the start of a school year,
+// and scheduled synchronisation.
 
 import { join } from "node:path";
 import type { OpenLedger } from "../../books/ledger-reader.ts";

@@ -1,4 +1,4 @@
-// What the handlers of imports and directories need besides the core.
+// The dependencies that the import and directory handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { AccountImporter } from "./import/account-importer.ts";
@@ -13,7 +13,7 @@ export interface DirectoriesService {
   readonly accountImporter: Pick<AccountImporter, "preview" | "run">;
   /** PINs from imported lists that have not been hashed yet. */
   readonly pins: Pick<ImportedPins, "waiting">;
-  /** Directories and lists that are read on a schedule. */
+  /** The LDAP directories and list files from which users are synchronised on a schedule. */
   readonly sources: Pick<
     SourceRuns,
     "run" | "preview" | "try" | "keepFile" | "dueCredits" | "progress" | "problems"

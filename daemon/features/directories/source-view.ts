@@ -1,4 +1,5 @@
-// Sources of people, their runs and their problems as the API shows them.
+// Builds the API's views of user sources (directories and list files), their synchronisation runs and their
+// problems.
 
 import { defined } from "../../domain/defined.ts";
 import type { Source, SourceRun } from "../../domain/source.ts";

@@ -1,4 +1,4 @@
-// What the handlers of API keys, webhooks and approvals need besides the core.
+// The dependencies that the API key, webhook and approval handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { PostWebhook } from "./webhooks/client.ts";

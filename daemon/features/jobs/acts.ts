@@ -11,7 +11,10 @@ import { reservedAmount } from "./release.ts";
 import type { JobAct } from "./routes/acts.ts";
 import type { JobsContext } from "./service.ts";
 
-/** Each job gets a command id of its own, so that a repeated request does nothing twice. */
+/**
+ * Applies an action to each of the given jobs. Each job's command gets its own id, so that a repeated request
+ * does nothing twice.
+ */
 export async function actOnJobs(
   context: JobsContext,
   jobs: readonly JobId[],
@@ -44,7 +47,10 @@ interface OfJob extends ActRequest {
   readonly to: UserId | undefined;
 }
 
-/** Applies an action to one job. Returns the amount reserved, which is 0 except for a release. */
+/**
+ * Applies an action to one job. Returns the amount of money reserved for printing it, which is 0 unless the
+ * action is a release.
+ */
 async function actOnJob(
   context: JobsContext,
   job: JobId,

@@ -1,4 +1,5 @@
-// Changes to a waiting job: its queue, its ticket and its owner's answers.
+// Changes a waiting job's queue, its print settings (the ticket), and its owner's answers to questions such
+// as which activity to charge.
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";

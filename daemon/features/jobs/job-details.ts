@@ -28,8 +28,8 @@ export async function describeJob(
   }
   const id = resolveJobId(context, ref);
   const just = id && context.accounting.query({ name: "ended-job", id });
-  // The job may have ended after this request arrived, and the refundable part of its charge is in the ledger
-  // only.
+  // Wait for the ledger to catch up: the job may have ended after this request arrived, and only the ledger
+  // knows how much of its charge can be refunded.
   if (just) await context.catchUp();
   const ended = id && context.books.endedJob(id);
   if (just)

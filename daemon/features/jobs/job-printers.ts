@@ -88,8 +88,8 @@ function describeRuleEffects(
 }
 
 /**
- * Sort rank of a printer, lowest first, so that accepting the default gives the document's own colours and
- * paper.
+ * Returns a printer's sort rank, lowest first. The order is chosen so that a user who accepts the first
+ * printer gets the document's own colours and paper size.
  */
 function rankOf({ price, state, missing, otherwise }: JobPlace): number {
   if (price === undefined) return 8;

@@ -1,5 +1,5 @@
-// Resolves references to jobs: programs give an id, people a number. Each box numbers its own jobs, so a
-// number means this box unless another is named.
+// Finds a job from a reference to it: programs give the job's id, people give its number. Each box numbers
+// its own jobs, so a number refers to a job of this box unless another box is named.
 
 import type { Core } from "../../core.ts";
 import { type BoxRecord, shortenBoxId } from "../../domain/box.ts";
@@ -29,8 +29,8 @@ export function boxLabelOf({ accounting, box }: Core, spoolBox: BoxId): { box?: 
 }
 
 /**
- * Returns a box's name, or the end of its id if the name is empty or ambiguous. A removed box yields its name
- * to a current one.
+ * Returns a box's name, or the end of its id if the name is empty or ambiguous. If a removed box and a
+ * current box have the same name, the current box keeps it.
  */
 function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]): string {
   const isShared = boxes.some(

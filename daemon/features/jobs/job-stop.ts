@@ -22,7 +22,7 @@ export async function stopJob(
   request: StopRequest,
   language: Language,
 ): Promise<StoppedView | Refusal> {
-  // The query also hides jobs outside the caller's scope.
+  // This query also finds nothing for a job that the caller is not allowed to see.
   if (!context.accounting.query({ name: "job", id: request.job })) return refuse("job-not-found");
   const stopped = await context.stops.stop(request);
   if (isRefusal(stopped)) return stopped;
@@ -56,7 +56,8 @@ export async function deleteSoon(
 ): Promise<StoppedView | Refusal> {
   const { job: id, by } = deletion;
   const job = context.accounting.query({ name: "job", id });
-  // Deleting an unclaimed job may be refused, so it is not delayed either: the caller needs the refusal now.
+  // A job that no user has claimed is also deleted at once: its deletion may be refused, and the caller needs
+  // to learn that now.
   const isAtOnce =
     undoS === undefined ||
     job?.sender.user === undefined ||
@@ -84,8 +85,9 @@ const deletionGraceMs = 10_000;
 const isMarked = (marked: Job | Refusal | undefined): boolean => marked !== undefined && !isRefusal(marked);
 
 /**
- * Tells the other boxes of a deletion that can be undone for `ms`, or cancels it if `ms` is 0. If this box is
- * cut off, the deletion or undo proceeds without them.
+ * Tells the other boxes that a job is about to be deleted, and that this can be undone for `ms`. An `ms` of 0
+ * tells them that the deletion was undone. If this box is cut off from the cluster, it proceeds without
+ * telling them.
  */
 async function markDeletion(
   { accounting, log }: JobsContext,
@@ -136,7 +138,7 @@ async function deleteNow(context: JobsContext, deletion: Deletion, language: Lan
   }
 }
 
-/** Undoes a pending deletion. Also succeeds for a held job that has none. */
+/** Undoes a job's pending deletion. Also succeeds for a held job that is not being deleted. */
 export async function keepJob(context: JobsContext, id: JobId, by: Actor): Promise<Job | Refusal> {
   const { accounting, deletions, clock } = context;
   const job = accounting.query({ name: "job", id });

@@ -75,7 +75,10 @@ function describeStoppedPrinter(
   return { state: "processing-stopped", sentence: say(language, "screen.stopped", { reasons }) };
 }
 
-/** Counts a job's impressions without a quote, since an unclaimed job has pages but no price. */
+/**
+ * Counts a job's printed sides without pricing it, because a job that no user has claimed has pages but no
+ * price.
+ */
 function countImpressions({
   document,
   ticket,

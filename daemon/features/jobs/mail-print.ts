@@ -55,8 +55,8 @@ export async function printMail(
   const scanner = await findSendingScanner(context, mail, origin, verifySender);
   if (scanner === "unknown") return "later";
   if (scanner === "forged") return "done";
-  // A mail that a scanner delivers directly reaches only this box, so it needs no claim and works while the
-  // box is cut off.
+  // A mail that a scanner delivers directly reaches only this box. It therefore need not be claimed against
+  // the other boxes, and is processed even while this box is cut off from the cluster.
   if (scanner && origin) return takeMailedScans(context, mail, scanner);
   if ((mail.isAutomatic && !scanner) || mail.from === undefined) return "done";
   const proof = scanner ? "proven" : await verifySender();

@@ -19,6 +19,6 @@ export function chooseUploadQueue(
   return accounting.query(name === undefined ? { name: "default-queue" } : { name: "queue", queue: name });
 }
 
-/** A person without an account may have only a few documents waiting. */
+/** Says whether a visitor without an account already has as many documents waiting as visitors may have. */
 export const hasReachedVisitLimit = ({ accounting }: Core, me: User): boolean =>
   me.visit !== undefined && accounting.query({ name: "jobs", user: me.id }).length >= maxVisitDocuments;

@@ -16,7 +16,8 @@ export function chargeOf(
   job: JobRow,
 ): Pick<MyEndedJobView, "lines" | "receipt" | "refundablePages"> {
   const { charge, whole } = chargesOfJob(core, job).find((each) => each.whole.user === job.user) ?? {};
-  // If the user could not be charged, no leg of the row belongs to a user's account.
+  // The job counts as paid only if the charge's ledger row debits a user's account. It does not if the user
+  // could not be charged.
   const isPaid = charge?.legs.some(({ n }) => n !== undefined) ?? false;
   return {
     lines: [...(charge?.lines ?? [])],

@@ -49,8 +49,8 @@ export async function chooseActivity(
 }
 
 /**
- * Says whether a release is allowed from here: from the site's network, with the code on the printer's
- * screen, or from anywhere if the settings allow it.
+ * Says whether a job may be released from where the caller is. That is allowed from the site's network, with
+ * the code shown on the printer's screen, or from anywhere if the settings say so.
  */
 export const mayReleaseFrom = (
   core: Core,

@@ -1,4 +1,4 @@
-// What the handlers of jobs need besides the core.
+// The dependencies that the job handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/actor.ts";
@@ -21,7 +21,10 @@ import type { Upload } from "./listeners/uploads.ts";
 /** Passwords that must be typed before a job is printed. Failed attempts are counted. */
 interface JobLocks {
   of(job: Job): Lock | undefined;
-  /** `lasts` tells whether the user who typed the password is still signed in. */
+  /**
+   * Unlocks a job with its password. `lasts` tells whether the user who typed the password is still signed
+   * in.
+   */
   unlock(
     job: JobId,
     secret: string,

@@ -9,7 +9,10 @@ import type { Mail } from "../../runtime/mail/smtp.ts";
 import { formatMoney } from "../../words/format.ts";
 import { languageOf, say } from "../../words/index.ts";
 
-/** How many mailed releases are remembered, so that a later change to a job does not mail again. */
+/**
+ * How many job releases are remembered as already reported by mail, so that a later change to the job does
+ * not send the mail again.
+ */
 const maxRemembered = 1_000;
 
 /** Starts sending the mails of print rules. Returns a function that stops it. */

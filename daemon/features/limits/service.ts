@@ -1,4 +1,4 @@
-// What the handlers of quotas, rights and rules need besides the core.
+// The dependencies that the quota, access right and print rule handlers need in addition to `Core`.
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 

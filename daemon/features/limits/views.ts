@@ -1,4 +1,4 @@
-// Presents quotas, rights and rules.
+// Converts quotas, access rights and print rules to the form that the API returns.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
@@ -34,7 +34,10 @@ export const toQuotaLineViews = (core: Core, lines: readonly QuotaLine[]): Quota
     })),
   }));
 
-/** Flags amounts set aside for unreachable boxes, which may already have used them. */
+/**
+ * Marks the parts of a quota that are reserved for unreachable boxes, because those boxes may already have
+ * used them.
+ */
 export async function flagCutOffBoxes(
   { cluster }: LimitsContext,
   lines: readonly QuotaLineView[],

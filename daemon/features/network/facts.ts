@@ -14,7 +14,7 @@ export interface NetworkFacts {
 export interface NetworkInterface {
   readonly name: string;
   readonly mac: string;
-  /** Addresses with the length of the prefix: 192.168.1.20/24. */
+  /** IP addresses with their prefix length, such as 192.168.1.20/24. */
   readonly addresses: readonly string[];
 }
 

@@ -1,6 +1,6 @@
-// Changes an appliance's network settings by writing files that its systemd units apply. A new address is
-// rolled back unless it is confirmed from that address, even across a restart, so that a mistake cannot make
-// the box unreachable.
+// Changes an appliance's network settings by writing files that its systemd units apply. A new IP address
+// must be confirmed by a request to that address. Otherwise it is rolled back, even if the box restarts in
+// between, so that a mistake cannot make the box unreachable.
 import { timingSafeEqual } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -34,7 +34,7 @@ interface PendingChange {
   readonly before: string | undefined;
 }
 
-/** Result of a change. */
+/** The result of changing the network settings. */
 export interface AppliedNetwork {
   /**
    * Present if the change must be confirmed: the new address (unknown with DHCP), the token to send there,
@@ -47,7 +47,7 @@ export interface AppliedNetwork {
 export interface Network {
   /** Whether the box is allowed to change this machine's network settings. */
   readonly mayChange: boolean;
-  /** Token of the change that waits to be confirmed. */
+  /** Returns the confirmation token of the network change that is waiting to be confirmed, if any. */
   pending(): string | undefined;
   /** Returns the current settings, or undefined if the operating system manages them. */
   plan(): Promise<NetworkPlan | undefined>;
@@ -64,7 +64,9 @@ interface NetworkParts {
   readonly log: Log;
 }
 
-/** Opens the settings, and undoes a change that the last run left unconfirmed. */
+/**
+ * Opens the network settings, and rolls back any change that was still unconfirmed when the box last stopped.
+ */
 export async function openNetwork({ directory, clock, random, log }: NetworkParts): Promise<Network> {
   if (directory === undefined) return fixedNetwork;
   const path = (name: string): string => join(directory, name);

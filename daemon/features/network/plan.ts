@@ -27,7 +27,9 @@ const maxServers = 4;
  */
 const hostPattern = /^[A-Za-z0-9]([A-Za-z0-9.:-]{0,251}[A-Za-z0-9])?$/;
 
-/** Returns a refusal if a plan cannot work or could inject extra lines into the files. */
+/**
+ * Returns a refusal if the network settings cannot work, or could inject extra lines into the systemd files.
+ */
 export function validateNetworkPlan({
   fixed,
   vlan,
@@ -108,6 +110,8 @@ export function parseNetworkPlan(link: string, time: string): NetworkPlan {
   };
 }
 
-/** Says whether two plans give the box the same address, ignoring name and time servers. */
+/**
+ * Says whether two sets of network settings give the box the same address, ignoring name and time servers.
+ */
 export const isSameAddress = (a: NetworkPlan, b: NetworkPlan): boolean =>
   formatLinkFile({ ...a, nameServers: [] }) === formatLinkFile({ ...b, nameServers: [] });

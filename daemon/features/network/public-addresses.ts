@@ -6,8 +6,9 @@ import { type Addresses, pageAddress } from "../../runtime/addresses.ts";
 import { replaceUrlHost } from "./certificates/names.ts";
 
 /**
- * Returns the addresses to show. A wildcard web listener gets the machine's current address, which DHCP may
- * assign or change after startup. The cluster's `publicName`, if set, replaces every host.
+ * Returns the box's addresses as shown to users. If the web server listens on all interfaces, the machine's
+ * current IP address is used, which DHCP may assign or change after startup. If the cluster has a
+ * `publicName`, it replaces the host in every address.
  */
 export function publicAddresses(
   listening: Readonly<Addresses>,

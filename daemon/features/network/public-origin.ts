@@ -1,5 +1,5 @@
-// The boxes' public address for other services. It comes from the configured name, never from a request's
-// Host header.
+// The public URL at which external services reach the boxes. It comes from the configured public name, never
+// from a request's Host header.
 import type { NetworkContext } from "./service.ts";
 
 /** Returns an origin such as `https://print.school.example`, or undefined if no public name is configured. */

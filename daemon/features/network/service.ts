@@ -1,4 +1,4 @@
-// What the handlers of the network and the certificate need besides the core.
+// The dependencies that the network and certificate handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { Addresses } from "../../runtime/addresses.ts";
@@ -20,7 +20,10 @@ export interface NetworkService {
     | "orderAgain"
   >;
   readonly network: SiteNetwork;
-  /** The addresses of the listeners as people reach them: by the public name, where there is one. */
+  /**
+   * Returns the addresses at which people reach this box's listeners, using the public host name if one is
+   * configured.
+   */
   readonly addresses: () => Readonly<Addresses>;
 }
 

@@ -16,7 +16,7 @@ export function buildNtpRequest(sentAt: number): Buffer {
 }
 
 export type NtpAnswer =
-  /** ms by which the server is ahead of this clock. */
+  /** How many ms the time server's clock is ahead of this box's clock. */
   | { readonly offsetMs: number; readonly stratum: number }
   | { readonly wrong: "no-answer-to-this" | "not-synchronised" | "refuses" };
 

@@ -35,9 +35,9 @@ export function addTrustRoutes(app: FastifyInstance, { certificates }: NetworkCo
 }
 
 /**
- * HSTS lasts only thirty days and is never sent with the box's own certificate, because returning to that
- * certificate would lock users out. It is sent only on the default port, since a browser would otherwise use
- * TLS on the plain listener's port too.
+ * The Strict-Transport-Security value. It lasts only thirty days and is never sent while the box uses its
+ * self-issued certificate, because HSTS would lock users out if the box went back to that certificate. It is
+ * sent only on the default HTTPS port; otherwise browsers would also try TLS on the plain HTTP port.
  */
 const hstsValue = "max-age=2592000";
 

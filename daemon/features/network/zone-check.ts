@@ -12,8 +12,8 @@ export interface ExpectedService {
 }
 
 /**
- * "browse" means that the domain's browse record is missing, and "silent" that the name server does not
- * respond. The rest concern a single queue.
+ * What is wrong with the DNS records. "browse" means that the domain's browse record is missing, and "silent"
+ * that the name server does not respond. The other values concern the records of a single print queue.
  */
 export type ZoneProblem = "silent" | "browse" | "missing" | "port" | "path" | "host";
 

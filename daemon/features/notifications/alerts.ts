@@ -1,5 +1,5 @@
-// Watches this box's printers and the other boxes, and records in the ledger when one has stopped, needs a
-// supply or does not answer.
+// Watches this box's printers and the other boxes. Records an alert in the ledger when one of them has
+// stopped, needs a supply such as toner, or does not answer.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
@@ -21,12 +21,16 @@ import type { NotificationsContext } from "./service.ts";
 /** Polling interval. An alert is recorded once two polls have seen it. */
 const pollIntervalMs = 10_000;
 /**
- * An alert must stay clear this long before its end is recorded, so that a flapping printer leaves few rows.
+ * An alert's cause must be gone for this long before the alert is recorded as ended. A printer that keeps
+ * failing and recovering then adds few ledger rows.
  */
 const clearAfterMs = 5 * 60_000;
 /** Maximum number of reports queued while the box is cut off. */
 const maxQueuedReports = 1_000;
-/** How often the box writes its heartbeat file and, below, the shortest downtime that is reported. */
+/**
+ * How often the box writes its heartbeat file, which shows at the next start how long the box was off.
+ * `minDowntimeMs` is the shortest downtime that is reported.
+ */
 const heartbeatIntervalMs = 10 * 60_000;
 const minDowntimeMs = 15 * 60_000;
 
@@ -47,7 +51,7 @@ interface DeviceState {
 
 const keyOf = ({ kind, name }: AlertDevice): string => `${kind} ${name}`;
 
-/** Remembers the alerts that this box sees, and reports their beginnings and ends to the state. */
+/** Tracks the alerts that this box sees, and records in the replicated state when each begins and ends. */
 export class AlertWatch {
   readonly #deps: NotificationsContext;
   readonly #tracked = new Map<string, SeenAlert[]>();
@@ -74,7 +78,8 @@ export class AlertWatch {
   }
 
   /**
-   * Returns the devices whose condition this box knows. While it is cut off, that excludes the other boxes.
+   * Returns the printers and boxes whose condition this box knows. While this box is cut off from the
+   * cluster, the other boxes are left out.
    */
   async #devices(): Promise<readonly DeviceState[]> {
     const { accounting, printers, cluster, cutOff, config } = this.#deps;

@@ -15,8 +15,8 @@ import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
 import type { NotificationsContext } from "./service.ts";
 
 /**
- * Short enough for a mail to leave within ten seconds of its cause, which must be seen twice before the mail
- * is claimed.
+ * How often to look for mails to send. A mail's cause must be seen twice before a box claims the mail; this
+ * interval still lets the mail leave within ten seconds.
  */
 const claimEveryMs = 2_000;
 
@@ -25,8 +25,8 @@ export const startMailSender = (context: NotificationsContext): ScheduledTask =>
   runEvery(claimEveryMs, "mail orders", () => sendQueuedMessages(context), context);
 
 /**
- * Claims the queued messages and sends those that this box won. Without a mail server it claims only push
- * messages.
+ * Claims the queued messages, and sends those that no other box claimed first. A box without a mail server
+ * claims only push messages.
  */
 export async function sendQueuedMessages(
   context: NotificationsContext,
@@ -133,8 +133,8 @@ async function buildIncidentMails(
 }
 
 /**
- * Returns the recipients of incident mails: the addresses in the setting, and the users with the roles that
- * it names.
+ * Returns the recipients of incident mails. The setting lists mail addresses and roles; a role stands for all
+ * users who have it.
  */
 async function findIncidentRecipients(
   context: NotificationsContext,

@@ -1,4 +1,5 @@
-// What the alerts and the senders of messages need besides the core. The handlers need only the core.
+// The dependencies that alerts and message senders need in addition to `Core`. The notification handlers need
+// only `Core`.
 
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";

@@ -1,5 +1,6 @@
-// Turns a provider's report on a payment into credit, a reversal, a state change, or a finding for an
-// administrator to review. Every step is idempotent, also across boxes.
+// Acts on a payment provider's report about a payment. It credits the user, reverses a credit, changes the
+// payment's state, or records a problem (a finding) for an administrator to review. Every step is idempotent,
+// even if several boxes run it.
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import { reversalRound } from "../../domain/booked-payment.ts";
@@ -100,8 +101,8 @@ export class Bookkeeper {
     const order = report.payment || subject;
     const id = paymentIdFor(contract, order);
     const payment = records.find(id);
-    // Two contracts can share a provider account. Trust only the payment's own contract, so fetch the status
-    // through that one.
+    // Two contracts can share one provider account, so a report may arrive through the wrong contract. Only
+    // the payment's own contract is trusted, so fetch the status through it.
     if (
       payment &&
       payment.contract !== contract &&
@@ -124,8 +125,8 @@ export class Bookkeeper {
   }
 
   /**
-   * Recreates a payment that was lost in a restore. If its contract no longer exists, the payment stays
-   * unknown.
+   * Recreates a payment that was lost when a backup was restored. If its contract no longer exists, the
+   * payment is not recreated.
    */
   async restorePayment({
     id,
@@ -174,7 +175,10 @@ export class Bookkeeper {
     await accounting.execute({ name: "withdraw-payment-finding", by: this.#by, finding: id });
   }
 
-  /** Records a finding for a payment that an earlier version only marked as "doubt". */
+  /**
+   * Records a finding (a problem for an administrator to review) for a payment that an earlier version of
+   * Quoin only put in the state "doubt".
+   */
   async adoptDoubt(payment: Payment): Promise<void> {
     const { id, doubt, reported, amount, settledAt, mode } = payment;
     const kind = doubt === "account" ? "account" : "mismatch";
@@ -233,7 +237,8 @@ export class Bookkeeper {
     if (verdict.doubt)
       return this.#markDoubtful(payment, report, { ...verdict, doubt: verdict.doubt }, source);
     if (isPaymentUndone(payment, report)) return this.#reverse(payment, payment.amount, source);
-    // A "doubt" payment changes only by being credited, and a paid one only by a reversal.
+    // A payment in the state "doubt" can change only by being credited, and a paid payment only by being
+    // reversed.
     if (payment.state === "paid" || payment.state === "doubt") return undefined;
     if (verdict.state !== "open" && verdict.state !== "pending") return this.change(payment, verdict);
     if (payment.endedAt !== undefined) return undefined;
@@ -255,8 +260,8 @@ export class Bookkeeper {
       buildFinding(payment, doubt === "account" ? "account" : "mismatch", { doubt, ...amounts }),
       source,
     );
-    // During an upgrade the payment is already marked as "doubt"; its finding is recorded once every box
-    // supports findings.
+    // During a cluster upgrade, a finding may be refused. The payment is already marked as "doubt", and its
+    // finding is recorded once every box supports findings.
     return source === "question" && unrecorded?.refused === "upgrade-under-way" ? undefined : unrecorded;
   }
 
@@ -287,8 +292,9 @@ export class Bookkeeper {
   }
 
   /**
-   * Notifications can arrive out of order, so fetch the current reversed total. If that fails, accept the
-   * notified total only if it is higher and no reversal was ever undone.
+   * Determines how much of a payment has been reversed in total. Notifications can arrive out of order, so
+   * the current total is fetched from the provider. If that fails, the notification's total is accepted only
+   * if it is higher than the recorded one and no reversal was ever undone.
    */
   async #confirmReversed(payment: Payment, notified: Money): Promise<Money | Refusal> {
     const booked = payment.reversed ?? 0;
@@ -330,8 +336,8 @@ export class Bookkeeper {
     ] as const;
     for (const [kind, applies] of causes) {
       if (!applies) await this.withdrawFinding(findingId(id, kind));
-      // Providers often never report a manual reversal, so flag one only after a notification, not after a
-      // routine poll.
+      // Providers often never report a reversal that an operator booked by hand. So a provider total below
+      // the amount reversed by hand becomes a finding only after a notification, not after a routine poll.
       if (!applies || (kind === "reinstated" && source === "question")) continue;
       const refusal = await this.recordFinding(buildFinding(payment, kind, { amount, reversed }));
       if (refusal) return refusal;
@@ -340,8 +346,8 @@ export class Bookkeeper {
   }
 
   /**
-   * Confirms that the voters have the same reversed total before a notification counts as handled, because
-   * this box's copy of the state may lag.
+   * Checks that the voting boxes have recorded this reversed total for the payment. A notification counts as
+   * handled only after that, because this box's copy of the state may be out of date.
    */
   async #confirmBooked({ id, user }: Payment, total: Money): RecordResult {
     const outcome = await this.#parts.accounting.execute({

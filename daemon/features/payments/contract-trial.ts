@@ -13,7 +13,10 @@ import type {
   TrialNote,
 } from "./provider.ts";
 
-/** A request from an older box has only `contract`. */
+/**
+ * A request to test a payment contract. If it comes from a box running an older version, it has only
+ * `contract`.
+ */
 export interface TrialRequest {
   readonly contract: ContractName;
   /** The boxes' origin as seen by the browser. */
@@ -25,7 +28,10 @@ export interface TrialRequest {
 
 export interface TrialOutcome {
   readonly known: string;
-  /** Absent in a response from an older box, which only checks that the provider knows the contract. */
+  /**
+   * What the test found. Absent in a response from a box running an older version, which only checks that the
+   * provider knows the contract.
+   */
   readonly notes?: readonly TrialNote[];
 }
 

@@ -44,7 +44,8 @@ function validateCredentials(
   if (unknown !== undefined) return refuse("bad-input", { field: unknown, detail: "unknown" });
   for (const { name, pattern, optional, secret } of fields) {
     const value = credentials[name];
-    // An existing contract may seem to lack a secret, because an observer cannot read secrets.
+    // On an observer box, which cannot read secrets, an existing contract seems to lack them. So a missing
+    // secret is accepted for an existing contract.
     if (value === undefined && !optional && !(secret && contractExists))
       return refuse("bad-input", { field: name, detail: "missing" });
     if (value !== undefined && !pattern.test(value))
@@ -102,7 +103,8 @@ export async function saveContract(
       name,
       provider: of,
       fields: plainFields(provider, account),
-      // An observer lacks the secrets from which the mode is derived, so it keeps the previous mode.
+      // The mode (test or live) is derived from the secrets. An observer box lacks them, so it keeps the
+      // previous mode.
       mode: hasAllSecrets(provider, account) ? provider.modeOf(account) : (before?.mode ?? "test"),
     },
     ...(Object.keys(secrets).length > 0 ? { secrets } : {}),

@@ -1,5 +1,5 @@
-// Handles one payment notification on a voting box. The result is a booking, a finding for an administrator,
-// or a refusal that means "retry later".
+// Handles one notification from a payment provider, on a voting box. The result is a booking, a problem
+// recorded for an administrator (a finding), or a refusal that means "retry later".
 import { hash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
@@ -89,15 +89,15 @@ export class NotificationHandler {
     arrival,
   }: ForwardedNotification): Promise<"heard" | "forged" | Refusal> {
     const { accounting, records, bookkeeper, check, clock } = this.#parts;
-    // The signature must have been fresh on arrival. The second timestamp covers a wrong clock on the
-    // receiving box.
+    // The signature must have been recent when the notification arrived. Try the recorded arrival time, then
+    // the same moment by this box's clock, in case the receiving box's clock was wrong.
     for (const at of arrival ? [arrival.at, clock.now() - arrival.waitedMs] : [clock.now()]) {
       const result = check(contract, notification, at);
       if (result === "nothing") return "heard";
       if (result !== "forged") return (await this.handleChecked(contract, result, notification)) ?? "heard";
     }
-    // The secret may have changed since arrival. Fetching the payment's status is safe whoever sent the
-    // notification.
+    // The signature may have failed only because the contract's secret changed after the notification
+    // arrived. So fetch the payment's status from the provider, which is safe whoever sent the notification.
     const mentionedId = findPaymentIdIn(notification);
     const payment = mentionedId && records.find(mentionedId);
     if (payment && !(await bookkeeper.refreshPayment(payment))) return "heard";
@@ -110,8 +110,8 @@ export class NotificationHandler {
   }
 
   /**
-   * Handles a verified notification. If the provider fails, the refusal is returned for a retry and a finding
-   * stays open until one succeeds.
+   * Handles a verified notification. If a call to the provider fails, the refusal is returned so that the
+   * caller retries, and a finding stays open until a retry succeeds.
    */
   async handleChecked(
     contract: ContractName,
@@ -155,8 +155,8 @@ export class NotificationHandler {
   }
 
   /**
-   * Anyone can send an unsigned notification, so only the provider's own response about one of our ids can
-   * create a finding.
+   * Handles an unsigned notification. Anyone can send one, so it cannot create a finding by itself. Only the
+   * provider's own response about one of our payment ids can.
    */
   async #handleUnsigned(contract: ContractName, reference: string): RecordResult {
     const { records, bookkeeper, fetchReport } = this.#parts;
@@ -171,7 +171,10 @@ export class NotificationHandler {
     return bookkeeper.recordReport(report, { contract, source: "question", subject: reference });
   }
 
-  /** Records a finding for a notification that could not be turned into a report. */
+  /**
+   * Records a finding for an administrator when a notification could not be turned into a payment status
+   * report.
+   */
   async #recordFinding(
     kind: PaymentFindingKind,
     contract: ContractName,

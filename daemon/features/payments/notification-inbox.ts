@@ -1,5 +1,6 @@
-// Keeps payment notifications on disk from acknowledgement until they are booked or become a finding, because
-// some are never resent. They are encrypted, since they name the payer.
+// Keeps each acknowledged payment notification on disk until it is booked or recorded as a problem for an
+// administrator, because providers never resend some notifications. They are stored encrypted, since they
+// name the payer.
 import type { ContractName } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -9,7 +10,9 @@ import { type DurableFolder, type FolderParts, openDurableFolder } from "./folde
 import type { NotificationResult, PaymentNotification } from "./provider.ts";
 import type { LoggedReport } from "./report-log.ts";
 
-/** The content of a verified notification, or an entry replayed from the box's own report log. */
+/**
+ * The content of a verified notification, or a payment report replayed from this box's own log of reports.
+ */
 export type CheckedContent = Exclude<NotificationResult, string> | LoggedReport;
 
 export interface InboxEntry {
@@ -48,8 +51,8 @@ interface InboxParts extends FolderParts {
 }
 
 /**
- * Enough for weeks of a large site's notifications. Further ones get a 503, and are later resent by the
- * provider or caught up by polling.
+ * Inbox size limits, enough for weeks of a large site's notifications. A notification that does not fit gets
+ * HTTP 503; the provider resends it later, or polling finds the payment's status.
  */
 const defaultLimits = { count: 10_000, bytes: 64 * 1024 * 1024 };
 const overdueMs = 2 * 60_000;

@@ -44,7 +44,8 @@ const maxRetryMs = 10 * 60_000;
 /** Stop retrying a notification after its provider has failed for this long. Its finding remains. */
 const giveUpAfterMs = 7 * 24 * 60 * 60_000;
 /**
- * The fraction of the inbox available to unsigned notifications and to log entries replayed after a restore.
+ * The fraction of the inbox that may be filled by unsigned notifications, and by logged payment reports that
+ * are replayed after a backup is restored.
  */
 const secondaryShare = 0.5;
 
@@ -107,7 +108,10 @@ export class PaymentNotifications {
     }
   }
 
-  /** After a restore, requeues the reports from this box's log that the restored state lacks. */
+  /**
+   * After a backup is restored, queues again the payment reports that are in this box's log but missing from
+   * the restored state.
+   */
   async replayLog(): Promise<void> {
     const { accounting, inbox, reportLog } = this.#parts;
     const incarnation = accounting.query({ name: "incarnation" });
@@ -133,7 +137,8 @@ export class PaymentNotifications {
   }
 
   /**
-   * Returns the latest logged report of each payment, if the state lacks it. Superseded totals are skipped.
+   * Returns the latest logged report of each payment, if it is missing from the replicated state. Reports
+   * whose totals were superseded are skipped.
    */
   async #findLost(): Promise<LoggedReport[]> {
     const lost = new Map<string, LoggedReport>();
@@ -151,8 +156,8 @@ export class PaymentNotifications {
 
   #isRecorded(entry: LoggedReport): boolean {
     const { accounting, records, observes } = this.#parts;
-    // Voters do not trust an observer's log; it can only point them to payments whose status they should
-    // fetch.
+    // Voting boxes do not trust the reports in an observer box's log. Such a report only tells them which
+    // payment's status to fetch from the provider.
     if (!("report" in entry))
       return observes() || accounting.query({ name: "payment-finding", id: entry.finding.id }) !== undefined;
     const payment = records.find(paymentIdFor(entry.contract, entry.report.payment), entry.payment?.user);

@@ -50,7 +50,10 @@ export interface PaymentStart {
   readonly user: UserId;
   readonly contract: ContractName;
   readonly amount: Money;
-  /** The boxes' origin as seen by the browser (`origin`) and by providers (`notified`). */
+  /**
+   * The URL origin of the boxes, as reached by the user's browser (`origin`) and by payment providers
+   * (`notified`).
+   */
   readonly origin: string;
   readonly notified: string;
   readonly purpose: string;
@@ -161,8 +164,8 @@ export class OnlinePayments {
   }
 
   /**
-   * Lists the contracts a user can pay with: those of their site, or else the site-independent ones. `trials`
-   * also includes contracts in test mode.
+   * Lists the payment contracts that a user can pay with: those of the user's site or, if it has none, those
+   * tied to no site. If `trials` is true, contracts in test mode are included.
    */
   offers({ site }: Pick<User, "site">, trials = false): readonly PaymentContract[] {
     const { accounting, config } = this.#parts;

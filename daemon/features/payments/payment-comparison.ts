@@ -56,7 +56,7 @@ async function findListedPayments(
   lines: readonly StatementLine[],
 ): Promise<ReadonlyMap<string, Payment>> {
   const { accounting, payments, clock } = context;
-  // Older rows name no contract, and a contract may have been entered again under another name.
+  // Older ledger rows name no payment contract, and a contract may have been set up again under another name.
   const isOurs = ({ contract: own }: Payment): boolean =>
     own === contract || own === noContract || !accounting.query({ name: "payment-contract", contract: own });
   const listed = new Map<string, Payment>();

@@ -1,4 +1,5 @@
-// Finds payments of any age: recent ones in the store, credited ones in the ledger.
+// Finds payments of any age. Recent payments are in the replicated store; credited payments are also in the
+// ledger.
 import type { Accounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import { completePayment, noContract, readBookedPayment } from "../../domain/booked-payment.ts";
@@ -43,7 +44,10 @@ export class PaymentRecords {
     this.#parts = parts;
   }
 
-  /** Finds a payment by id. Passing `user` also finds a credit whose row has not reached the ledger yet. */
+  /**
+   * Finds a payment by id. If `user` is given, also finds a payment that was just credited and is not in the
+   * ledger yet.
+   */
   find(id: PaymentId, user?: UserId): Payment | undefined {
     const { accounting, books } = this.#parts;
     const readRows = (commandId: CommandId): readonly Row[] => books.findCommand(commandId);
@@ -125,8 +129,8 @@ export class PaymentRecords {
   }
 
   /**
-   * Infers the contract of an older row from its reason, which names the provider until it is erased. This
-   * works only if exactly one contract matches.
+   * Works out the payment contract of an older ledger row, which does not store it. The row's reason text
+   * names the provider, unless that text has been erased. This works only if exactly one contract matches.
    */
   #inferContract(id: PaymentId): ContractName {
     const { accounting, books } = this.#parts;

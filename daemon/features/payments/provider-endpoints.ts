@@ -1,4 +1,5 @@
-// The addresses that providers notify, and that browsers return to from a provider's page.
+// The HTTP endpoints to which payment providers send notifications, and to which browsers return from a
+// provider's checkout page.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { ContractName } from "../../domain/ids.ts";
 import type { PaymentsContext } from "./service.ts";
@@ -34,8 +35,8 @@ export function addPaymentCallbacks(app: FastifyInstance, context: PaymentsConte
         url: "/payments/:contract/notification",
         handler: (request, reply) => handleNotification(context, request as ContractRequest, reply),
       });
-      // A returning browser proves no payment, so only redirect it; the account page then has the provider
-      // queried.
+      // A browser returning from the checkout page does not prove that it paid, so only redirect it to the
+      // account page. That page then makes the box ask the provider.
       scope.route({
         method,
         url: "/payments/:contract/return",

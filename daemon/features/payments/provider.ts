@@ -7,7 +7,7 @@ import type { PaymentMode, PaymentReport } from "../../domain/payment.ts";
 import type { HttpRequest, HttpResponse } from "../../runtime/outgoing/http-client.ts";
 import type { Language } from "../../words/index.ts";
 
-/** Field of a contract's form. */
+/** One input field in the form for setting up a contract with a payment provider. */
 export interface ContractField {
   readonly name: string;
   readonly label: Readonly<Record<Language, string>>;
@@ -125,8 +125,8 @@ export interface PaymentProvider {
     payment: StartedPayment,
   ): Promise<PaymentReport>;
   /**
-   * Verifies and parses a notification, always with this contract's secret, whatever the message claims about
-   * itself.
+   * Verifies and parses a notification. The signature is always checked with this contract's secret, whatever
+   * the notification itself claims.
    */
   parseNotification(
     tools: Pick<ProviderTools, "now">,
@@ -212,7 +212,7 @@ export function parseSignedNotification(read: () => NotificationResult): Notific
 /** Says whether an HTTP status means "try again later" rather than a refusal. */
 export const isRetryableStatus = (status: number): boolean => status === 429 || status >= 500;
 
-/** Builds the report of a payment for which the provider has no transaction yet. */
+/** Builds the status report of a payment for which the provider has no transaction yet. */
 export const reportWithoutMoney = (payment: string, mode: PaymentMode): PaymentReport => ({
   payment,
   state: "open",

@@ -1,11 +1,14 @@
-// Lets a voter call payment providers on behalf of an observer, because only voters have the providers'
-// credentials.
+// Lets a voting box call payment providers on behalf of an observer box, because only voting boxes have the
+// providers' credentials.
 import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/voter-calls.ts";
 import { refuse } from "../../domain/refusal.ts";
 import type { CallVoter, OnlinePayments, PaymentOperation, PaymentOperations } from "./online-payments.ts";
 
 const path = "payments";
-/** Leaves room for the provider, which answers within ten seconds. */
+/**
+ * Timeout of a request to a voting box. It includes that box's call to the payment provider, which takes up
+ * to ten seconds.
+ */
 const requestTimeoutMs = 25_000;
 
 const paymentOperations: readonly PaymentOperation[] = ["begin", "hear", "await", "ask", "test"];

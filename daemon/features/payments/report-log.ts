@@ -1,5 +1,5 @@
-// A log of what payment providers reported to this box. It survives a restore, so that lost payments can be
-// booked again. It holds ids and amounts but no names.
+// A log of what payment providers reported to this box. Restoring a backup does not replace it, so payments
+// lost in the restore can be booked again. It holds ids and amounts but no names.
 import type { ContractName } from "../../domain/ids.ts";
 import { type Payment, type PaymentReport, reversalWindowMs } from "../../domain/payment.ts";
 import type { NewPaymentFinding } from "../../domain/payment-finding.ts";
@@ -7,12 +7,15 @@ import { type Clock, dateOf } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
 
-/** A log entry: either a report with its payment (if known), or a finding for which there was no report. */
+/**
+ * One entry in the log. It is either a provider's report together with its payment (if known), or a problem
+ * for an administrator (a finding) that came without a report.
+ */
 export type LoggedReport =
   | { readonly contract: ContractName; readonly report: PaymentReport; readonly payment?: Payment }
   | { readonly contract: ContractName; readonly finding: NewPaymentFinding };
 
-/** Cancels the earlier entries of a finding that has been resolved. */
+/** A log entry that marks a finding as resolved, which cancels that finding's earlier log entries. */
 interface Withdrawal {
   readonly withdrawn: string;
 }

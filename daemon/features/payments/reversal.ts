@@ -6,7 +6,10 @@ import type { Money } from "../../domain/money.ts";
 import type { Payment } from "../../domain/payment.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
-/** `total` includes earlier reversals, so entering the same total again changes nothing. */
+/**
+ * Reverses a payment up to `total`. That amount includes earlier reversals, so entering the same total again
+ * changes nothing.
+ */
 export async function reversePayment(
   core: Core,
   payment: Payment,

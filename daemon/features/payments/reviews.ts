@@ -18,7 +18,10 @@ interface ReviewParts {
   readonly clock: Pick<Clock, "now">;
 }
 
-/** Saved to disk, so that checks missed while the box was off are made up later. */
+/**
+ * How far the checks for refunds and chargebacks have got. It is saved to disk, so that checks missed while
+ * the box was off are made up later.
+ */
 interface ReviewProgress {
   /** All checks due up to this time (ms since 1970) have been made. */
   readonly until: number;
@@ -44,8 +47,8 @@ const reviewAges: readonly number[] = Array.from(
   .toReversed();
 
 /**
- * Returns the ranges of start times of the payments that reached a review age between `since` and `now`.
- * Overlapping ranges are merged.
+ * Works out which payments are due for a check: those that reached one of the `reviewAges` between `since`
+ * and `now`. Returns them as ranges of payment start times, with overlapping ranges merged.
  */
 export function dueReviewRanges(
   since: number,

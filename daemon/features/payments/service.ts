@@ -1,4 +1,4 @@
-// What the handlers of payments on the web need besides the core.
+// The dependencies that the online payment handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";

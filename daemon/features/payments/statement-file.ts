@@ -20,7 +20,10 @@ type StatementProblem = "bad-credit" | "bad-state" | "currency" | "extra-cells";
 export interface StatementFile {
   /** One line per paid payment. */
   readonly lines: readonly StatementLine[];
-  /** Rows for our payments that could not be parsed. Their lines have no amount. */
+  /**
+   * Rows of the file that name one of our payments but could not be parsed. Those payments appear in `lines`
+   * without an amount.
+   */
   readonly refused: readonly RefusedCell<StatementProblem>[];
   /** How many rows have an amount but none of our payment ids. */
   readonly others: number;
@@ -133,8 +136,8 @@ function layoutOf(heads: readonly string[], currency: string): StatementLayout {
 }
 
 /**
- * Decides whether a file's amounts are in cents. They are only if none has decimals, and either the headers
- * say so or reading them as cents matches more of our payments.
+ * Decides whether a statement file's amounts are in cents. That requires that no amount has decimals. In
+ * addition, either the headers must say so, or reading the amounts as cents must match more of our payments.
  */
 function isInCents(
   rows: readonly SheetRow[],
@@ -196,7 +199,10 @@ function readRow(
     : { amount, ...(refunded > 0 ? { refunded } : {}) };
 }
 
-/** Adds a row to its payment's line, so a payment collected twice shows twice its amount. */
+/**
+ * Adds one row of the statement file to the totals of its payment. A payment that was collected twice
+ * therefore shows twice its amount.
+ */
 function addRow(line: StatementLine, row: RowAmounts): StatementLine {
   const sum = (a: Money | undefined, b: Money | undefined): Money | undefined =>
     a === undefined || b === undefined ? (a ?? b) : money(a + b);

@@ -44,7 +44,10 @@ export function compareStatement(
   return [...found, ...missing];
 }
 
-/** Compares one line with our record. A reversal booked after the statement was made is not a difference. */
+/**
+ * Compares one payment in the provider's statement with our record of it. A reversal booked after the
+ * statement was made does not count as a difference.
+ */
 function differenceOf(
   line: StatementLine,
   known: CreditedPayment | undefined,

@@ -1,5 +1,5 @@
-// Offers an unknown card to the user who signs in right after it was tapped. Once they confirm, the card is
-// theirs on all boxes.
+// When an unknown card is tapped at a terminal, offers it to the user who signs in there right afterwards.
+// Once that user confirms, the card is theirs on all boxes.
 import type { Accounting } from "../../accounting.ts";
 import type { TerminalName, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";

@@ -37,7 +37,7 @@ export class CardClaims {
     this.#claims = [...others, { ...claim, at: this.#clock.now() }].slice(-maxClaims);
   }
 
-  /** Claims of the last days, newest first. */
+  /** Lists the recent attempts to add another user's card, newest first. */
   recent(): readonly CardClaim[] {
     const now = this.#clock.now();
     return this.#claims.filter(({ at }) => Math.abs(now - at) < claimLifetimeMs).toReversed();

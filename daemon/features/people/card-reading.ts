@@ -44,7 +44,10 @@ export class CardReading {
     return true;
   }
 
-  /** Terminal at which this user waits, and the card that was read there. */
+  /**
+   * Returns the terminal at which this user is registering a card, and the card's number once it has been
+   * tapped.
+   */
   of(user: UserId): { readonly terminal: TerminalName; readonly number?: string } | undefined {
     for (const terminal of [...this.#waiting.keys()]) {
       const waiting = this.#waiterAt(terminal);

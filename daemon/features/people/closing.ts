@@ -13,8 +13,8 @@ import type { Outcome } from "../../state/commands.ts";
 type Store = Pick<Accounting, "query" | "execute">;
 
 /**
- * The most jobs cancelled in the transaction that closes their owner, which is limited to 512 operations. Any
- * others are cancelled one by one first.
+ * The most jobs that are cancelled in the same transaction that closes their owner's account. A transaction
+ * is limited to 512 operations, so any further jobs are cancelled one by one beforehand.
  */
 const maxJobsPerClose = 20;
 
@@ -52,7 +52,10 @@ export const startClosingEndedUsers = (parts: {
   log: Log;
 }): ScheduledTask => runEvery(closeEveryMs, "close ended accounts", () => closeEndedUsersOnce(parts), parts);
 
-/** Closes the users who left or whose time has ended. One with reserved money waits until it is settled. */
+/**
+ * Closes the accounts of users who have left or expired. A user who has money reserved for a job is skipped
+ * until that job is settled.
+ */
 export async function closeEndedUsersOnce({
   accounting,
   box,

@@ -1,5 +1,6 @@
-// Self-registration: users prove their email address with a code sent to it. Until then nothing is stored;
-// the form data and the code go to the browser encrypted, so any box can finish the registration.
+// Self-registration: users prove that they own an email address by entering a code sent to it. Nothing is
+// stored until then. Instead, the form data and the code go to the browser in an encrypted token, so any box
+// can finish the registration.
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, UserId } from "../../domain/ids.ts";
@@ -93,7 +94,7 @@ export class Registration {
     const code = randomDigits(random, codeDigits);
     const existingUser = accounting.query({ name: "user-by-name", typed: email });
     const subject = say(language, "mail.register.subject");
-    // Only the email itself reveals that the address already has an account.
+    // If the address already has an account, say so only in the email, never in the API response.
     const text = existingUser
       ? say(language, "mail.register.known", { login: existingUser.login })
       : say(language, "mail.register.text", { code, login });

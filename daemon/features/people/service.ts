@@ -1,4 +1,4 @@
-// What the handlers of people need besides the core.
+// The dependencies that the handlers for users, cards and groups need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { PrintersService } from "../printers/index.ts";

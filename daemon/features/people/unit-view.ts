@@ -1,4 +1,4 @@
-// Units as the API shows them.
+// Builds the API's views of sites, groups, departments and activities.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { foldForSearch } from "../../domain/search-text.ts";

@@ -16,8 +16,8 @@ import type { UnitChange } from "./routes/units.ts";
 const fieldDefaults = { title: "", closed: false } as const;
 
 /**
- * Lists the units that were created, that have members, or that a price (for groups) or a printer (for sites)
- * refers to.
+ * Lists the sites, groups, departments or activities (depending on `kind`) that were created explicitly or
+ * have members. Also lists groups that a price refers to, and sites that a printer refers to.
  */
 export function listUnits({ accounting }: Core, kind: UnitKind): readonly UnitView[] {
   const found = accounting.query({ name: "units", kind });
@@ -49,7 +49,7 @@ function validateZone(zone: string | undefined): Refusal | undefined {
 
 type UnitKey = Pick<Unit, "kind" | "name">;
 
-/** Adds or changes a unit. Its manager is given by login. */
+/** Adds or changes a site, group, department or activity. Its manager is given by login. */
 export async function setUnit(
   core: Core,
   { kind, name }: UnitKey,
@@ -88,7 +88,7 @@ export async function setUnit(
   return { unit: outcome, members };
 }
 
-/** Removes a unit, unless it has members or printers. */
+/** Removes a site, group, department or activity, unless it has members or printers. */
 export async function removeUnit(
   core: Core,
   { kind, name }: UnitKey,

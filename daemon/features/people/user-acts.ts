@@ -15,7 +15,10 @@ import { measureGroupJoin } from "../credit/index.ts";
 import { closeUser } from "./closing.ts";
 import type { UserAct } from "./routes/user-acts.ts";
 
-/** Each user gets a command id of their own, so that a repeated request does nothing twice. */
+/**
+ * Applies an action to each of the given users. Each user's command gets its own id, so that a repeated
+ * request does nothing twice.
+ */
 export function actOnUsers(
   core: Core,
   users: readonly UserId[],

@@ -10,7 +10,7 @@ import { formatVoucherCode } from "../../domain/voucher.ts";
 import { say } from "../../words/index.ts";
 import { deriveLeftoverVoucherCode, voucherIndex } from "../vouchers/index.ts";
 
-/** The vouchers of one month form one batch. */
+/** Converts a visitor's remaining credit into a voucher. All such vouchers of one month form one batch. */
 export async function giveRestAsVoucher(
   { accounting, secrets, clock, zone, config }: Core,
   user: UserId,
@@ -20,7 +20,7 @@ export async function giveRestAsVoucher(
   const { language } = config;
   const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
   const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
-  // A repeated request under the same key gets the same code.
+  // A retried request with the same idempotency key gets the same voucher code.
   const code = deriveLeftoverVoucherCode(secrets, id);
   const outcome = await accounting.execute({
     name: "give-voucher",

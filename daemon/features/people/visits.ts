@@ -113,8 +113,8 @@ export class Visits {
   }
 
   /**
-   * Recovers a visit's code. It is not stored, so this rederives the candidates from the site's secret and
-   * matches them against the stored index.
+   * Recovers the code that was given to a visitor. The code itself is not stored, only a lookup hash of it.
+   * So this derives the possible codes again from the site's secret, and picks the one that matches the hash.
    */
   codeOf({ id, code }: Pick<User, "id" | "code">): string | undefined {
     if (code === undefined) return undefined;

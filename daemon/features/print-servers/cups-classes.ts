@@ -41,8 +41,8 @@ export async function listCupsClasses(cups: CupsCall): Promise<readonly CupsClas
 }
 
 /**
- * Replaces all members in one step, so that the class is never empty. Its options, access and waiting jobs
- * stay.
+ * Replaces all members of a CUPS class in one step, so that the class is never empty. The class keeps its
+ * options, access rules and waiting jobs.
  */
 export async function setClassMembers(
   cups: CupsCall,
@@ -60,7 +60,7 @@ export async function deleteQueue(cups: CupsCall, name: string): Promise<void> {
   await cups(deletePrinter, [queueUri(name)]);
 }
 
-/** A queue that hands the jobs of a class to a pool. */
+/** A CUPS queue that forwards the jobs of a CUPS class to a printer pool on a Quoin box. */
 export interface Forwarder {
   readonly name: string;
   /** The URI of the Quoin pool. */

@@ -81,8 +81,8 @@ export const sidesValues: Readonly<Record<Sides, readonly string[]>> = {
 const printersChoice = /^(?:default|printerdefault|printers|unknown)?$/;
 
 /**
- * Determines the sides as CUPS does: from the driver's option, then `sides`, then the driver's default.
- * Returns undefined for an unknown value, such as a booklet.
+ * Determines whether a job is one- or two-sided, in the same order as CUPS: the driver's duplex option, then
+ * the `sides` option, then the driver's default. Returns undefined for an unknown value, such as a booklet.
  */
 function parseSides(options: CupsOptions, fallback: Sides): Sides | undefined {
   const names = [...duplexOptions, "sides", ...duplexOptions.map((name) => `default${name}`)];

@@ -28,8 +28,9 @@ const languagesByFormat: Readonly<Record<string, string>> = {
 };
 
 /**
- * `writes` is the format that the queue's driver produces (`none` for a raw queue). It shows which language a
- * printer accepts if the printer cannot report that itself.
+ * Returns the address that a box would use for a CUPS device URI. `writes` is the format that the queue's
+ * driver produces (`none` for a raw queue). It shows which language the printer accepts if the printer cannot
+ * report that itself.
  */
 export function addressOfDevice(device: string, writes?: string): DeviceAddress {
   const uri = URL.parse(device);

@@ -1,5 +1,6 @@
-// Decides, from the box's inspection of a driver's test output, whether a redirected queue would print as
-// before and how the box must pass its jobs on.
+// Decides whether a CUPS queue would still print as before once it is redirected through a box, and how the
+// box must pass its jobs on. The decision uses the box's inspection of a test document produced by the
+// queue's driver.
 import type { RemovedCommand } from "../../domain/driver-file.ts";
 import { driverLanguages, type QueueDriver } from "../../domain/queue-driver.ts";
 import { type DriverTrial, trialPages } from "./driver-output.ts";

@@ -47,8 +47,8 @@ export function createDriverChanges({ directory, socket, record, clock }: Driver
   };
 
   /**
-   * Reinstalls the generated PPD. Otherwise CUPS keeps the old driver's filters if its cache was written in
-   * the same second.
+   * Installs a queue's PPD file again. Without this step, CUPS keeps using the old driver's filters if it
+   * wrote its cache in the same second as the new PPD.
    */
   const load = async (name: string, driver: string): Promise<void> => {
     const file = `${savedPpdOf(name)}.new`;

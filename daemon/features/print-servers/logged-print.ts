@@ -21,11 +21,11 @@ export interface LoggedPrint {
   readonly impressions: number;
   readonly twoSided?: true;
   /**
-   * The times of the job's earlier log lines. An earlier upload that ended at one of them may already have
-   * counted the job.
+   * The times of this job's earlier lines in the log. If an earlier upload of the log ended at one of those
+   * lines, it may already have counted the job.
    */
   readonly earlierAt?: readonly number[];
-  /** The job's last line. */
+  /** The last line about this job in the print log. */
   readonly source: LogLine;
 }
 

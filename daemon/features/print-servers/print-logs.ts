@@ -73,7 +73,8 @@ function skipReasonOf(
 ): SkipReason | undefined {
   if (at <= clock.now() - maxCountedAgeMs) return "too-old";
   if (at > clock.now() + maxAheadMs) return "in-the-future";
-  // The whole page_log of a server also has the queues that print through the box, which counts them itself.
+  // A server's complete page_log also covers the queues that print through the box. The box already counts
+  // those jobs itself.
   const isWholeLog = computer === undefined && server === undefined;
   return isWholeLog && accounting.query({ name: "queue-by-name", typed: printer }) !== undefined
     ? "through-box"

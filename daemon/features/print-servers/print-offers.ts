@@ -1,5 +1,5 @@
-// Offers a cheaper printer for a long document that a computer is about to print directly. The owner accepts
-// by releasing the job there; the computer waits meanwhile.
+// Offers a cheaper printer for a long document that a computer is about to print directly. The document's
+// owner accepts by releasing the job at the cheaper printer. The computer waits for that decision.
 
 import type { Core } from "../../core.ts";
 import { plainTicket, type Ticket } from "../../domain/document.ts";
@@ -70,8 +70,8 @@ export async function offerCheaperPrinter(
 }
 
 /**
- * Says whether a live job is not a print offer. A print server's API key must not be able to delete users'
- * own jobs.
+ * Says whether a live job is an ordinary one, rather than one held as an offer of a cheaper printer. A print
+ * server's API key must not be able to delete ordinary jobs.
  */
 export function isOrdinaryJob({ accounting }: Core, id: JobId): boolean {
   const job = accounting.query({ name: "job", id });

@@ -1,6 +1,6 @@
-// Turns a CUPS class into a pool at a box, and back. The class keeps its name, options, access rules and
-// jobs, but its members are replaced by one queue that forwards to the pool. The former members are
-// redirected under their own names.
+// Turns a CUPS class (a set of queues that share jobs) into a printer pool on a box, and back. The class
+// keeps its name, options, access rules and jobs. Its members are replaced by one queue that forwards to the
+// pool. The former members are redirected through the box under their own names.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
@@ -34,8 +34,8 @@ export interface ClassDeps extends RedirectDeps {
 
 export interface BoxPools extends BoxQueues {
   /**
-   * Adds a pool over the printers of the box's queues `members` and returns its URI. `driverOf` is the member
-   * whose driver produces the pool's jobs.
+   * Adds a printer pool to the box and returns its URI. The pool has the printers of the box queues named in
+   * `members`. `driverOf` is the member whose driver produces the pool's jobs.
    */
   addPool(
     name: string,
@@ -48,8 +48,8 @@ export type ClassOutcome = Pick<CupsClass, "name" | "members"> &
   (
     | { readonly to: string; readonly driverOf?: string }
     /**
-     * "member" means that a member cannot print through the box; "drivers" that no single driver suits all
-     * members.
+     * Why a CUPS class was not redirected. "member": one of its member queues cannot print through the box.
+     * "drivers": no single driver suits all members.
      */
     | {
         readonly why:
@@ -130,8 +130,8 @@ export async function redirectSelection(
   );
   const outcomes: ClassOutcome[] = [];
   for (const cupsClass of classes) outcomes.push(await redirectClass(context, box, cupsClass, estimated));
-  // Leave out members that were redirected only for a class and then restored because that class could not be
-  // redirected.
+  // Some queues were redirected only as members of a class, and were restored when that class could not be
+  // redirected. Leave those out of the result.
   const stillRedirected = redirected.filter((queue) => !("to" in queue) || record.queues.has(queue.name));
   return { queues: stillRedirected, classes: outcomes };
 }
@@ -216,9 +216,9 @@ interface ChosenDriver {
 }
 
 /**
- * Chooses one driver for all jobs of a class. If the members' drivers differ, it takes the first whose output
- * the box can convert for the others. Returns undefined if there is none or a member would lose its user
- * code.
+ * Chooses one driver for all jobs of a CUPS class. If the members' drivers differ, it takes the first driver
+ * whose output the box can convert for the other members. Returns undefined if there is no such driver, or if
+ * a member would lose the user code set in its own driver.
  */
 async function chooseDriver(
   directory: string,

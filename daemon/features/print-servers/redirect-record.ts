@@ -22,7 +22,7 @@ export interface RedirectedQueue {
   readonly paused?: true;
 }
 
-/** Class that is a pool at a box, or is about to be. */
+/** A CUPS class that has been redirected to a printer pool on a box, or is about to be. */
 export interface RedirectedClass {
   /** The class's original members, in order. */
   readonly members: readonly string[];

@@ -204,7 +204,8 @@ async function planRedirects(
 }
 
 /**
- * Finds a printer of the box that has the same address and itself reports support for the driver's format.
+ * Finds an existing printer on the box that has the same address, and that reports support for the format
+ * which the CUPS driver produces.
  */
 const findPrinterAccepting = (
   { printers }: BoxQueues,
@@ -257,8 +258,9 @@ async function redirectQueue(
 }
 
 /**
- * Changes device and driver while the queue is paused; otherwise the box would reject the old driver's output
- * and CUPS would drop the job. Returns false, with the queue unchanged, if CUPS generated no driver.
+ * Redirects a CUPS queue to the box and replaces its driver. The queue is paused meanwhile; otherwise the box
+ * would reject the old driver's output and CUPS would drop the job. Returns false, with the queue unchanged,
+ * if CUPS generated no driver.
  */
 async function redirectDriverless(context: RedirectDeps, plan: RedirectPlan, to: string): Promise<boolean> {
   const { cups, record, driverChanges } = context;
@@ -327,8 +329,8 @@ async function isIdle({ cups, clock }: RedirectDeps, name: string): Promise<bool
 }
 
 /**
- * Says whether a queue is still sending a job to the box after a wait. CUPS also reports a queue as busy when
- * the box is off; that does not count.
+ * Waits, then says whether a CUPS queue is still sending a job to the box. CUPS also reports a queue as busy
+ * when the box is off; that does not count as sending.
  */
 export async function isHandingOver(
   context: RedirectDeps,
@@ -340,8 +342,8 @@ export async function isHandingOver(
 }
 
 /**
- * Removes a queue's objects from the box. If held jobs or an unreachable box prevent that, the record is kept
- * so that the next run retries.
+ * Removes from the box the queue and printer that were created for a CUPS queue. If held jobs or an
+ * unreachable box prevent that, the redirect record is kept so that the next run of the command retries.
  */
 async function removeFromBox({ record }: RedirectDeps, box: BoxRemovals, name: string): Promise<boolean> {
   const entry = record.queues.get(name);

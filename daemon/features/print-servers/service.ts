@@ -1,4 +1,4 @@
-// What the handlers of print servers need besides the core.
+// The dependencies that the print server handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { JobsService } from "../jobs/index.ts";

@@ -95,8 +95,9 @@ try {
 } catch { Write-Warning "The print log could not be set up, and may lose events when it is full: $_" }`;
 
 /**
- * Sets `$prints` to the events after the last one sent, identified by record number and time because numbers
- * restart when the log is cleared. If that event is gone, all are sent; the box ignores duplicates.
+ * PowerShell code that sets `$prints` to the print events after the last one sent. That event is identified
+ * by both record number and time, because numbers restart when the log is cleared. If it is no longer in the
+ * log, all events are sent; the box ignores duplicates.
  */
 const findNewPrints = `function Get-Prints([hashtable]$filter) {
   try { Get-WinEvent -FilterHashtable ($filter + @{ Id = 307 }) -Oldest }
@@ -144,9 +145,9 @@ do {
 Write-Output "OK  $counted documents counted"`;
 
 /**
- * Builds the script that sends a computer's new prints to the box; Group Policy runs it as a scheduled task.
- * It sends even if there are none, so a manual run tests the box and the key. `authority` is the box's CA
- * certificate in DER, if it uses its own.
+ * Builds the script that sends a Windows computer's new print events to the box. Group Policy runs it as a
+ * scheduled task. It sends a request even if there are no new events, so running it by hand tests the box and
+ * the API key. `authority` is the box's CA certificate in DER, if the box uses its own CA.
  */
 export const buildWindowsCountingScript = (address: string, authority?: Buffer): string =>
   toScript([

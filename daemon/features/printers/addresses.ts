@@ -9,8 +9,8 @@ import { printAddress } from "../../runtime/addresses.ts";
 import type { PrintersContext } from "./service.ts";
 
 /**
- * More than the devices that anyone prints from. There is a limit because each address lets its holder print
- * on the user's account.
+ * The most personal queue addresses per user, more than the devices that anyone prints from. There is a limit
+ * because each address lets its holder print on the user's account.
  */
 const maxAddresses = 20;
 
@@ -50,7 +50,10 @@ export async function listQueueAddresses({
     .map(({ name }) => ({ name, uri: printAddress(ipps ?? ipp, name), default: name === defaultName }));
 }
 
-/** Gives one of a user's devices its own address of a queue. Only the hash of its token is stored. */
+/**
+ * Creates a personal queue address for one of a user's devices. The address contains a secret token, of which
+ * only the hash is stored.
+ */
 export async function addPersonalAddress(
   context: PrintersContext,
   me: User,

@@ -27,7 +27,10 @@ interface Queues {
 
 /** Path of the console. */
 const consolePath = "/admin";
-/** Host names to try. Two boxes rarely share a name; ten mean that something is broken. */
+/**
+ * How many host names to try when the preferred one is taken. Two boxes rarely share a name, so ten conflicts
+ * mean that something is broken.
+ */
 const maxNameAttempts = 9;
 
 /**
@@ -139,8 +142,8 @@ async function claimHostname(
 }
 
 /**
- * Advertises a service and says whether it kept its name. On a conflict the library would add brackets, which
- * a certificate cannot contain.
+ * Advertises an mDNS service and says whether it got the requested name. On a name conflict the library would
+ * add brackets to the name, which a certificate cannot contain.
  */
 async function tryAdvertise(service: CiaoService): Promise<boolean> {
   let free = true;

@@ -48,7 +48,12 @@ export async function probeAddress(
 export const searchPrinters = (
   discovery: PrintersContext["discovery"],
   scope: { readonly pluggedIn?: boolean; readonly announced?: boolean },
-) => (scope.pluggedIn ? discovery.pluggedIn() : scope.announced ? discovery.announced() : discovery.searchNetwork());
+) =>
+  scope.pluggedIn
+    ? discovery.pluggedIn()
+    : scope.announced
+      ? discovery.announced()
+      : discovery.searchNetwork();
 
 /** A discovered printer, before a name is suggested for it. */
 type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;
@@ -74,8 +79,8 @@ export function suggestNames(
 }
 
 /**
- * Reduces a URI to host, port and path, so that a printer compares equal with and without TLS. For a USB
- * printer, the serial number replaces the path.
+ * Reduces a printer URI to host, port and path, so that the URIs of one printer with and without TLS compare
+ * equal. For a USB printer, the serial number replaces the path.
  */
 const toDeviceKey = (uri: string): string => {
   const { hostname, port, pathname, search } = new URL(uri.replace(/^ipps?:/i, "http:"));

@@ -1,6 +1,6 @@
-// Serves the files that install a queue on one computer or a managed fleet. They need no sign-in, because a
-// device opens them from a QR code on another screen, and whoever has the token in the URL can already print
-// as that user.
+// Serves the files that install a print queue on one computer or on a managed fleet. They need no sign-in,
+// because a device opens them from a QR code shown on another screen. That is safe, because whoever has the
+// token in the URL can already print as that user.
 import { createHash } from "node:crypto";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { defined } from "../../domain/defined.ts";

@@ -20,7 +20,9 @@ import type { PrintersContext } from "./service.ts";
 
 type PrinterSettings = Call<(typeof printerRoutes)["PUT /api/v1/printers/{printer}"]>["body"];
 
-/** Adds a printer or changes it. Its passwords are sealed before they reach the state. */
+/**
+ * Adds a printer or changes it. Its passwords are encrypted before they are stored in the replicated state.
+ */
 export async function savePrinter(
   context: PrintersContext,
   name: PrinterName,
@@ -69,7 +71,8 @@ export function probePrinter(
 }
 
 /**
- * Removes a printer. `kept` holds its passwords and calibration, sealed, so that the removal can be undone.
+ * Removes a printer. The result's `kept` holds the printer's passwords and calibration, encrypted, so that
+ * the removal can be undone.
  */
 export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
   const { uri, snmp, accounting, evidence, countsNothing } =
@@ -93,8 +96,8 @@ export const describeSnmpProblem = (
   snmp && say(language, "doctor.printer-snmp", { name, reason: reasonSentence(language, snmp) ?? snmp });
 
 /**
- * Restores the passwords and calibration of a removed printer from the sealed value that the removal
- * returned, if the printer is added again at the same address.
+ * When a removed printer is added again at the same address, restores its passwords and calibration. They
+ * come from the encrypted value that the removal returned.
  */
 function restoreRemovedSettings(
   { secrets }: Core,

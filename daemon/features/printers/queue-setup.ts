@@ -42,8 +42,9 @@ function toStoredDriver(
 }
 
 /**
- * Builds the `pausedSince` field. An already paused queue keeps its time, so a queue that holds back only
- * newer jobs still does after an edit.
+ * Builds a queue's `pausedSince` field. A queue that is already paused keeps its original pause time. If it
+ * holds back only the jobs sent after that time, editing the queue therefore does not change which jobs those
+ * are.
  */
 const buildPauseField = (paused: boolean, before: Queue | undefined): Pick<Queue, "pausedSince"> => ({
   pausedSince: paused ? before?.pausedSince || 0 : false,

@@ -1,4 +1,4 @@
-// What the handlers of printers, queues and prices need besides the core.
+// The dependencies that the printer, queue and price handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { Inspection } from "../../printing/documents/inspect/inspection.ts";

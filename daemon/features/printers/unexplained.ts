@@ -15,8 +15,8 @@ export interface UnexplainedDay {
   readonly day: string;
   readonly pages: number;
   /**
-   * The least that the pages are worth, at the price of one A4 side. Pages that the printer counted as colour
-   * use the colour price.
+   * The least that the pages would have cost, each priced as one A4 side. Pages that the printer counted as
+   * colour use the colour price.
    */
   readonly amount: Money;
 }

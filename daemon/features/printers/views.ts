@@ -115,7 +115,10 @@ const toPriceFields = ({
   vat,
 });
 
-/** Builds the fields of a queue's view that say whether drivers' files reach the printer unconverted. */
+/**
+ * Builds the fields of a queue's API view that say whether files from a manufacturer's driver are sent to the
+ * printer unconverted.
+ */
 function buildPassThroughView({ driver, raw, printers }: Queue): { driver?: QueueDriverView; raw?: boolean } {
   if (!driver) return raw ? { raw } : {};
   return {

@@ -23,15 +23,15 @@ export interface ErasureInput {
   /** The user's earlier logins, taken from the ledger. */
   readonly formerLogins: readonly string[];
   /**
-   * The salt for the hashes with which each ledger finds the user's names. One box's erasures share it, so
-   * that each word is hashed only once.
+   * The salt for the hashes by which each box finds the erased user's names in its ledger. All erasures made
+   * on one box share the salt, so that each word in the ledger is hashed only once.
    */
   readonly salt: string;
   /** The current time in ms since 1970. */
   readonly now: number;
   /**
-   * Set when repeating an erasure after a restore. Payments that the backup shows as open are then ignored,
-   * since they have ended.
+   * Set when an erasure is repeated after a backup was restored. Payments that the backup shows as open are
+   * then ignored, because they had ended before the original erasure.
    */
   readonly isRepeated?: true;
 }
@@ -51,7 +51,8 @@ export async function eraseUser(
           .query({ name: "payments", user: user.id })
           .filter((payment) => isOpenPayment(payment, now));
   const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: user.id }) ?? {};
-  // Check this before closing the account. Allowances set aside for boxes are recalled after it is closed.
+  // Check for unsettled money before closing the account. Credit set aside for individual boxes is taken back
+  // after the account is closed.
   const open = checkNoOpenMoney(
     user.name || user.login || user.id,
     { own: own - debt, reserved, lent: 0, payments: findPayments() },
@@ -61,7 +62,8 @@ export async function eraseUser(
   if (!user.closed) {
     const closed = await closeUser(accounting, user, by, "erased");
     if (isRefusal(closed)) return closed;
-    // If the local copy does not show the closing yet, it may also miss a payment that began just before.
+    // If this box's copy of the state does not show the account as closed yet, it may also lack a payment
+    // that began just before the closing.
     if (!accounting.query({ name: "user", id: user.id })?.closed)
       return refuse("changed-meanwhile", { kind: "user", name: user.login });
   }
@@ -158,7 +160,8 @@ export async function repeatErasures({ data, box, accounting, log }: RepeatParts
     const user = accounting.query({ name: "user", id });
     if (!user || user.login === "" || (user.erasedAt ?? Number.NEGATIVE_INFINITY) >= at) continue;
     const { own = 0, debt = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};
-    // The balance was zero when the user was erased, so whatever the backup shows was paid out since.
+    // The balance was zero when the user was first erased. Any balance in the restored backup was therefore
+    // settled after the backup was made.
     const settled = {
       name: "adjust",
       by,

@@ -1,4 +1,5 @@
-// Removes long-closed users without money from the state, together with the records keyed by their id.
+// Removes from the replicated state the users whose account was closed long ago and has no money left.
+// Records keyed by their user id are removed too.
 import type { BoxAccounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import { type Allowance, outstandingAllowance } from "../../domain/allowance.ts";
@@ -81,8 +82,8 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
 }
 
 /**
- * The oldest last-contact time among the other boxes. A box out of contact may still print for users closed
- * since then.
+ * Returns the earliest of the times at which each other box was last in contact. A box that is out of contact
+ * may still print for users whose accounts were closed since then.
  */
 const oldestContactTime = (accounting: LeaverParts["accounting"], box: BoxId): number =>
   Math.min(
@@ -92,7 +93,10 @@ const oldestContactTime = (accounting: LeaverParts["accounting"], box: BoxId): n
       .map(({ saidAt = 0 }) => saidAt),
   );
 
-/** People with an open order, payment or refund, or with a row that some ledger does not have yet. */
+/**
+ * Finds the users who cannot be removed yet: those with an open order, payment or refund, or with a ledger
+ * row that has not reached every box.
+ */
 async function findBusyUsers(
   accounting: LeaverParts["accounting"],
   breathe: () => Promise<void>,

@@ -33,7 +33,7 @@ export class Privacy {
     this.#parts = parts;
   }
 
-  /** Counts the ledger rows whose names are stored in a form that cannot be erased. */
+  /** Counts the ledger rows that store personal names in a form that cannot be erased. */
   clearRows(): Promise<{ readonly rows: number; readonly last?: number }> {
     return this.#parts.reading.query("clearRows");
   }

@@ -56,10 +56,14 @@ const firstRunDelayMs = 5 * 60_000;
  */
 const rewriteEveryMs = 7 * 24 * 60 * 60_000;
 /**
- * Stored command outcomes may name an erased user. They are kept for a day, so they are gone after this long.
+ * The stored results of commands may name an erased user. They are kept for a day, so after this time they
+ * are certainly gone.
  */
 const outcomeRetentionMs = 2 * 24 * 60 * 60_000;
-/** How long to keep retrying while an open ledger reader still holds the deleted text. */
+/**
+ * How long to keep retrying while text deleted from the ledger cannot be purged, because an open reader of
+ * the ledger still uses it.
+ */
 const readerWaitMs = 60_000;
 /** Rows processed before yielding to the event loop (about 5 ms). */
 const rowsPerBatch = 1_000;
@@ -184,8 +188,9 @@ export class PrivacyUpkeep {
   }
 
   /**
-   * Compacts the store weekly, after an erasure, and again once the command outcomes from that time have
-   * expired.
+   * Compacts the store's files to remove traces of deleted records. This happens weekly and after each
+   * erasure. It happens once more when the stored command results from the time of the erasure have expired,
+   * since they may name the user.
    */
   async #compactIfDue(now: number, erasedAt: number): Promise<void> {
     const file = join(this.#parts.data, "privacy.json");

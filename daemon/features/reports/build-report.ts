@@ -46,8 +46,8 @@ export interface ReportQuery extends Filter, Partial<Period>, DeviceReportQuery 
 }
 
 /**
- * Builds a report's table. `after` is the last ledger row that an earlier report covered: later rows about
- * days before this period are summed up in a line of their own.
+ * Builds a report's table. `after` is the last ledger row that an earlier report covered. Ledger rows that
+ * were added after it, but concern days before this period, are summed in a separate row of the table.
  */
 export async function buildReportTable(
   context: ReportSources,
@@ -124,8 +124,8 @@ export const isPaged = (name: ReportName): boolean =>
   jobReportDefinitions[name].fewerThan === undefined;
 
 /**
- * Returns a warning for each silent box last seen before the period's end, because its jobs may not be in the
- * ledger yet.
+ * Returns a warning for each unresponsive box that was last seen before the end of the report's period. That
+ * box's jobs may not be in the ledger yet.
  */
 async function describeMissingBoxes(
   context: ReportSources,
@@ -185,8 +185,8 @@ async function buildJobTable(
   const by = requestedKey ?? standard.by;
   const definition =
     below === undefined || standard.fewerThan === undefined ? standard : { ...standard, fewerThan: below };
-  // A report that compares periods or lists printers without jobs needs all rows first, so it cannot be
-  // limited in the query.
+  // Only some reports can have their row limit applied in the ledger query. A report that compares periods,
+  // or lists printers without jobs, needs all its rows first.
   const isCut = isPaged(parts.name);
   const maxRows = Math.min(limit, definition.most ?? limit);
   const result = await core.books.report({

@@ -36,6 +36,8 @@ export const formatReportRow = (
   ...values.map((value, i) => formatReportCell(language, value, columns[i + 1]?.kind, currency)),
 ];
 
-/** The length of a row's bar: the sum of its bar columns. */
+/**
+ * Returns the length of a report row's bar in the chart: the sum of the columns that are stacked in the bar.
+ */
 export const barLengthOf = ({ bars }: ReportTable, { values }: ReportTableRow): number =>
   bars.reduce((sum, at) => sum + (values[at] ?? 0), 0);

@@ -17,7 +17,7 @@ export type ColumnKind = "text" | "count" | "decimal" | "percent" | "money" | "d
 export interface LineContext {
   /** The totals of the whole report. */
   readonly all: ReportSums;
-  /** The same line's totals in the previous period. */
+  /** The totals of the same report line in the previous period. */
   readonly before: ReportSums;
   readonly paper: PaperFactors;
 }
@@ -26,8 +26,8 @@ export interface ReportColumn {
   readonly head: Extract<Key, `report.column.${string}`>;
   readonly kind: Exclude<ColumnKind, "text">;
   /**
-   * Restricts the jobs behind this column to those that saved something in this way. If absent, the column
-   * covers all jobs of the line.
+   * If set, this column counts only the jobs that saved money in this way. If absent, it counts all jobs of
+   * the report line.
    */
   readonly saved?: SavingFilter;
   /** Computes the cell's value, or undefined for an empty cell. */

@@ -11,9 +11,12 @@ import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
 type DeviceSums = Omit<DeviceAlerts, "device">;
 
 interface DeviceColumn extends Pick<ReportColumn, "head" | "kind"> {
-  /** Restricts the alerts behind this column to one cause. */
+  /** If set, this column counts only the alerts with this cause. */
   readonly cause?: AlertCause;
-  /** Computes the cell's value. `ms` is the observed time, summed over the line's devices. */
+  /**
+   * Computes the cell's value. `ms` is the length of the observed period, summed over all printers or boxes
+   * in this report line.
+   */
   readonly value: (line: DeviceSums, ms: number) => number | undefined;
 }
 

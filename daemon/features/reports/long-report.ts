@@ -28,8 +28,8 @@ interface LongReport {
 export const countReportRows = ({ rows, left = 0 }: ReportTable): number => rows.length + left;
 
 /**
- * Builds a report for a file: a table with the first rows, and the rest in batches. All batches cover the
- * ledger up to the same row.
+ * Builds a report for writing to a file: a table with the first report rows, and the remaining rows in
+ * batches. Every batch covers the ledger up to the same point, so the batches are consistent.
  */
 export async function buildLongReport(
   context: ReportSources,
@@ -50,8 +50,8 @@ export async function buildLongReport(
   const { left } = table;
   if (!isCut || left === undefined) return { table };
   const page = { ...query, limit: rowsPerBatch, upTo: table.upTo };
-  // The table ends with a row that sums up the remaining rows, then rows that belong to no key. A file lists
-  // everything, so it drops only the sum.
+  // After the first batch of rows, the table has one row that sums up the remaining ones, then some rows that
+  // belong to no grouping key. The file lists every row, so drop the summing row and keep those after it.
   const last = table.rows.slice(rowsPerBatch + 1);
   async function* readRemainingRows(): AsyncGenerator<readonly ReportTableRow[]> {
     for (let skip = rowsPerBatch; skip < rowsPerBatch + (left ?? 0); skip += rowsPerBatch) {

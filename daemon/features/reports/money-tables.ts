@@ -5,8 +5,8 @@ import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 
 /**
- * Builds the table of transactions by kind. The counter-account is added to the name when it shows where the
- * credit came from.
+ * Builds the table of transactions by kind. A line's name also gives the account on the other side of the
+ * transaction, if that shows where the credit came from.
  */
 export function transactionsTable(
   { name, language, currency, period, missing = [] }: TableParts,
@@ -44,7 +44,10 @@ export function transactionsTable(
   };
 }
 
-/** Names a line whose key is a row's kind and the account on the other side, such as `top-up till.hall`. */
+/**
+ * Returns the display name of a line in the transactions report. The key is the kind of transaction followed
+ * by the account on its other side, such as `top-up till.hall`.
+ */
 function lineName(language: Language, key: string): string {
   const [kind = "", contraAccount = ""] = key.split(" ");
   const name = say(language, `money.${kind}` as "money.charge");

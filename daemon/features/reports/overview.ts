@@ -4,7 +4,7 @@ import type { Core } from "../../core.ts";
 import { lastDays } from "../../runtime/days.ts";
 import type { DayView } from "./routes/overview.ts";
 
-/** A past day changes only when rows arrive late, so its sums are cached for this long. */
+/** How long a past day's sums are cached. They change only when ledger rows for that day arrive late. */
 const cacheMs = 5 * 60_000;
 
 interface CachedDay {

@@ -65,7 +65,7 @@ export async function renderReportPdf(
   });
 }
 
-/** Bars of the largest lines. */
+/** Draws the bar chart of the report's largest lines. */
 function renderBars(table: ReportTable, language: Language): Content[] {
   const {
     rows,

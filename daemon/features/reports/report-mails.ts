@@ -109,8 +109,8 @@ interface MailedPeriod {
   /** Gives each mail a deterministic id, because another box may send the same mail. */
   readonly isOnce?: true;
   /**
-   * The last ledger row that the previous period's mail covered. If absent, the report does not look for late
-   * rows.
+   * The last ledger row that the previous period's mail covered. If absent, the report does not look for jobs
+   * that were booked too late for that mail.
    */
   readonly after?: number | undefined;
 }
@@ -135,8 +135,8 @@ async function buildMails(
     contentCache.set(`${language} ${department}`, content);
     const ready = await content;
     if (isRefusal(ready)) continue;
-    // Keep the lowest `upTo`, so that rows added while the mails were being built count as late rows in the
-    // next mail.
+    // Keep the lowest `upTo` of all mails. Ledger rows added while the mails were being built are then
+    // reported as late additions in the next period's mail.
     upTo = Math.min(upTo ?? ready.upTo, ready.upTo);
     const id =
       period.isOnce && hash("sha256", [mail.id, period.first, department, to].join("\n"), "base64url");

@@ -1,4 +1,4 @@
-// The parts of a box from which reports are built.
+// The services that a report is built from.
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 

@@ -1,4 +1,4 @@
-// What the handlers of reports need besides the core.
+// The dependencies that the report handlers need in addition to `Core`.
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
 import type { JobsService } from "../jobs/index.ts";
@@ -7,7 +7,7 @@ import type { Overview } from "./overview.ts";
 
 /** The members of `JobsService` are needed for the timeline, which shows waiting and printing jobs. */
 export interface ReportsNeeds extends Pick<JobsService, "unreachableBox" | "deletions" | "printers"> {
-  /** A report names the boxes whose rows may still be missing. */
+  /** The cluster's status, so that a report can name the boxes whose jobs may not be in the ledger yet. */
   readonly cluster: Pick<Cluster, "view">;
 }
 

@@ -31,7 +31,7 @@ export interface ReportTable {
    * the site's local time, encoded as if it were UTC, in ms since 1970.
    */
   readonly rows: readonly ReportTableRow[];
-  /** How many lines beyond the requested ones were summed into a single row, if any. */
+  /** How many report lines were beyond the requested limit, if any. They are summed into a single row. */
   readonly left?: number;
   readonly total: ReportTableRow;
   /** The indexes of the values that are stacked in a row's bar. */
@@ -46,9 +46,9 @@ export interface ReportTable {
 export interface ReportTableColumn {
   readonly head: string;
   readonly kind: ColumnKind;
-  /** Restricts the jobs behind this column to those that saved something in this way. */
+  /** If set, this column counts only the jobs that saved money in this way. */
   readonly saved?: SavingFilter;
-  /** Restricts the alerts behind this column to one cause. */
+  /** If set, this column counts only the alerts with this cause. */
   readonly cause?: AlertCause;
 }
 
@@ -81,7 +81,10 @@ interface JobTableParts extends TableParts {
   readonly complete?: readonly ReportLine[];
   readonly paper: PaperFactors;
   readonly nameOf: (key: string) => string;
-  /** Maps a ledger key to the key that clients use, where they differ. */
+  /**
+   * Converts a report line's grouping key from its form in the ledger to the form that API clients use, such
+   * as a user id to a login.
+   */
   readonly keyOf?: (key: string) => string;
   /**
    * Jobs from earlier periods that were booked after those periods' reports were mailed. They get their own

@@ -152,8 +152,8 @@ function buildLedgerEntry(
 }
 
 /**
- * Returns the `by` field with the actor's name, or nothing if the actor is the user or a box. Attempt rows
- * have an empty name for the user.
+ * Returns the `by` field of a timeline entry, with the name of whoever acted. It is left out if that was a
+ * box or the user themselves. Ledger rows about print attempts give the user as an empty name.
  */
 const buildActorField = (user: User, { kind, name }: Actor): Pick<TimelineEntry, "by"> =>
   kind === "box" || name === user.login || name === "" ? {} : { by: name };
@@ -194,8 +194,8 @@ function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Langu
 }
 
 /**
- * Builds the entry for a refused or stopped attempt to print. The title comes from the job, or from its
- * ledger row if the job has ended.
+ * Builds the timeline entry for an attempt to print that was refused or stopped. The title comes from the
+ * job, or from the job's ledger row if the job has ended.
  */
 function buildAttemptEntry(
   context: ReportsContext,

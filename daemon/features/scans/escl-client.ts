@@ -23,7 +23,7 @@ export interface EsclParts {
   readonly closed: (port: number) => BlockList;
   /** Says whether to trust a certificate for host:port. Scanners use self-signed ones. */
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
-  /** Default: `defaultMaxPages`. */
+  /** The most pages accepted in one scan. Defaults to `defaultMaxPages`. */
   readonly maxPages?: number;
 }
 

@@ -1,5 +1,6 @@
-// Interprets an eSCL scanner's failure to deliver a page. By the specification 404 means the end and 503 "not
-// yet", but feeders also return 404 or 410 for a late page or a jam, so the scanner's status is checked too.
+// Works out why an eSCL scanner did not deliver the next page. In the specification, HTTP 404 means that the
+// scan is complete and 503 means "not yet". Real feeders also return 404 or 410 for a late page or a jam, so
+// the scanner's status is checked too.
 import type { ScanJobStatus, ScannerStatus } from "./escl-messages.ts";
 import type { ScannerQuirks } from "./escl-quirks.ts";
 
@@ -8,7 +9,7 @@ export interface MissingPage {
   readonly httpStatus: number;
   /** The scanner's status, or undefined if it did not report one. */
   readonly status: ScannerStatus | undefined;
-  /** This job's entry in the status, if listed. */
+  /** This scan job as listed in the scanner's status, if it is listed. */
   readonly job: ScanJobStatus | undefined;
   /** How many times this page has been requested, at one-second intervals. */
   readonly tries: number;

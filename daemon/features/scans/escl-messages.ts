@@ -11,7 +11,7 @@ export interface ScanOptions {
   readonly color: ScanColor;
   /** Whether to scan both sides, if the feeder supports it. */
   readonly duplex: boolean;
-  /** Default: `any`. */
+  /** The paper size to scan. Defaults to `any`, the whole glass or feeder area. */
   readonly size?: ScanSize | undefined;
 }
 
@@ -143,7 +143,7 @@ export const jobIdOf = (uri: string): string => uri.replace(/\/+$/, "").split("/
 /** At 300 dpi text is legible and a page stays under 1 MB. */
 const preferredDpi = 300;
 
-/** In 300ths of an inch. */
+/** Width and height of a scan area, in 300ths of an inch. */
 type Area = readonly [width: number, height: number];
 
 const paperAreas: Readonly<Record<Exclude<ScanSize, "any">, Area>> = {
@@ -153,8 +153,8 @@ const paperAreas: Readonly<Record<Exclude<ScanSize, "any">, Area>> = {
   legal: [2550, 4200],
 };
 /**
- * The length of Ledger, the longest sheet. Some feeders accept three-metre strips and would pad each page to
- * that length.
+ * The maximum scan length: that of US Ledger paper (17 inches), the longest sheet. Some feeders accept
+ * three-metre strips and would pad each page to that length.
  */
 const maxLength = 5100;
 /** Tolerance for scanners that round sizes down: Brother reports A4 as 3507 high. */

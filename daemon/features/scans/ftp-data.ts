@@ -93,8 +93,9 @@ export class FtpData {
   }
 
   /**
-   * Returns the connection for one transfer, or undefined if it fails. `announce` sends the go-ahead reply
-   * once a passive client has connected, or after a short wait, since some connect only after that reply.
+   * Returns the data connection for one transfer, or undefined if it cannot be opened. `announce` sends the
+   * FTP reply that tells the client to start. In passive mode it is called once the client has connected, or
+   * after a short wait, because some clients connect only after that reply.
    */
   async open(announce: () => void): Promise<Socket | undefined> {
     if (this.#passive) await Promise.race([this.#passive.connected, this.#parts.clock.sleep(earlyConnectMs)]);
@@ -107,8 +108,8 @@ export class FtpData {
   }
 
   /**
-   * Clears the mode and destroys any unused data connection; nothing reads it, so its closing would go
-   * unnoticed.
+   * Forgets the choice of active or passive mode, and destroys any unused data connection. Nothing reads such
+   * a connection, so the box would not notice if the client closed it.
    */
   reset(): void {
     this.#passive?.server.close();

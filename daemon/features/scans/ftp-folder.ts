@@ -1,6 +1,6 @@
-// The virtual folder that a scanner sees over FTP: what it sent in the last few minutes, across connections.
-// A scan is stored at once but stays provisional briefly, so that the scanner can rename, extend or delete
-// it. Test and lock files are kept in memory only.
+// The virtual folder that a scanner sees over FTP. It shows the files that the scanner sent in the last few
+// minutes, across connections. A scan is stored at once but briefly stays provisional, which means that the
+// scanner can still rename, extend or delete it. Test and lock files are kept in memory only.
 import { posix } from "node:path";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, UserId } from "../../domain/ids.ts";
@@ -36,14 +36,20 @@ export type StoreOutcome = "stored" | "too-late" | Refusal;
 /** Time for which a scan stays provisional after its scanner last touched it. */
 const provisionalMs = {
   whole: 3_000,
-  /** A TIFF may get further pages. */
+  /** For a scan such as a TIFF, to which the scanner may still append pages. */
   openEnded: 15_000,
   temporary: 60_000,
-  /** A truncated file may be resumed or resent, and is never delivered automatically anyway. */
+  /**
+   * For a truncated file, which the scanner may resume or resend. The long wait delays nothing, because a
+   * truncated scan is never delivered automatically.
+   */
   cut: 5 * 60_000,
 } as const;
 
-/** Entries expire after this long, which also clears lock files that a copier left behind. */
+/**
+ * Files disappear from the virtual FTP folder after this long. This also clears lock files that a copier left
+ * behind.
+ */
 const entryLifetimeMs = 10 * 60_000;
 const maxEntries = 500;
 /** The total size limit for one scanner's test and lock files. */
@@ -53,7 +59,7 @@ const maxServiceBytes = 128 * 1024;
 export class FtpFolder {
   readonly #scanner: ScannerName;
   readonly #parts: FtpFolderParts;
-  /** The entries by absolute path, oldest first. */
+  /** The files and subfolders of the virtual folder, by absolute path, oldest first. */
   readonly #entries = new Map<string, FtpEntry>();
   /** For each provisional scan, the function that cancels its confirmation timer. */
   readonly #timers = new Map<ScanId, () => void>();
@@ -74,7 +80,7 @@ export class FtpFolder {
     return this.#entries.get(path);
   }
 
-  /** Names and entries directly in a folder. */
+  /** Lists the files and subfolders directly inside a folder, with their names. */
   list(folder: string): readonly (readonly [name: string, entry: FtpEntry])[] {
     this.#forgetOld();
     return [...this.#entries].flatMap(([path, entry]) =>
@@ -93,7 +99,10 @@ export class FtpFolder {
       if (kind !== "scan" && `${each}/`.startsWith(`${path}/`)) this.#entries.delete(each);
   }
 
-  /** Deletes a file. A scan is discarded only while provisional; after that its owner keeps it. */
+  /**
+   * Deletes a file from the FTP folder. If it is a scan, the scan itself is discarded only while still
+   * provisional; after that its owner keeps it.
+   */
   async removeFile(path: string): Promise<void> {
     const entry = this.find(path);
     if (entry === undefined || entry.kind === "folder") return;
@@ -117,8 +126,8 @@ export class FtpFolder {
   }
 
   /**
-   * Stores a file, or appends to it if `isAppended`. If `data` throws during a scan, the received part is
-   * kept; otherwise the error is rethrown.
+   * Stores an uploaded file, or appends to it if `isAppended`. If reading `data` throws and the file is a
+   * scan, the part received so far is kept. For any other file the error is rethrown.
    */
   async store(
     path: string,
@@ -246,7 +255,7 @@ export class FtpFolder {
     this.#forgetOld();
   }
 
-  /** Drops old and excess entries. The scans themselves are not affected. */
+  /** Removes old and excess files from the virtual folder's listing. The stored scans are not affected. */
   #forgetOld(): void {
     const oldest = this.#parts.clock.now() - entryLifetimeMs;
     let count = 0;

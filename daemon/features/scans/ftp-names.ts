@@ -12,7 +12,7 @@ const minTextScanBytes = 200;
 const scanMagicNumbers = ["%PDF", "\xff\xd8\xff", "\x89PNG", "II*\0", "MM\0*", "PK\x03\x04"];
 const temporaryEnding = /(\.(te?mp|part|partial|filepart|upload)|~)$/i;
 
-/** Decodes an argument of a command. */
+/** Decodes the argument of an FTP command from the client's character set. */
 export const decodeArgument = (argument: string): string => decodeClientText(Buffer.from(argument, "latin1"));
 
 /** Resolves `argument` against `folder`. Backslashes, which some copiers send, count as slashes. */
@@ -28,8 +28,8 @@ export const scanNameOf = (path: string): string =>
   decodeArgument(posix.basename(path)).replace(temporaryEnding, "");
 
 /**
- * Says whether a folder must not appear to exist until it is created, because a copier would mistake it for
- * another machine's lock or an existing document.
+ * Says whether a folder must be reported as missing until the copier creates it. Otherwise the copier would
+ * mistake it for another machine's lock or for an existing document.
  */
 export const mustBeCreated = (path: string): boolean =>
   /(^|\.)(lck|lock)$|\.(pdf|tiff?|jpe?g|xps|xsm)$/i.test(posix.basename(path));

@@ -125,7 +125,8 @@ export class FtpSession {
   }
 
   #receive(text: string): void {
-    // Clients send the last byte of ABOR as TCP urgent data, which never arrives here, so a bare CR ends it.
+    // Split the input into command lines. Clients send the last byte of the ABOR line as TCP urgent data,
+    // which never arrives here, so a bare CR also ends that line.
     const parts = (this.#unfinishedLine + text).split(/\n|(?<=ABOR)\r/);
     this.#unfinishedLine = parts.pop() ?? "";
     const lines = parts.filter((line) => line !== "");

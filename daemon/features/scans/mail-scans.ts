@@ -9,8 +9,8 @@ import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";
 import type { ScansContext } from "./service.ts";
 
 /**
- * Finds the scanner that sent a mail. Calls `proof` only if the sender address is a scanner's, and returns
- * "forged" if that check fails.
+ * Finds the scanner that sent a mail. If the sender's mail address is a scanner's, `proof` is called to
+ * verify the sender, and "forged" is returned if that fails.
  */
 export async function findSendingScanner(
   { accounting, scans }: ScansContext,

@@ -68,8 +68,9 @@ export class PersonalScans {
   }
 
   /**
-   * Parses a request from another box and authenticates its user. An observer box could be stolen, so it must
-   * present the user's browser token for a session opened by a voter; otherwise the user is left empty.
+   * Parses a request from another box and authenticates the user that it is made for. An observer box could
+   * be stolen, so it must present the user's browser token, for a session that a voting box opened. Without
+   * that token, the user in the result is left empty.
    */
   async #parsePeerRequest({
     node,

@@ -94,9 +94,11 @@ const kioskScanView = z
     bytes: z.int().exactOptional(),
     cut: z.literal(true).exactOptional(),
     cutReason: z.enum(cutReasons).exactOptional(),
-    /** Id of the user's last scan from the scanner's own panel, if its upload was interrupted. */
+    /**
+     * Id of the last scan that the user started on the scanner's own panel, if its upload was interrupted.
+     */
     cutUpload: z.string().exactOptional(),
-    /** A scanner beside this screen sends scans from its own panel. */
+    /** True if a scanner next to this terminal can send scans that are started on the scanner's own panel. */
     uploads: z.literal(true).exactOptional(),
     sentence: z.string().exactOptional(),
   })

@@ -1,5 +1,6 @@
-// Delivers scans to their owners' folders or mailboxes, retrying until they arrive. A server-wide failure
-// pauses all deliveries there, since retrying a wrong password for every scan would lock the account.
+// Delivers scans to their owners' folders or mailboxes, retrying until they arrive. A failure of the whole
+// file server pauses all deliveries to that server, because trying a wrong password once for every scan would
+// lock the account.
 import type { Accounting } from "../../accounting.ts";
 import type { ScanId } from "../../domain/ids.ts";
 import {
@@ -202,7 +203,8 @@ export class ScanDeliveries {
       .join("\n\n");
     // A fax contains only its TIFF, because a fax machine would print or reject a text body.
     const texts = faxTo === undefined ? { text } : { text: "", html: "" };
-    // Send directly rather than through the mail queue, so that the scan waits only here, encrypted.
+    // Send directly rather than through the mail queue, so that a waiting scan is kept only in the scan
+    // store, where it is encrypted.
     const failure = await mailer.attempt({
       to,
       language,

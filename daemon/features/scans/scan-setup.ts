@@ -12,7 +12,7 @@ import type { routes } from "./routes.ts";
 type ScanningSettings = Call<(typeof routes)["PUT /api/v1/scanning"]>["body"];
 type ScannerSettings = Call<(typeof routes)["PUT /api/v1/scanning/scanners/{scanner}"]>["body"];
 
-/** Changes the settings that are given, and keeps the others. */
+/** Saves the scan settings given in the request, and leaves the other scan settings unchanged. */
 export async function saveScanning(
   core: Core,
   { folder, version, ...changes }: ScanningSettings,
@@ -76,8 +76,8 @@ export async function removeScanner(
 }
 
 /**
- * Checks whether the saved password would be sent to a different server. That must be refused, because that
- * server's owner would learn the password.
+ * Says whether a change of settings would send the saved password to a different file server. Such a change
+ * must be refused, because the new server's owner would learn the password.
  */
 const wouldLeakPassword = (
   before: Scanning["folder"],

@@ -34,7 +34,7 @@ export interface Scan {
   readonly cutReason?: CutReason;
   /** The scan's owner. Absent until a user claims it. */
   readonly owner?: UserId;
-  /** The users who were signed in at the scanner's terminal at the time. */
+  /** The users who were signed in at the scanner's terminal when the scan was made. */
   readonly near?: readonly UserId[];
   readonly to?: ScanTarget | "fax";
   /** The recipient, if the scanner sent this as an Internet fax. */
@@ -220,7 +220,10 @@ export class ScanStore {
     return this.#enqueue(() => this.#deleteFiles(id));
   }
 
-  /** Deletes a scan for its owner. If it has not been charged yet, a minimal record is kept for that. */
+  /**
+   * Deletes a scan at its owner's request. If the scan has not been charged yet, a minimal record is kept so
+   * that it still can be.
+   */
   remove(id: ScanId): Promise<void> {
     return this.#enqueue(async () => {
       const scan = this.#scans.get(id);
@@ -281,13 +284,16 @@ export class ScanStore {
   }
 
   /**
-   * Loads the records at startup and destroys leftover documents: unfinished ones, which were never
-   * acknowledged, and deleted ones.
+   * Loads the scan records at startup and destroys leftover documents. Those are documents of deleted scans,
+   * and unfinished uploads, which were never acknowledged to the scanner.
    */
   async #load(): Promise<void> {
     const { directory, log } = this.#parts;
     const names = await readdir(directory);
-    /** Keep the documents of unreadable records, since the right key may yet be restored. */
+    /**
+     * If a scan's record cannot be decrypted, keep its document, because the right encryption key may yet be
+     * restored.
+     */
     const unopened = new Set<string>();
     for (const name of names.filter((each) => each.endsWith(recordSuffix))) {
       const text = await readFile(join(directory, name));

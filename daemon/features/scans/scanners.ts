@@ -18,8 +18,8 @@ const copierOf = (accounting: State, name: string): Copier | undefined =>
   accounting.query({ name: "copiers" }).find((copier) => copier.name === name);
 
 /**
- * Lists the scanners. Each takes the title, address and terminal that it lacks from the copier of the same
- * name.
+ * Lists the scanners. A scanner that has no title, address or terminal of its own takes it from the copier of
+ * the same name.
  */
 export const listScanners = (accounting: State): readonly Scanner[] =>
   accounting.query({ name: "scanning" }).scanners.map((scanner) => {
@@ -33,8 +33,8 @@ export const listScanners = (accounting: State): readonly Scanner[] =>
   });
 
 /**
- * Says whether the machine's own counters already charge a scan. With user codes they miss scans started at a
- * terminal, which have no code.
+ * Says whether a scan is already charged through the copier's own counters. Counters that are kept per user
+ * code miss scans started at a terminal, because those scans have no user code.
  */
 export function isCountedByCopier(accounting: State, name: string, isFromTerminal: boolean): boolean {
   const copier = copierOf(accounting, name);
@@ -44,8 +44,8 @@ export function isCountedByCopier(accounting: State, name: string, isFromTermina
 }
 
 /**
- * The printer whose access rights apply at a scanner: its copier's printer, or else the one with the
- * scanner's name.
+ * Returns the printer whose access rights apply at a scanner. That is the printer linked to the scanner's
+ * copier, or else the printer with the same name as the scanner.
  */
 function machineOf(accounting: State, scanner: string): GroupedPrinter {
   const printer = copierOf(accounting, scanner)?.printer;

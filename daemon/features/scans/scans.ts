@@ -63,8 +63,8 @@ export interface IncomingScan {
 }
 
 /**
- * A scan is attributed to users signed in up to this long before it arrives, since they may have left after
- * pressing the button.
+ * A scan can be attributed to users who were signed in at the scanner up to this long before it arrives,
+ * because they may have left after starting it.
  */
 const attributionWindowMs = minuteMs;
 /** A user who signs in at the scanner within this time after a scan may claim it. */
@@ -208,7 +208,10 @@ export class Scans {
     return this.#parts.store.list();
   }
 
-  /** Destinations that the user may choose; `scanner`: for scans from there. */
+  /**
+   * Lists the scan destinations that the user may choose. If `scanner` is given, the access rights of that
+   * scanner apply.
+   */
   targets(user: UserId, scanner?: ScannerName): readonly ScanTarget[] {
     return allowedScanTargets(this.#parts.accounting, user, scanner);
   }
@@ -279,8 +282,8 @@ export class Scans {
   }
 
   /**
-   * Confirms a provisional scan that its owner is about to send or delete, so that it is charged but not
-   * delivered to the default destination.
+   * Confirms a provisional scan (one that the scanner may still change) because its owner is about to send or
+   * delete it. The scan is charged, but not delivered to the default destination.
    */
   async #confirmForOwner(id: ScanId): Promise<void> {
     await this.#parts.store.change(id, { to: "portal" });
@@ -292,8 +295,8 @@ export class Scans {
   }
 
   /**
-   * Resumes the scans left unfinished by the last run, oldest first. Held ones are sent, since the restart
-   * ended their owners' sessions.
+   * Resumes the scans that were unfinished when the box last stopped, oldest first. Scans that were waiting
+   * for their owner to send or discard them are sent, because the restart signed those owners out.
    */
   async #resume(): Promise<void> {
     for (const scan of this.#parts.store.list().toReversed()) {
@@ -320,8 +323,8 @@ export class Scans {
   }
 
   /**
-   * Counts a scan's pages. A partly transferred file gets none and is free, since it will be resent or
-   * rescanned.
+   * Counts a scan's pages. A partly transferred file gets no page count and is not charged, since it will be
+   * resent or rescanned.
    */
   async #count({
     id,

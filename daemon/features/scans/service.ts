@@ -1,4 +1,4 @@
-// What the handlers of scans need besides the core.
+// The dependencies that the scan handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { Scanning } from "./start-scans.ts";

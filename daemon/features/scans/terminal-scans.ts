@@ -1,6 +1,6 @@
-// Runs scans started at a terminal, one at a time per terminal, and tracks their progress for its screen. A
-// scan is held until its owner has seen the pages, size and price and sends or discards it; if they leave, it
-// is sent.
+// Runs scans that are started at a terminal, one at a time per terminal, and tracks their progress for the
+// terminal's screen. A finished scan waits until its owner has seen its page count, size and price, and sends
+// or discards it. If the owner leaves first, it is sent.
 import type { BlockList } from "node:net";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";

@@ -1,5 +1,6 @@
-// Checks the passwords of directory users. This box alone caches a hash of the last correct password for when
-// the directory is down; never for users with a role, and never in the store or a backup.
+// Checks the passwords of users who come from an LDAP directory. A hash of each user's last correct password
+// is cached for use while the directory is down. The cache stays on this box: it is never in the replicated
+// store or a backup. Passwords of users with a role are never cached.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { UserId } from "../../domain/ids.ts";
@@ -34,7 +35,8 @@ interface RememberedPassword {
 
 export const passwordCacheMs = 7 * 24 * 60 * 60_000;
 /**
- * A password confirmed again within this time is not rehashed, since some computers send it with every job.
+ * If the directory confirms the same password again within this time, it is not hashed again for the cache.
+ * Some computers send the password with every print job.
  */
 const freshMs = 60 * 60_000;
 /** The cache's size limit: enough for a site's users who sign in at one box within a week. */
@@ -47,7 +49,9 @@ const maxCachedPasswords = 5_000;
 export class DirectoryPasswords {
   readonly #parts: DirectoryPasswordsParts;
   readonly #remembered: Map<UserId, RememberedPassword>;
-  /** Passwords confirmed within the hour, hashed under a key of this process. */
+  /**
+   * The passwords confirmed within the last hour, hashed with a secret key that exists only in this process.
+   */
   readonly #fresh = new Map<UserId, string>();
   readonly #key: string;
   #written = Promise.resolve();

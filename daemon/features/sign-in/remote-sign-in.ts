@@ -1,6 +1,6 @@
-// Lets a voter verify a sign-in made at an observer (password, second factor or identity provider) and open
-// the session. Sessions opened by an observer alone are not trusted elsewhere, since an intruder on that box
-// could forge them.
+// Lets a voting box verify a sign-in made at an observer box (by password, second factor or identity
+// provider) and open the session. Other boxes do not trust a session that an observer box opened alone,
+// because an intruder on that box could forge one.
 
 import type { Accounting } from "../../accounting.ts";
 import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/voter-calls.ts";
@@ -12,14 +12,14 @@ import type { SecondFactors } from "./second-factor.ts";
 import type { SignIn } from "./sign-in.ts";
 
 /**
- * Sign-in credentials: a password, or the token of a recorded identity-provider response together with the
- * browser's proof.
+ * The credentials of a sign-in: either a password, or two tokens from an identity provider sign-in. One token
+ * identifies the provider's recorded response; the other proves that this browser delivered it.
  */
 export interface SignInProof {
   readonly password?: string;
   readonly token?: string;
   readonly proof?: string;
-  /** Second factor. */
+  /** The code of the user's second factor. */
   readonly code?: string;
 }
 
@@ -44,8 +44,8 @@ const maxTextLength = 1_024;
 const maxAnswerLength = 64 * 1_024;
 
 /**
- * Serves sign-ins forwarded by observers. Wrong passwords are counted per forwarding box, as they are per
- * card reader.
+ * Handles sign-ins that observer boxes forward to this box. Wrong passwords are counted per forwarding box,
+ * in the same way as failed attempts are counted per card reader.
  */
 export function serveSignIn(peers: CallServer, parts: RemoteSignInParts): void {
   const { accounting, signIn, secondFactors, providers } = parts;
@@ -113,13 +113,16 @@ async function callAnyVoter(voters: Voters, route: string, body: object): Promis
  * answers.
  */
 export interface VoterSignIn {
-  /** The voter checks the user's proof and opens the session. */
+  /** Asks a voting box to check the user's credentials and open the session. */
   signIn(request: SignInRequest): Promise<Verdict | undefined>;
-  /** The voter checks the answer of a sign-in service. */
+  /** Asks a voting box to check the response of an external sign-in service. */
   checkAnswer(answer: ReceivedAnswer): Promise<Verdict | undefined>;
 }
 
-/** `voters` is undefined unless this box is an observer. */
+/**
+ * Creates the service that forwards sign-ins to a voting box. `voters` is undefined unless this box is an
+ * observer.
+ */
 export const signInAtVoters = (voters: Voters | undefined): VoterSignIn => ({
   signIn: async (request) => voters && signInAtVoter(voters, request),
   checkAnswer: async (answer) => voters && checkAnswerAtVoter(voters, answer),

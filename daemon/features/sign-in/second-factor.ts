@@ -32,8 +32,8 @@ const recoveryLetters = 12;
 const normalizeRecoveryCode = (typed: string): string => typed.toLowerCase().replaceAll(/[^a-z2-7]/g, "");
 
 /**
- * Strips a user's roles if they have a second factor or the settings require one. Used where only a password
- * is available, as with print clients.
+ * Returns the user without their roles, if they have a second factor or the settings require one. Used where
+ * a user can give only a password, as with print clients.
  */
 export const withoutProtectedRoles = (
   user: User,

@@ -1,4 +1,4 @@
-// What the handlers of sign-in need besides the core.
+// The dependencies that the sign-in handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";

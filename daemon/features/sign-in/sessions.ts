@@ -31,8 +31,8 @@ interface SignInCredentials {
 }
 
 /**
- * Opens a session for a user. `proof` is absent only for the first administrator, who was just created and
- * has proved that they own the box.
+ * Opens a browser session for a user. `proof` holds the user's credentials. It is absent only for the first
+ * administrator, who was just created and has already proved that they own the box.
  */
 export async function openSession(
   context: Core & SessionService,
@@ -60,8 +60,8 @@ export async function openSession(
   // A code is valid only once, so only the box that opens the session checks it.
   const refused = voterResult ? undefined : await context.secondFactors.check(user, proof?.code);
   if (refused) return refused;
-  // If a voter opened the session, touch it from this box, so that the local state has it before the next
-  // request arrives.
+  // If a voting box opened the session, update it once from this box. This box's copy of the state then
+  // contains the session before the next request arrives.
   const outcome = isRefusal(voterResult)
     ? voterResult
     : await context.accounting.execute(
@@ -90,7 +90,8 @@ export const buildSessionView = (
   session: string,
 ): SessionView => {
   const { login, name, language } = user;
-  // Re-read the user, because a request's user has already lost the roles that require a second factor.
+  // Read the stored user again, because the user attached to the request has already been stripped of the
+  // roles that require a second factor.
   const storedUser = context.accounting.query({ name: "user", id: user.id }) ?? user;
   const lacksSecondFactor = needsSecondFactor(context, storedUser);
   return {

@@ -83,8 +83,8 @@ async function redirectToService(
   const origin = publicOrigin(context);
   if (origin === undefined) return redirectBack(reply, purpose, service, refuse("public-name-needed"));
   const browser = createBrowser(request, reply);
-  // The service sends the browser back to the public host name, so move there first to set the sign-in cookie
-  // on that name.
+  // The sign-in service sends the browser back to the box's public host name. Redirect the browser to that
+  // name first, so that the sign-in cookie is set for it.
   if (browser.origin !== origin && request.query["at"] === undefined)
     return reply.redirect(`${origin}/sign-in/${service}?for=${purpose}&at=name`);
   if (
@@ -141,8 +141,8 @@ async function handleServiceResponse(
   // knows.
   if (form["logoutRequest"] !== undefined) return handleServiceSignOut(context, request, reply);
   const query = rawQueryOf(request);
-  // Someone could start a sign-in and send the service's page to a victim. So only the browser that delivers
-  // the response gets the proof.
+  // An attacker could start a sign-in and get a victim to complete it on the service's page. To prevent that,
+  // the secret needed to finish signing in goes only to the browser that brings back the service's response.
   const proof = context.secrets.newToken();
   const answer: ReceivedAnswer = {
     provider: service,

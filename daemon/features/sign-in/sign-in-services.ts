@@ -33,7 +33,10 @@ type ProviderChange = HandlerInput<
   (typeof signInServiceRoutes)["PUT /api/v1/sign-in-services/{service}"]
 >["body"];
 
-/** Adds or changes a service. What its SAML metadata says takes precedence over typed values. */
+/**
+ * Adds or changes an external sign-in service. Values from its SAML metadata take precedence over those that
+ * the administrator typed.
+ */
 export async function setProvider(
   context: SignInContext,
   name: ProviderName,

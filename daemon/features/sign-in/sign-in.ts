@@ -19,8 +19,9 @@ import type { DirectoryPasswords } from "./directory-passwords.ts";
 
 export interface SignIn {
   /**
-   * `place` is the terminal's name or the client's address. Closed users look unknown; "account-closed" is
-   * returned only to an authenticated user who was closed during the check.
+   * Signs in by login and password. `place` is the terminal's name or the client's address. A closed account
+   * is refused like an unknown login. "account-closed" is returned only if the password was right and the
+   * account was closed during the check.
    */
   byPassword(login: string, password: string, place: string): Promise<User | Refusal>;
   /**
@@ -95,7 +96,8 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
   ): Promise<User | Refusal> => {
     const name = normalizeLogin(login);
     const user = accounting.query({ name: "user-by-name", typed: login }) ?? findLocalUser(login);
-    // Unknown logins get locked too, or five attempts would reveal which logins exist.
+    // Unknown logins are locked after failed attempts too. Otherwise five attempts would reveal which logins
+    // exist.
     const loginSubject = user
       ? userSubject(user)
       : { subject: `nobody.${secrets.bucket(name)}`, limit: triesPerAccount };
@@ -108,8 +110,8 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
   return {
     byPassword: (login, password, place) => byLogin(login, place, (user) => checkPassword(user, password)),
 
-    // Unless the PIN is right, always check the password too, so that timing reveals nothing. Never send a
-    // possible PIN to a directory.
+    // If the input is not the user's PIN, always check it as a password too, so that the response time
+    // reveals nothing. Input that could be a PIN is never sent to an LDAP directory.
     byPasswordOrPin: (login, secret, place) =>
       byLogin(login, place, async (user) => {
         if (await matches(secret, user?.pin)) return user;
@@ -138,7 +140,8 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
 
     byCode: async (code, place) => {
       const found = accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) });
-      // Codes of visits are exempt: their length depends on the number of visits, not of users.
+      // Visitors' codes are exempt from the minimum length, because their length depends on the number of
+      // visits, not on the number of users.
       const longEnough =
         found?.visit !== undefined ||
         code.length >= requiredCodeDigits(accounting.query({ name: "user-count" }));

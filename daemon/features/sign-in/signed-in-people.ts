@@ -1,12 +1,13 @@
-// Tracks which users have one of this box's web pages open and from which address. Jobs from that address are
-// attributed to them (strength "bound"), whatever user name the job gives.
+// Tracks which users have one of this box's web pages open, and from which network address. A print job from
+// that address is attributed to that user, whatever user name the job gives. Such a job has the identity
+// strength "bound".
 import type { UserId } from "../../domain/ids.ts";
 import type { BrowserSession } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 /**
- * How long a page counts as open. It polls every 30 seconds, but phones suspend it while the user is in the
- * app that prints.
+ * How long a web page counts as open after its last request. A page polls every 30 seconds, but phones
+ * suspend it while the user is in the app that they print from.
  */
 const presenceMs = 5 * 60_000;
 /** The size limit. Beyond it, the least recently seen address is dropped. */
@@ -42,8 +43,8 @@ export class SignedInPeople {
   }
 
   /**
-   * Returns the only user at an address, with a session that may have ended since. Undefined if there are
-   * none or several.
+   * Returns the user who has a page open at a network address, and their session, which may have ended since.
+   * Returns undefined if there is no such user, or several.
    */
   at(address: string): Pick<PageActivity, "user" | "session"> | undefined {
     const since = this.#clock.monotonic() - presenceMs;

@@ -93,7 +93,8 @@ function toFindingViews(core: Core, found: readonly FindingFacts[], language: La
     level,
     code,
     ...defined({ subject }),
-    // The sentence shows the printer's display title. The remedy keeps its name, which commands need.
+    // The problem's description shows the printer's display title. The suggested remedy uses the printer's
+    // name, because commands need the name.
     sentence: fill(language, `doctor.${code}` as Key, {
       ...facts,
       ...(code.startsWith("printer-") && subject !== undefined && titles[subject] !== undefined

@@ -1,5 +1,5 @@
-// Tracks progress through the first-run wizard in a file, so that it resumes after a reload or restart. It
-// starts when the box is claimed, never after a restore.
+// Saves the progress of the first-run wizard in a file, so that the wizard resumes after a reload or restart.
+// The wizard starts when the box gets its first administrator, and never after a backup is restored.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "../../runtime/files.ts";
@@ -32,7 +32,7 @@ export interface FirstRun {
   end(): Promise<void>;
 }
 
-/** Opens the progress of the first run in the data directory. The step that was reached never goes back. */
+/** Loads the first-run wizard's progress from the data directory. The saved step only ever moves forward. */
 export async function openFirstRun(data: string): Promise<FirstRun> {
   const file = join(data, "first-run.json");
   let state = readState(await readFile(file, "utf8").catch(() => ""));

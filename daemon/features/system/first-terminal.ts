@@ -1,4 +1,4 @@
-// The terminal that the first run sets up beside the first printer.
+// The terminal that the first-run wizard sets up next to the first printer.
 
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";

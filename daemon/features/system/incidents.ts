@@ -1,4 +1,4 @@
-// Records the urgent findings of this box as incidents, which the notifications then mail.
+// Records this box's urgent problems as incidents. The notifications feature then reports them by mail.
 import { type Incident, type IncidentTexts, isIncidentMailDue } from "../../domain/mail-order.ts";
 import { runEvery } from "../../runtime/schedule.ts";
 import { languages, say } from "../../words/index.ts";

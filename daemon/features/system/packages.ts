@@ -10,8 +10,8 @@ const maxPackages = 2_000;
 const batchSize = 16;
 
 /**
- * Lists the installed packages by name, without development dependencies. The web pages' packages are listed
- * only where the pages were built, because on a box they are bundled.
+ * Lists the installed packages by name, without development dependencies. The packages used by the web pages
+ * are listed only on a machine where the pages were built; on a box they are bundled into the pages.
  */
 export async function listInstalledPackages(from = packagesFolder): Promise<PackageView[]> {
   const directories = [

@@ -1,5 +1,5 @@
-// Guards the creation of the first administrator with a code that only someone at the box can read. It works
-// once; the state records that the box is claimed, even across a restore.
+// Guards the creation of the first administrator with a setup code that only someone at the box can read. The
+// code works once. The state records that the box is claimed, and that survives a restore from backup.
 import { timingSafeEqual } from "node:crypto";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -36,7 +36,10 @@ export interface SetupParts {
 
 /** Omits characters that are easily confused: 0 and O; 1, I and L; 2 and Z; 5 and S; 8 and B. */
 const letters = "ACDEFGHJKMNPQRTUVWXY34679";
-/** 25^10 is 46 bits, which is safe at twenty attempts per quarter of an hour. */
+/**
+ * Ten characters out of 25 give 46 bits, too many to guess at the limit of twenty attempts per quarter of an
+ * hour.
+ */
 const codeLength = 10;
 
 export async function openSetup({ data, box, accounting, clock, random }: SetupParts): Promise<Setup> {

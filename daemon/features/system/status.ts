@@ -99,7 +99,10 @@ interface KeyCheckParts {
   readonly box: BoxId;
 }
 
-/** Lists the key files that differ from the keys with which cards, codes, PINs and passwords were stored. */
+/**
+ * Lists the encryption key files whose keys are not the ones that were used to store cards, codes, PINs and
+ * passwords.
+ */
 export function findDamagedKeys({
   accounting,
   secrets: { fingerprints },
@@ -137,8 +140,8 @@ export interface BoxStatus {
     readonly verified?: NonNullable<Verifier["last"]>;
   };
   /**
-   * Key files in the data directory that differ from the keys with which cards, codes, PINs and passwords
-   * were stored.
+   * The encryption key files in the data directory whose keys are not the ones that were used to store cards,
+   * codes, PINs and passwords.
    */
   readonly damagedKeys: readonly string[];
   /** Number of spooled documents on this box that cannot be decrypted. */

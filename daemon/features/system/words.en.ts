@@ -1,4 +1,4 @@
-// All English texts of the system.
+// All English texts of the system feature.
 import { about } from "./words/about.en.ts";
 import { box } from "./words/box.en.ts";
 import { firstRun } from "./words/first-run.en.ts";

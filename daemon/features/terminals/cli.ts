@@ -1,4 +1,4 @@
-// All commands of terminals.
+// All command-line commands of the terminals feature.
 export { displayCommand } from "./cli/display.ts";
 export { readerCommands } from "./cli/readers.ts";
 export { simCommands } from "./cli/simulation.ts";

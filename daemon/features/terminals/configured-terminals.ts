@@ -1,4 +1,4 @@
-// Records the terminals that the settings file names in the replicated state.
+// Copies the terminals defined in the settings file into the replicated state.
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, PrinterName, TerminalName } from "../../domain/ids.ts";

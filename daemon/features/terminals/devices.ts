@@ -60,7 +60,10 @@ export class BoxDevices implements Terminals {
     Pick<TerminalDevice, "changedAt" | "heardAt" | "droppedAt" | "droppedAs">
   >();
   readonly #waiters = new TextWaiters();
-  /** Requests that are learning a reader's format. They receive the reader's raw text. */
+  /**
+   * The API requests that are waiting for a reader's raw text, in order to learn how that reader formats card
+   * numbers.
+   */
   readonly #learners = new TextWaiters();
 
   constructor(parts: BoxDevicesParts) {

@@ -1,4 +1,4 @@
-// All handlers of terminals.
+// All API handlers of the terminals feature.
 
 import type { Handlers } from "../../http/handler.ts";
 import { coinHandlers } from "./handlers/coins.ts";

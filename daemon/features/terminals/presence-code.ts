@@ -1,5 +1,6 @@
-// Generates the rotating code in the QR code on a printer's screen. A phone that sends a valid code was at
-// that screen in the last few minutes, and an old photograph is useless.
+// Generates the rotating presence code that is embedded in the QR code on a printer's screen. A phone that
+// sends a valid presence code was at that screen in the last few minutes, so an old photograph of the QR code
+// is useless.
 import { timingSafeEqual } from "node:crypto";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { TerminalsContext } from "./service.ts";

@@ -1,4 +1,4 @@
-// All routes of terminals.
+// All API routes of the terminals feature.
 import { coinRoutes } from "./routes/coins.ts";
 import { kioskRoutes } from "./routes/kiosk.ts";
 import { readerRoutes } from "./routes/readers.ts";

@@ -43,7 +43,10 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     });
   }
 
-  /** The session of a terminal, for its devices. */
+  /**
+   * Returns the handle through which a terminal's card readers and keypads send input to its session.
+   * Undefined if the terminal is not running.
+   */
   handle(name: TerminalName): TerminalHandle | undefined {
     return this.#running.get(name)?.handle;
   }
@@ -79,7 +82,7 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     };
   }
 
-  /** Shows the name of a queue at every terminal beside one of its printers. */
+  /** Shows a print queue's name on every terminal that stands beside one of the queue's printers. */
   identify({ name, printers }: Queue): void {
     for (const { beside, handle } of this.#running.values())
       if (beside.some((printer) => printers.includes(printer))) handle.identify(name);
@@ -109,8 +112,8 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
 
   #start(terminal: Terminal): void {
     const { service: sharedService, visits, cutOff, clock, log } = this.#parts;
-    // A session follows a user's jobs exactly while the user is signed in, so use that to record who is at
-    // the terminal.
+    // A terminal session subscribes to a user's jobs for exactly as long as that user is signed in. So the
+    // subscription is used to record who is at the terminal.
     const service: TerminalService = {
       ...sharedService,
       follow: (user, changed) => {

@@ -1,4 +1,4 @@
-// What the handlers of terminals need besides the core.
+// The dependencies that the terminals feature's API handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { CopiersService } from "../copiers/index.ts";

@@ -79,7 +79,7 @@ async function renderSide(side: PrintedSide, draw: Inspection["picture"]): Promi
 /** Manual control of simulated devices, for demonstrations and tests. */
 export interface Simulation {
   readonly cards: readonly { readonly name: string; readonly number: string }[];
-  /** Returns the state of those named printers that are simulated. */
+  /** Returns the state of each simulated printer in `names`. Real printers are left out. */
   printers(names: readonly PrinterName[]): readonly {
     readonly name: PrinterName;
     readonly trouble?: Trouble;
@@ -87,7 +87,7 @@ export interface Simulation {
   }[];
   /** Gives a simulated printer a fault, or clears the fault if `trouble` is undefined. */
   setTrouble(printer: PrinterName, trouble: Trouble | undefined): Promise<Refusal | undefined>;
-  /** Returns an image of a side that one of these printers printed. */
+  /** Returns an image of one printed side of a sheet, if one of the printers in `names` printed it. */
   picture(names: readonly PrinterName[], side: string): Promise<Picture | undefined>;
 }
 

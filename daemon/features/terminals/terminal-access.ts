@@ -55,13 +55,15 @@ export interface Terminals {
   nextText(terminal: TerminalName, signal: AbortSignal): Promise<string | undefined>;
   /** Finds the conversion rules that turn a reader's raw text into a known card number. */
   formsOf(text: string, isKnown: (number: string) => boolean): readonly CardForm[];
-  /** Explains why a form's rules contradict each other, or returns undefined if they do not. */
+  /**
+   * Explains why a set of card-number conversion rules is contradictory, or returns undefined if it is not.
+   */
   formProblem(form: CardForm): string | undefined;
   /** Returns the number of cards presented at the terminal so far. */
   cards(terminal: TerminalName): number;
   /**
-   * Presses keys from a kiosk's touch screen. They are ignored if a card has been presented since the touched
-   * screen was drawn, which `cards` reveals.
+   * Presses keys from a kiosk's touch screen. `cards` is the number of cards that had been presented when the
+   * touched screen was drawn. The key presses are ignored if another card has been presented since.
    */
   press(terminal: TerminalName, keys: string, cards?: number): Promise<Refusal | undefined>;
   /** Lists a terminal's devices, with the time of each one's last input. */
@@ -79,7 +81,9 @@ export interface PluggedInDevice {
   readonly vendorId: string;
   readonly productId: string;
   readonly serialNumber?: string;
-  /** USB socket or name of a PC/SC reader that cannot be told from other readers otherwise. */
+  /**
+   * The USB socket or the name of a PC/SC reader. Set only if nothing else tells this reader from the others.
+   */
   readonly port?: string;
   /** The manufacturer's name for the device. */
   readonly name?: string;

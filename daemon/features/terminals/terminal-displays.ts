@@ -1,4 +1,4 @@
-// Shows a terminal on its two-line displays: each change of its screen, in the language of the site.
+// Keeps a terminal's two-line displays up to date with its screen, in the site's language.
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { TerminalName } from "../../domain/ids.ts";

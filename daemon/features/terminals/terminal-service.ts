@@ -49,7 +49,7 @@ interface TerminalServiceParts extends Pick<Printing, "unreachableBox" | "follow
   readonly clock: Pick<Clock, "now">;
   readonly cardReading: Pick<CardReading, "seen">;
   readonly binding: CardBinding;
-  /** People with a role need a second factor before they may use it. */
+  /** True if a user must set up a second factor before they may use their role. */
   readonly asksSecondFactor: boolean;
 }
 

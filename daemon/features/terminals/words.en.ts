@@ -1,4 +1,4 @@
-// All English texts of terminals.
+// All English texts of the terminals feature.
 import { kiosk } from "./words/kiosk.en.ts";
 import { readers } from "./words/readers.en.ts";
 import { simulation } from "./words/simulation.en.ts";

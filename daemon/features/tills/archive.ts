@@ -1,6 +1,6 @@
-// Builds the archive of one year of the ledger: every row in its hashed form, and a script that verifies the
-// hash chain, the tills' numbers and their closings without Quoin. Names and titles appear only as hashes,
-// except cashiers' names.
+// Builds the archive of one year of the ledger. It holds every ledger row in its hashed form, and a script
+// that works without Quoin. The script verifies the hash chain, the tills' numbers and the tills' closings.
+// Names and titles appear only as hashes, except cashiers' names.
 import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { createGzip } from "node:zlib";

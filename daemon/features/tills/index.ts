@@ -14,7 +14,10 @@ interface TillsNeeds {
   readonly visits: Pick<Visits, "beginAtTerminal">;
 }
 
-/** The handlers of tills need only the core. The terminals get the payment devices. */
+/**
+ * Starts the tills feature. Its API handlers need only `Core`. The payment devices that it creates are for
+ * the terminals feature to use.
+ */
 export function start(
   core: StartupCore,
   { visits }: TillsNeeds,

@@ -77,7 +77,8 @@ function buildReceiptFromRow(
     at,
     by: by.name,
     balance: money(userLeg.balance ?? 0),
-    // The ledger does not know whether it was handed out, so every copy is a duplicate.
+    // The ledger does not record whether the receipt was already handed out, so treat every copy as a
+    // duplicate.
     handed: true,
     ...defined({ vat, moreVat }),
     ...(books.entry(rowId(takeBackCommandId(id), 0)) ? { back: true } : {}),

@@ -60,7 +60,7 @@ const tillView = z
       .object({ by: z.string(), name: z.string(), at: time, float: moneyOut, ...totals })
       .exactOptional(),
     held: forms,
-    /** The amount by which the till's cash exceeds its limit, `mostHeld`. */
+    /** The amount by which the cash in the till exceeds the till's limit (`mostHeld`). */
     beyond: moneyOut,
     mostHeld: moneyOut,
     mostADay: moneyOut,
@@ -73,7 +73,7 @@ const tillView = z
     ),
     /** Totals since the till was set up. */
     ever: z.object(totals),
-    /** The recent receipts, newest first. */
+    /** The till's recent receipts, newest first. */
     receipts: z.array(receiptLine),
     version,
   })
@@ -184,12 +184,15 @@ export const routes = defineRoutes({
       title: z.string().trim().max(100).exactOptional(),
       /** The most cash that the till may hold. 0 means no limit. */
       mostHeld: amount.exactOptional(),
-      /** The daily limit on the payments that the till takes when its box is an observer. */
+      /**
+       * The most that the till may take in payments per day. Applies when the till belongs to an observer
+       * box.
+       */
       mostADay: amount.exactOptional(),
       paysOut: z.boolean().exactOptional(),
       /**
-       * Marks the till of a coin acceptor at an observer. Its name is `coins-` followed by the terminal's
-       * name.
+       * Marks a till that is filled by a coin acceptor at an observer box. The till's name is `coins-`
+       * followed by the terminal's name.
        */
       automatic: z.literal(true).exactOptional(),
       /** Moves the till to the box that receives this request. */
@@ -239,8 +242,8 @@ export const routes = defineRoutes({
     body: z.strictObject({
       float: amount,
       /**
-       * The part of the float that the accountant added since the last count. Defaults to the whole float if
-       * the till is empty, else to zero.
+       * The part of the float (the till's starting cash) that the accountant added since the till was last
+       * counted. Defaults to the whole float if the till is empty, else to zero.
        */
       topped: amount.exactOptional(),
     }),

@@ -1,4 +1,4 @@
-// Presents tills, their receipts and the lines of their journal.
+// Converts tills, their receipts and their journal lines to the form that the API returns.
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";

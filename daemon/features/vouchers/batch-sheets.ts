@@ -1,4 +1,4 @@
-// Prints the cards of a batch as a PDF file.
+// Renders a batch of vouchers as a PDF of cards.
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { formatVoucherCode } from "../../domain/voucher.ts";
@@ -8,7 +8,10 @@ import { deriveVoucherCodes } from "./codes.ts";
 import type { VouchersContext } from "./service.ts";
 import { voucherSheets } from "./voucher-sheets-file.ts";
 
-/** Refuses an imported batch: the box cannot derive its codes. */
+/**
+ * Renders a batch of vouchers as a PDF. Refuses an imported batch, because the box cannot derive imported
+ * codes.
+ */
 export async function printBatch(
   context: VouchersContext,
   name: string,

@@ -18,8 +18,8 @@ interface NewCard {
 }
 
 /**
- * Derives the batch's value, if all cards share one, and its expiry, the latest of the cards'. A card that
- * expires earlier keeps its own date.
+ * Derives a voucher batch's value and expiry from its cards. The batch has a value only if all cards have the
+ * same one. It expires when its last card does, and a card that expires earlier keeps its own date.
  */
 function extractBatchTerms(
   { cards }: VoucherPlan,
@@ -42,8 +42,9 @@ function extractBatchTerms(
 }
 
 /**
- * Adds the cards in several commands, because each card is one key of a size-limited transaction. Cards with
- * their own expiry go first, so that a refusal leaves no partial batch.
+ * Adds a batch's voucher cards in several commands, because each card takes one database key and a
+ * transaction is limited in size. Cards with their own expiry date go first, so that a refusal leaves no
+ * partial batch.
  */
 async function addBatch(
   { accounting, secrets }: Core,

@@ -1,4 +1,4 @@
-// Derives voucher codes and the keys under which vouchers are stored.
+// Derives voucher codes, and the lookup keys under which vouchers are stored.
 import { createHash } from "node:crypto";
 import { createVoucherCode, normalizeVoucherCode } from "../../domain/voucher.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
@@ -10,7 +10,8 @@ export const deriveVoucherCodes = ({ mac }: Pick<Secrets, "mac">, batch: string,
   Array.from({ length: count }, (_, i) => codeFrom(mac(`voucher ${batch} ${i}`)));
 
 /**
- * Derives the code of the voucher for a visit's leftover credit from the id of the command that issues it.
+ * Derives the code of the voucher that holds a visitor's leftover credit. The code is derived from the id of
+ * the command that issues the voucher.
  */
 export const deriveLeftoverVoucherCode = ({ mac }: Pick<Secrets, "mac">, command: string): string =>
   codeFrom(mac(`voucher of ${command}`));

@@ -35,8 +35,8 @@ export type VoucherFieldName = z.output<typeof field>;
 
 const listChoices = {
   /**
-   * The field in each column, comma-separated from the first column: `,code,amount,ends`. If absent, the
-   * column headings decide.
+   * Names the field that each column of the imported file holds, comma-separated. For example,
+   * `,code,amount,ends` skips the first column. If absent, the column headings decide.
    */
   columns: z
     .string()
@@ -49,8 +49,8 @@ const listChoices = {
 };
 
 /**
- * The parts of a list that were not imported. `problems` has the first thousand refused rows, each with its
- * reason.
+ * The parts of an imported file that were left out. `problems` has the file's first thousand refused rows,
+ * each with its reason.
  */
 const skippedInputFields = { problems: z.array(refusedRow), refusedInAll: z.int(), ignored: ignoredColumns };
 

@@ -1,4 +1,4 @@
-// What the handlers of vouchers need besides the core.
+// The dependencies that the voucher API handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";

@@ -1,4 +1,4 @@
-// Presents batches of vouchers, and what an import would add.
+// Converts voucher batches and import previews to the form that the API returns.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";

@@ -1,4 +1,4 @@
-// Vouchers: their batches, sheets and import.
+// English texts for vouchers: batches, printed sheets and import.
 
 export const vouchers = {
   "admin.page.vouchers": "Vouchers",

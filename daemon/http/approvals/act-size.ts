@@ -1,4 +1,5 @@
-// The size of a request, by which the approval rule decides whether it needs a second administrator.
+// How much a request affects, such as the number of people and the amount of money. The approval rule uses
+// this to decide whether a second administrator must approve the request.
 
 import type { Core } from "../../core.ts";
 import type { LargeAct } from "../../domain/approval.ts";
@@ -13,7 +14,9 @@ export const creditSize = (amount: Money, people = 1): ActSize => ({
   amount: money(Math.max(0, amount * people)),
 });
 
-/** The size of a request that credits one user. */
+/**
+ * Describes a request that credits one user, in the terms that the approval rule compares with its limits.
+ */
 export const userCreditSize = ({ accounting }: Core, login: string, amount: Money): ActSize => ({
   ...creditSize(amount),
   ...defined({ user: accounting.query({ name: "user-by-login", login })?.id }),

@@ -13,7 +13,10 @@ import { deleteStoredAct, isActBeingSubmitted, loadStoredAct } from "./hold-back
 
 const checkIntervalMs = 2_000;
 
-/** Starts the task that carries out approved acts every two seconds. */
+/**
+ * Starts the task that runs every two seconds and executes the requests that a second administrator has
+ * approved.
+ */
 export const scheduleApprovedActs = (core: Core, handlers: HandlerTable): ScheduledTask =>
   runEvery(checkIntervalMs, "carry out large acts", () => executeApprovedActs(core, handlers), core);
 
@@ -33,8 +36,8 @@ const noBrowser: Browser = {
  */
 export async function executeApprovedActs(core: Core, handlers: HandlerTable): Promise<void> {
   const { accounting, box, clock, log, data } = core;
-  // List the files before reading the state. Each listed file's act is then either in the state or still
-  // being submitted, so none is deleted too early.
+  // List the files of held-back requests before reading the state. Each listed request is then either in the
+  // state or still being submitted, so no file is deleted too early.
   const files = await readdir(join(data, "approvals")).catch(() => []);
   const approved = accounting
     .query({ name: "large-acts" })

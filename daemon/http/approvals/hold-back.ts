@@ -24,11 +24,11 @@ const approvalsDirectory = ({ data }: Pick<Core, "data">): string => join(data, 
 const actFilePath = (context: Pick<Core, "data">, act: string): string =>
   join(approvalsDirectory(context), `${act}.sealed`);
 
-/** Ids of the acts whose file is written but which are not in the replicated state yet. */
+/** Ids of the held-back requests whose file is written but which are not in the replicated state yet. */
 const submittingActs = new Set<string>();
 /**
- * Checks whether an act is still being submitted to the replicated state, in which case its file must not be
- * deleted.
+ * Checks whether a held-back request is still being submitted to the replicated state. If so, its file must
+ * not be deleted.
  */
 export const isActBeingSubmitted = (act: string): boolean => submittingActs.has(act);
 
@@ -68,8 +68,9 @@ interface HeldRequest {
 }
 
 /**
- * Derives an act's id from the route, caller, idempotency key, parameters and JSON body. A retry is thus the
- * same act, but a changed request needs its own approval. Undefined without a key.
+ * Derives the id of a held-back request from its route, caller, idempotency key, parameters and JSON body. A
+ * retry thus gets the same id, but a changed request needs its own approval. Returns undefined if there is no
+ * idempotency key.
  */
 function deriveActId({ name, call }: HeldRequest): string | undefined {
   const { by, id, params, query, body } = call as Call<Route> & { readonly id?: string };

@@ -2,7 +2,10 @@
 import { z } from "zod";
 import { moneyOut } from "./shapes.ts";
 
-/** Maximum items in one request, about one page of a list. Each item is a separate command. */
+/**
+ * The most items that one bulk action may name, about one page of a listing. Each item is handled by a
+ * separate command.
+ */
 export const maxActTargets = 500;
 
 /** Result of a bulk action. */

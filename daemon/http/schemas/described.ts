@@ -413,7 +413,8 @@ const plainScreens = [
 const countdown = z.object({ ...stateField("countdown"), seconds: z.int(), under: z.union(plainScreens) });
 
 /**
- * The fields that all rows share, repeated beside the union for client generators that do not support unions.
+ * The fields that all ledger rows share. They are repeated beside the union of row types, for client
+ * generators that do not support unions.
  */
 const anyRow = {
   type: "object",

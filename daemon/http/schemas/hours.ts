@@ -1,4 +1,4 @@
-// Times of day on some days of the week, for rules and for opening hours of printers.
+// The schema of time ranges on chosen days of the week. Rules and the opening hours of printers use it.
 import { z } from "zod";
 import { timePattern } from "../../domain/hours.ts";
 

@@ -1,4 +1,4 @@
-// Parts of the answer to an uploaded list: the rows and columns that were left out.
+// Schemas for the part of an import's response that reports which spreadsheet rows and columns were left out.
 import { z } from "zod";
 import { note } from "../route.ts";
 

@@ -1,4 +1,5 @@
-// Common parameters of lists: a page at a time, sorted by one of the columns, searched for words.
+// The query parameters shared by all routes that return a list: paging, the column to sort by, and the words
+// to search for.
 import { z } from "zod";
 import { note } from "../route.ts";
 import { count } from "./shapes.ts";

@@ -3,7 +3,10 @@ import { z } from "zod";
 import { finishKinds } from "../../domain/finishes.ts";
 import { moneyOut } from "./shapes.ts";
 
-/** A charge has one line for each kind of page, and further lines for paper, finishing and group prices. */
+/**
+ * One line in the price breakdown of a charge. There is a line for each kind of page, and further lines for
+ * paper, finishing and group prices.
+ */
 export const priceLine = z
   .object({
     color: z.boolean(),
@@ -20,7 +23,10 @@ export const priceLine = z
     paperType: z.string().exactOptional(),
     /** If present, the line charges for finishing this many copies. */
     finished: z.int().exactOptional(),
-    /** The kind of finish, on a line with `finished`. If absent, the copies were stapled or punched. */
+    /**
+     * The kind of finishing, on a price line that has the `finished` field. If absent, the copies were
+     * stapled or punched.
+     */
     finish: z.enum(finishKinds).exactOptional(),
     /**
      * If present, the line applies this group's price factor: `unitPrice` is the sum of the previous lines,

@@ -15,7 +15,10 @@ import { type Money, money } from "../../domain/money.ts";
 import { optionNames } from "../../domain/option-choices.ts";
 import { note } from "../route.ts";
 
-/** Longer than any real name or reason, short enough for one line of a report. */
+/**
+ * The length limit of free text. It is longer than any real name or reason, but short enough for one line of
+ * a report.
+ */
 export const maxTextLength = 200;
 
 export const text = z.string().trim().min(1).max(maxTextLength);
@@ -24,10 +27,16 @@ export const text = z.string().trim().min(1).max(maxTextLength);
  * A file's passphrase. It must be long, because anyone who has the file can try passphrases without limit.
  */
 export const passphrase = z.string().trim().min(12).max(256);
-/** A long machine-made text, such as a path or a join token with the addresses of all voters. */
+/**
+ * A long machine-generated text, such as a file path, or a token for joining the cluster that holds the
+ * addresses of all voting boxes.
+ */
 export const longText = z.string().trim().min(1).max(4_000);
 
-/** Whole ten-thousandths of the currency unit. Below a billion units, so that sums stay exact. */
+/**
+ * An amount of money, as an integer in ten-thousandths of the currency unit. It is below a billion currency
+ * units, so that sums stay exact.
+ */
 export const amount = z
   .int()
   .min(-1e13)
@@ -154,8 +163,8 @@ export const queryBoolean = z.union([
 ]);
 
 /**
- * A record's version, increased by every change. A change that sends an older version is refused, and 0 means
- * that the record must not exist yet.
+ * The version of a stored object, increased by every change. A change that sends an older version is refused.
+ * Sending 0 means that the object must not exist yet.
  */
 export const version = z.int().min(0);
 

@@ -40,8 +40,8 @@ function truncateTxtEntry([key, value]: [string, string]): [string, string] {
 }
 
 /**
- * Bonjour's `PaperMax` classes, each with its minimum width and length in 1/100 mm. `tabloid-A3` takes the
- * width of 11 × 17 inches and the length of A3, so that both qualify.
+ * Bonjour's `PaperMax` classes, each with its minimum width and length in 1/100 mm. `tabloid-A3` combines the
+ * width of tabloid paper (11 × 17 inches) with the length of A3, so that both paper sizes qualify.
  */
 const paperClasses = [
   [">isoC-A2", 59_400, 84_100],

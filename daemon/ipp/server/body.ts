@@ -87,8 +87,8 @@ export class Body implements AsyncIterable<Uint8Array> {
   }
 
   /**
-   * Frees the memory of the received chunks. Must not be called while a request that was refused halfway may
-   * still use them.
+   * Frees the memory of the received chunks. Do not call this after refusing a request halfway, while the
+   * chunks may still be in use.
    */
   free(): void {
     for (const chunk of this.#received) freeBuffer(chunk);

@@ -14,12 +14,15 @@ export interface Caller {
   readonly user?: UserId;
 }
 
-/** The part of the print service that looks up queues, users, and who has the web page open at an address. */
+/**
+ * The part of the print service that looks up queues and users, and finds the user who has the box's web page
+ * open at an IP address.
+ */
 export type CallerLookup = Pick<PrintService, "query" | "present">;
 
 /**
- * Says whether the address is one of the queue's trusted computers, whose user names are accepted as
- * signed-in users.
+ * Says whether an IP address is one of the queue's trusted computers. The user name in a request from such a
+ * computer is accepted as if that user had signed in.
  */
 export function trustsNamesFrom(
   { trustedComputers = [] }: Pick<Queue, "trustedComputers">,
@@ -42,9 +45,9 @@ export function findUserByRequestName(userName: string, query: CallerLookup["que
 }
 
 /**
- * Says whether a caller may see and change a job: its authenticated owner may, and so may anyone at the
- * address it came from. Trusted computers are shared, so there only the owner may. Everyone else sees only
- * the job's number and state.
+ * Says whether a caller may see and change a job. The job's authenticated owner may, and so may anyone at the
+ * IP address that sent the job. The exception is a trusted computer: several people share it, so there only
+ * the owner may. Everyone else sees only the job's number and state.
  */
 export function mayCallerAccessJob(caller: Caller, job: Job, service: CallerLookup): boolean {
   const { sender } = job;
@@ -70,7 +73,7 @@ function isOwnerAtTrustedComputer(
   if (user !== undefined) return false;
   const person = named === "" ? service.present(address) : findUserByRequestName(named, service.query);
   if (sender.user !== undefined && person?.id === sender.user) return true;
-  // If the owner is not established, match the sender's user name, so that the sender can still upload the
-  // document.
+  // If the job has no reliably identified owner, compare the caller's user name with the one the job was sent
+  // under. The sender can then still upload the job's document.
   return (sender.user === undefined || !hasStrength(sender.strength, "bound")) && sender.named === named;
 }

@@ -58,8 +58,9 @@ export function stateForClient(
 }
 
 /**
- * True if the job is waiting for its owner (not for its client), or was waiting earlier: once `completed` has
- * been reported, it is not taken back.
+ * Says whether to report a held job as `completed`. This applies while the job waits for its owner, but not
+ * while its client holds it. It also applies to a job that waited for its owner earlier, because `completed`
+ * is never taken back.
  */
 function isReportedAsCompleted({ job, state, reasons }: JobView, queue: Queue): boolean {
   if (isEnded(state) || job.heldByClient || job.holdUntil || reasons.includes("job-incoming")) return false;
@@ -77,9 +78,9 @@ const documentErrorStatuses: readonly number[] = [
 ];
 
 /**
- * Returns the IPP status to send to this client. On some statuses a CUPS queue (2.4.2) retries one job
- * forever or stops for all users, so a job deleted during its upload could halt a whole school's printing.
- * CUPS is sent other statuses, on which it skips the job and continues.
+ * Returns the IPP status to send to this client. Some statuses make a CUPS queue (2.4.2) retry one job
+ * forever or stop for all users. A job deleted during its upload could then halt a whole school's printing.
+ * So CUPS gets substitute statuses, which make it skip the job and continue.
  */
 export function statusForClient(status: number, operation: number, userAgent = ""): number {
   const isUpload = uploadOperations.includes(operation);

@@ -59,7 +59,8 @@ export interface Call {
   /** The queue that was addressed; undefined for a job's own URI. */
   readonly queue: Queue | undefined;
   /**
-   * True if the URI names only the box. `queue` is then the default queue, and listings may cover all queues.
+   * True if the request's URI names the box but no queue. `queue` is then the default queue, and listings may
+   * cover all queues.
    */
   readonly box: boolean;
   /**

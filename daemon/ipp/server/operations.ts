@@ -148,8 +148,8 @@ export async function runOperation(
 }
 
 /**
- * Says whether to challenge the client for a password, which clients send only when asked. This happens only
- * over TLS, for administrator operations and for jobs that need an authenticated owner.
+ * Says whether to send an HTTP challenge for a password, which clients send only when asked. The challenge is
+ * sent only over TLS, and only for administrator operations and for jobs that need an authenticated owner.
  */
 function mustSignIn(
   { message, connection, proven, queue, jobNumber }: Call,

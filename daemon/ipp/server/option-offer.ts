@@ -11,7 +11,10 @@ import {
 } from "../../domain/option-choices.ts";
 import { type LoadedTray, type OptionCapabilities, plainPaper } from "../../domain/print-options.ts";
 
-/** Each list omits the neutral value (`auto`, plain paper, `none`). */
+/**
+ * The print options that a queue offers. The arrays leave out the neutral values (`auto`, plain paper,
+ * `none`).
+ */
 export interface OptionOffer {
   readonly trays: readonly string[];
   readonly paperTypes: readonly string[];
@@ -24,7 +27,7 @@ export interface OptionOffer {
   readonly specialPaper: readonly Partial<LoadedTray>[];
 }
 
-/** Maximum length of each list, however many different printers a queue has. */
+/** The most values that a queue announces for one option, however many different printers it has. */
 const maxValues = 128;
 
 /**
@@ -39,8 +42,8 @@ export function offerOptions(printers: readonly OptionCapabilities[], defaults: 
   const loaded = printers
     .flatMap((printer) => printer.loaded ?? [])
     .filter(({ paperType = plainPaper }) => paperTypes.includes(paperType))
-    // Clients send a `media-col-ready` entry back unchanged. With several printers, its tray would tie the
-    // job to one of them.
+    // Name the tray only if the queue has a single printer. Clients copy a `media-col-ready` entry into their
+    // job unchanged, so a tray would tie the job to the printer that has that tray.
     .map(({ tray, ...paper }) => (printers.length === 1 ? { tray, ...paper } : paper));
   return {
     trays: values("tray"),

@@ -66,8 +66,8 @@ interface RequestedFinish {
 
 /**
  * Reads `finishings` or `finishings-col`. If no printer can staple or punch at the requested position, the
- * printer's default position is used. Such values, and any second finish of the same kind, are reported as
- * unsupported.
+ * printer's default position is used and the value is reported as unsupported. A second finish of the same
+ * kind is also reported as unsupported.
  */
 const readFinishes =
   (parse: (value: Value) => RequestedFinish): OptionReader =>

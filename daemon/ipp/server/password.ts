@@ -13,8 +13,8 @@ export const maxJobPasswordLength = 16;
 const hashBytes = 32;
 
 /**
- * Says whether the queue accepts PINs. A tracked queue prints every job at once, so there is nowhere to type
- * one.
+ * Says whether the queue accepts PINs. A queue in `tracked` mode prints every job at once, so the user has no
+ * chance to type a PIN.
  */
 export const takesPasswords = ({ mode }: Queue): boolean => mode !== "tracked";
 

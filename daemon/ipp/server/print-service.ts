@@ -102,8 +102,8 @@ export type ServiceEvent =
 export interface JobChange {
   readonly heldByClient?: boolean;
   /**
-   * The period until which the job is held. It is set together with `heldByClient`; if it is omitted then,
-   * the job may print at any time.
+   * The period (`job-hold-until`) that the job must wait for. It is changed together with `heldByClient`. If
+   * a change has `heldByClient` but no period, the job may print at any time.
    */
   readonly holdUntil?: HoldPeriod;
   readonly ticket?: Ticket;

@@ -1,5 +1,5 @@
-// Computes a queue's capabilities as the union of its printers'. Only what Quoin can pass on to at least one
-// of them is announced.
+// Computes a queue's capabilities as the union of its printers' capabilities. An option is announced only if
+// Quoin can pass it on to at least one of those printers.
 import { type ConversionEngine, planPrint } from "../../domain/conversion.ts";
 import {
   type DocumentFormat,
@@ -67,8 +67,8 @@ const unknownPrinter: Capabilities = {
 const numberUpLayouts: readonly number[] = [1, 2, 4, 6, 9, 16];
 
 /**
- * Caches each queue's offer, which every request needs, for as long as the queue and printer records are the
- * same objects.
+ * Caches each queue's computed capabilities, which every request needs. A cached value is valid as long as
+ * the queue and its printers are still the same objects in memory.
  */
 const offerCache = new WeakMap<
   Queue,
@@ -144,8 +144,8 @@ function buildOffer(
         canPrint({ numberUp: pages }),
     ),
     pageRanges: capabilities.some((each) => each.pageRanges === true) || canPrint({ pageRanges: [[1, 1]] }),
-    // Announce the maximum: if iOS wants more copies than announced, it repeats the pages in the document,
-    // and each would be counted.
+    // Announce the highest possible number of copies. If iOS wants more copies than announced, it repeats the
+    // pages inside the document, and each repeated page would be counted.
     copies: maxTicketCopies,
     media,
     ...findLoadedMedia(capabilities, media),

@@ -1,6 +1,6 @@
-// Computes a queue's `printer-state`. A pull queue accepts jobs whatever its printers are doing, so only a
-// queue that prints directly reports its printer as busy or stopped. This matters because Android sends
-// nothing to a busy printer and gives up after some minutes.
+// Computes a queue's `printer-state`. Only a queue that prints directly reports its printer as busy or
+// stopped. A pull queue holds jobs until their owners release them, so it accepts jobs whatever its printers
+// are doing. This matters because Android sends nothing to a busy printer and gives up after some minutes.
 import { isPrinterStalled } from "../../domain/pool.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
@@ -14,8 +14,8 @@ export interface QueueState {
 const unreachableReason = "connecting-to-device";
 
 /**
- * Derives a queue's `printer-state` and reasons from its pause, its mode and its printers. A queue with
- * several printers is stopped only when all of them are.
+ * Derives a queue's `printer-state` and state reasons from whether it is paused, its mode, and its printers'
+ * conditions. A queue with several printers counts as stopped only when all of them are stopped.
  */
 export function computeQueueState(
   queue: Queue,

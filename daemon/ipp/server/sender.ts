@@ -16,10 +16,10 @@ import type { Call, Connection } from "./ipp-context.ts";
 type SenderEvidence = Pick<Call, "named" | "proven"> & { readonly connection: Pick<Connection, "address"> };
 
 /**
- * Identifies a job's sender, and how certain that is. Below the queue's minimum strength the job has no owner
- * and is unclaimed. `payer` is the account that the client names. It is no more reliable than the user name,
- * which on a phone often matches no user. At a trusted computer people can type any payer, so only the user
- * name is trusted there.
+ * Identifies a job's sender, and rates how certain the identification is (its strength). If that is below the
+ * queue's minimum, the job has no owner and is unclaimed. `payer` is the account that the client asks to
+ * charge. `payer` is no more reliable than the request's user name, which on a phone often matches no user.
+ * At a trusted computer people can type any payer, so only the user name is trusted there.
  */
 export function identifySender(
   call: SenderEvidence,
@@ -33,8 +33,9 @@ export function identifySender(
   const presentUser = service.present(connection.address);
   const isTrusted = named !== "" && trustsNamesFrom(queue, connection.address);
   const signedIn = isTrusted ? findUserByRequestName(named, service.query) : undefined;
-  // The user who has the web page open at this address counts as the sender only if the request names nobody
-  // else. At a trusted computer its user name decides, because another user may have left the page open.
+  // A user who has the box's web page open at this IP address counts as the sender only if the request names
+  // nobody else. At a trusted computer the user name in the request decides, because another user may have
+  // left the page open.
   const isPresentUserSender =
     (claimedUser === undefined || claimedUser.id === presentUser?.id) &&
     (!isTrusted || signedIn?.id === presentUser?.id);
@@ -71,7 +72,7 @@ export const isCallersJob = (call: Call, job: Job, service: CallerLookup): boole
     ? true
     : mayAccessJob(call, job, service) && call.proven === undefined && job.sender.named === call.named;
 
-/** The actor to record in the log. An unauthenticated name is followed by the address it came from. */
+/** The actor to record in the log. An unauthenticated user name is followed by the client's IP address. */
 export const actorOfCall = (call: Call): Actor => ({
   kind: "user",
   name: call.proven?.login ?? `${call.named === "" ? "anonymous" : call.named} at ${call.connection.address}`,

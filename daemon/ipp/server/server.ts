@@ -84,7 +84,10 @@ export interface IppServerOptions {
   readonly identity?: string;
   readonly version?: string;
   readonly currency?: string;
-  /** Subscriptions shared with the other listener. If omitted, this server creates its own. */
+  /**
+   * The subscriptions, shared between the box's ipp and ipps listeners. If omitted, this server creates its
+   * own.
+   */
   readonly notify?: Notify;
   /** Returns the listener for the other scheme (ipp or ipps), so that both URIs are announced. */
   readonly sibling?: IppContext["sibling"];

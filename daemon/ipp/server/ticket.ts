@@ -1,5 +1,5 @@
-// Reads job template attributes into a ticket. Those that the queue cannot honour are named in the
-// unsupported group, never silently dropped.
+// Reads IPP job template attributes into a ticket (the job's print options). Attributes that the queue cannot
+// honour are reported to the client as unsupported, never silently dropped.
 import type { Quality, Sides, Ticket } from "../../domain/document.ts";
 import { bindsSheets, finishesOf } from "../../domain/finishes.ts";
 import { type HoldPeriod, holdPeriods } from "../../domain/hold-period.ts";
@@ -83,7 +83,10 @@ const acceptWithoutEffect =
   (attribute) =>
     isAccepted(attribute) ? noChange : undefined;
 
-/** Readers of the attributes that are honoured, or accepted because they ask for what happens anyway. */
+/**
+ * The parsers of the supported job attributes, by name. Some attributes are accepted only because they ask
+ * for what the box does anyway.
+ */
 const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     "copies",

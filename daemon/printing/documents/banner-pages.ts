@@ -1,13 +1,16 @@
-// Removes a CUPS server's banner pages from a job. They arrive as one-page documents before and after the
-// sender's own. No attribute marks them and anyone can imitate one, so a banner is never printed: the box
-// prints its own cover sheet instead.
+// Removes a CUPS server's banner pages from a job. Banners arrive as one-page documents before and after the
+// user's documents. No attribute marks a banner, and anyone can imitate one. So a banner is never printed,
+// and the box prints its own cover sheet instead.
 import { constants, inflateSync } from "node:zlib";
 import type { DocumentFormat } from "../../domain/document.ts";
 import { type CoverMarking, coverMarkings, type Job } from "../../domain/job.ts";
 import { type DocumentStream, peek } from "./document-stream.ts";
 import { isSeparable, JoinedDocuments } from "./joined-documents.ts";
 
-/** A PostScript banner is 170 kB of procedures plus the driver's setup code. */
+/**
+ * The largest document that can be a banner page. A PostScript banner is 170 kB of procedures plus the
+ * driver's setup code.
+ */
 const maxBannerBytes = 384 * 1024;
 /** A PDF banner has two streams, each under a kilobyte. */
 const maxStreams = 8;
@@ -18,7 +21,7 @@ const bannerLines = ["(Job ID: ", "(Driver: ", "(Printer: ", "(Created at: ", "(
 
 export type CoverRequest = Pick<Job, "coverSheet" | "coverMarking">;
 
-/** The sender's own documents in one request. */
+/** The user's documents in one request, without any banner pages. */
 export interface SentDocuments {
   readonly first: DocumentStream;
   /** The remaining documents. Read `first` before them, and each one to its end before the next. */

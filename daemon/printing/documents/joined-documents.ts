@@ -1,5 +1,5 @@
 // Separates documents that arrive concatenated in one stream. A CUPS server sends a job's files and banner
-// pages back to back in one request, and of several PDFs joined like that a reader shows only the last.
+// pages back to back in one request. If several PDFs are joined like that, a PDF reader shows only the last.
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { DocumentStream } from "./document-stream.ts";
 
@@ -11,8 +11,8 @@ interface Boundary {
 }
 
 /**
- * This cannot match an embedded document, which is followed by `endstream` or `%%EndDocument`, never by a
- * header.
+ * The boundary between two concatenated PDFs. It cannot match a PDF embedded in another document, because an
+ * embedded PDF is followed by `endstream` or `%%EndDocument`, never by a PDF header.
  */
 const pdfBoundary: Boundary = { anchor: "%%EOF", pattern: /^%%EOF[\s\0]{0,32}(?=%PDF-\d\.\d)/ };
 const postScriptBoundary: Boundary = { anchor: "%%EOF", pattern: /^%%EOF\r?\n\x04(?=%!PS-Adobe-3\.0\r?\n)/ };

@@ -19,8 +19,8 @@ const pdfMagicWindow = 1024;
 const sniffBytes = headerSearchBytes;
 
 /**
- * How much of an archive is searched. In an office document, only preview pictures can put this much data
- * before the text.
+ * How many bytes of a ZIP archive are searched to detect its format. In an office document, only preview
+ * pictures can put this much data before the text.
  */
 const archiveSniffBytes = 1024 * 1024;
 
@@ -45,8 +45,8 @@ const magics: readonly (readonly [start: string, format: DocumentFormat])[] = [
 const heic = /^.{4}ftyp(?:hei[cxms]|hevc|mif1)/s;
 
 /**
- * These would otherwise pass as plain text: PostScript after blank lines or comments, and label printer
- * languages (ZPL, EPL, TSPL).
+ * Patterns for formats that would otherwise pass as plain text: PostScript after blank lines or comments, and
+ * label printer languages (ZPL, EPL, TSPL).
  */
 const latePostScript = /^(?:\xef\xbb\xbf)?(?:[\0\x04\s]|%[^!\r\n][^\r\n]*[\r\n])*%!PS/;
 const labelLanguage =

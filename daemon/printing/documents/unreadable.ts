@@ -20,8 +20,8 @@ interface UnreadableCounterDeps {
 const maxChecked = 1_000;
 
 /**
- * Checks in the background the documents left from before the restart. Returns a function that counts the
- * unreadable ones still held.
+ * Checks in the background whether the documents spooled before the restart can be decrypted. Returns a
+ * function that counts the unreadable ones that are still held.
  */
 export function countUnreadable({ accounting, spool, box, log }: UnreadableCounterDeps): () => number {
   const unreadable = new Set<JobId>();

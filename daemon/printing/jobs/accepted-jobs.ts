@@ -46,7 +46,7 @@ export interface ArrivalsDeps {
   readonly zone?: string | undefined;
   /** Says whether the job's owner has deleted it and can still undo that. */
   readonly isLeaving?: (job: JobId) => boolean;
-  /** Says whether documents sent twice are to be marked and held. */
+  /** Says whether a document that was sent twice should be marked as a duplicate and held. */
   readonly marksTwice?: () => boolean;
 }
 
@@ -54,28 +54,29 @@ export interface ArrivalsDeps {
 const retryDelayMs = 1_000;
 
 /**
- * On a direct queue, a job resumes automatically after a restart or a failed attempt only up to this age,
- * while its sender is probably still at the printer. An older one waits for a card, so that nothing prints
- * unattended. Tracked queues use no cards, so their jobs always resume.
+ * The maximum age at which a job on a direct queue resumes automatically, after a restart or a failed
+ * attempt. Up to this age its sender is probably still at the printer. An older job waits for its owner's
+ * card, so that nothing prints unattended. Tracked queues use no cards, so their jobs always resume.
  */
 const resumeWithinMs = 10 * 60_000;
 
 /**
- * Retry backoff. It starts short because the sender is waiting, then grows because each attempt stores a key
- * and a job gets at most 200 attempts.
+ * The shortest delay before a failed print is retried. It is short because the sender is waiting. Later
+ * delays grow, because each attempt stores a key in the state and a job gets at most 200 attempts.
  */
 const minBackoffMs = 10_000;
 const maxBackoffMs = 10 * 60_000;
 
 /**
- * How often a failed inspection is retried per run of the box, because the engine may have failed only from
- * load.
+ * How many times a failed inspection is retried between restarts of the box. The rendering engine may have
+ * failed only because the box was busy.
  */
 const maxInspectionRetries = 2;
 
 /**
- * Jobs that arrive within this time are committed together, because each commit costs two disk flushes that
- * later jobs wait for. Until the commit, intake answers clients' queries.
+ * Jobs that arrive within this time are committed to the state together. Each commit costs two disk flushes,
+ * which later jobs would have to wait for. Until the commit, `Intake` answers clients' queries about these
+ * jobs.
  */
 const batchWindowMs = 50;
 /**
@@ -91,8 +92,8 @@ const maxBatchDelayMs = 500;
 const maxConcurrentInspections = 32;
 
 /**
- * Why a job is being processed: its client sent it or lifted its hold (`let go`), a restart found it in the
- * spool or the state, or it is being retried.
+ * Why a job is being processed. Either its client sent it, or its client lifted a hold on it (`let go`), or
+ * it was found in the spool or the state after a restart, or it is being retried.
  */
 type ProcessingReason = "sent" | "let go" | "found" | "resumed" | "once more";
 
@@ -106,7 +107,7 @@ export class Arrivals {
   readonly #inspectionQueue: BoundedQueue;
   readonly #recentDocuments = new DuplicateDetector();
   readonly #busy = new Map<JobId, Promise<void>>();
-  /** Records of accepted jobs that are not committed yet. */
+  /** The pending writes of accepted jobs to the replicated state. */
   readonly #recording = new Set<Promise<unknown>>();
   /** Jobs whose attempts failed: how many there were, and when the next is due (monotonic ms). */
   #retries = new Map<JobId, { readonly times: number; readonly at: number }>();
@@ -276,8 +277,8 @@ export class Arrivals {
   async #inspectAndRecord(arrived: Job, document: JobDocument): Promise<Job | Refusal> {
     const job = arrived.id;
     const found = await this.#inspectionQueue.run(() => this.#inspect(job, document));
-    // A card releases every job that has a price, so record the earlier documents' facts first to keep their
-    // order.
+    // Presenting a card releases every job that already has a price. So record the inspection results of the
+    // client's earlier documents first, to keep the documents in order.
     if (arrived.partOf !== undefined) await this.#processingOrder.waitForEarlier(arrived);
     await this.#waitForBatch();
     const described = isRefusal(found)
@@ -336,7 +337,10 @@ export class Arrivals {
     );
   }
 
-  /** Says whether the job may print automatically although its sender has not just sent or released it. */
+  /**
+   * Says whether the box may print the job by itself later on, when the sender has not just sent or released
+   * it.
+   */
   #mayAutoResume(job: Job): boolean {
     const isRecent = this.#deps.clock.now() - job.createdAt < resumeWithinMs;
     return (
@@ -427,11 +431,11 @@ export class Arrivals {
   }
 
   /**
-   * Waits for a release to end. If nothing was sent and nobody stopped it, tries the pool's next printer at
-   * once.
+   * Waits for a print attempt to end. If nothing was sent and nobody stopped the attempt, tries the pool's
+   * next printer at once.
    */
   async #tryNextPrinter(running: RunningRelease, tried: readonly PrinterName[]): Promise<void> {
-    // A release that cannot be settled is left to recovery.
+    // If the charge for this print attempt cannot be settled now, `Recovery` settles it later.
     const settled = await running.done.catch(() => undefined);
     const job = settled?.heldAgain
       ? this.#deps.accounting.query({ name: "job", id: running.job.id })
@@ -439,13 +443,14 @@ export class Arrivals {
     if (!job || !this.#mayAutoPrint(job) || this.#stopped) return;
     const avoid = [...tried, running.reservation.printer];
     if (this.#hasReachablePrinter(job, avoid)) await this.#autoRelease(job, false, avoid);
-    // Only printer problems stall the job, so that an unconvertible document does not block the later ones.
+    // Mark the job as stalled only for printer problems. A document that cannot be converted must not block
+    // the documents after it.
     else if (settled?.reasons?.some((reason) => reason.startsWith("printer-"))) this.#stalled.add(job.id);
   }
 
   /**
-   * Releases a job automatically. After a refusal it stays held, and its owner sees why. On a direct queue
-   * this includes jobs whose sender gave only an unverified name.
+   * Releases a job automatically. If the release is refused, the job stays held and its owner sees why. On a
+   * direct queue, that also happens to jobs whose sender gave only an unverified user name.
    */
   async #autoRelease(job: Job, isSenderWaiting: boolean, avoid: readonly PrinterName[] = []): Promise<void> {
     const running = await this.#withRetry(() => this.#release(job, avoid));
@@ -461,7 +466,8 @@ export class Arrivals {
     this.#deps.log.info("held", { job: job.id, refused: running.refused });
     if (running.refused === "queue-paused") this.#paused.add(job.id);
     const user = job.sender.user;
-    // The sender of a scheduled job expects it to print, so notify them, but only on the first attempt.
+    // The sender of a scheduled job expects it to print, so notify them if its release is refused. Do that
+    // only on the first attempt.
     const isAwaited =
       isSenderWaiting || (job.holdUntil !== undefined && this.#retries.get(job.id)?.times === 1);
     if (user === undefined || !isAwaited) return;

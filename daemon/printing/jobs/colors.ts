@@ -1,5 +1,5 @@
-// Says whether a job's owner may keep colour that a print rule removed, because one of their groups is
-// allowed colour.
+// Says whether a job's owner may print in colour although a print rule changed the job to greyscale. They may
+// if one of their groups is allowed colour.
 import type { Accounting } from "../../accounting.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";

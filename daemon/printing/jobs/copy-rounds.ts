@@ -1,5 +1,5 @@
-// Prints more copies than a printer supports in one job, by sending several printer jobs (rounds) in a row
-// and merging their evidence.
+// Prints more copies than a printer supports in one job, by sending several printer jobs (rounds) one after
+// the other. The printer's reports for the rounds are merged into one.
 
 import type { Ticket } from "../../domain/document.ts";
 import type { Evidence } from "../../domain/evidence.ts";
@@ -21,8 +21,8 @@ interface Rounds {
   /** Total copies to request from the printer over all rounds. */
   readonly ordered: number;
   /**
-   * Copies that were priced, which exceeds `ordered` if the document itself contains copies. Older records
-   * omit it, meaning `ordered`.
+   * The number of copies that were priced. It exceeds `ordered` if the document itself contains several
+   * copies. It is absent in data saved by older versions, and then equals `ordered`.
    */
   readonly priced?: number;
   /** The reference of the current round's printer job; defaults to the order's. */
@@ -50,8 +50,8 @@ export function withCopyRounds(device: PrinterDevice, getPrinter: () => Printer 
       const maxCopies = order.original ? 1 : capabilities && maxCopiesOf(capabilities, order.format);
       if (maxCopies === undefined || order.inOneJob) return device.print(order, watcher);
       const perCopy = record?.evidence?.perCopy === true;
-      // Copies that the box wrote into the document are a single copy to the printer, so its count must not
-      // be multiplied by them.
+      // If the box repeated the pages inside the document, the printer sees a single copy. The printer's page
+      // count is then the total, and must not be multiplied by the number of copies.
       const isCountWhole = perCopy && order.repeated === true;
       if (order.ticket.copies <= maxCopies && !isCountWhole) return device.print(order, watcher);
       return printAll(device, order, watcher, { maxCopies, perCopy });
@@ -85,8 +85,8 @@ async function printAll(
   for (;;) {
     // Split evenly: with a limit of 99, 120 copies become 60 and 60.
     const remainingCopies = ordered - rounds.done;
-    // Give each round its own reference, because printers without Create-Job are searched by job name, which
-    // must not match the previous round.
+    // Give each printer job its own reference. On printers without Create-Job, a job is found by its name,
+    // which must therefore differ from the previous printer job's.
     const reference =
       rounds.done === 0 ? order.reference : (`${order.reference}.${rounds.done}` as ReservationId);
     rounds = {
@@ -135,7 +135,10 @@ async function printRound(
   }
 }
 
-/** The prefix of a handle that carries the state of the rounds. No driver's own handle starts with it. */
+/**
+ * Marks a saved job handle that also records how many rounds of copies have printed. No driver's own handle
+ * starts with this prefix.
+ */
 const roundsPrefix = "copies ";
 
 function parseHandle(handle: string | undefined): {
@@ -164,7 +167,8 @@ function addRound(rounds: Rounds, { impressions = 0, sheets = 0 }: Evidence): Ro
 }
 
 /**
- * Merges the earlier rounds and the last one into the evidence that a single printer job would have given.
+ * Merges the printer's reports for all rounds of copies into the report that a single printer job would have
+ * given.
  */
 function mergeEvidence(rounds: Rounds, last: Evidence): Evidence {
   const isLast = rounds.done + rounds.now === rounds.ordered;
@@ -176,8 +180,8 @@ function mergeEvidence(rounds: Rounds, last: Evidence): Evidence {
     if (!isLast) return { ...rest, final: "aborted", impressions, sheets };
     if (!isCounted) return last;
     const copies = rounds.perCopy ? (rounds.priced ?? rounds.ordered) : 1;
-    // A count that is not a multiple of the copies cannot be expressed per copy. Report it as aborted,
-    // because such counts are taken as totals.
+    // A page count that is not a multiple of the number of copies cannot be stated per copy. Report the job
+    // as aborted, because the counts of an aborted job are read as totals.
     if (impressions % copies !== 0) return { ...rest, final: "aborted", impressions, sheets };
     return { ...rest, impressions: impressions / copies, sheets };
   }

@@ -1,6 +1,6 @@
 // Prints a cover sheet with owner and title before a document, for shared output trays
-// (`job-sheets=standard`). It is a separate, free print, so a user gets no second one until pages have
-// followed the first.
+// (`job-sheets=standard`). The cover sheet is a separate print and is free. To prevent abuse, a user gets no
+// further cover sheet until document pages have printed after the previous one.
 import type { Accounting } from "../../accounting.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
@@ -19,7 +19,7 @@ export interface CoverSheetDeps {
   readonly zone?: string | undefined;
   /** Wraps a printer that does not accept PDF so that it does. */
   readonly taking: (device: PrinterDevice) => PrinterDevice;
-  /** Reports pages that a printer printed outside any job's ledger row. */
+  /** Reports pages that the box printed for its own purposes, and that no job's ledger row accounts for. */
   readonly own: (printer: PrinterName, pages: number) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -43,7 +43,10 @@ const timeoutMs = 90_000;
 /** A driver that has not returned by then is abandoned as hung, because other jobs need the printer. */
 const hungDriverMs = 3 * timeoutMs;
 
-/** Creates the cover sheet printer, which remembers the sheets that no page has followed yet. */
+/**
+ * Creates the service that prints cover sheets. It remembers each cover sheet after which no document page
+ * has printed yet.
+ */
 export function createCoverSheets({
   accounting,
   language,
@@ -54,8 +57,9 @@ export function createCoverSheets({
   log,
 }: CoverSheetDeps): CoverSheets {
   /**
-   * Owner and printer pairs whose last cover sheet was not followed by pages. This stops every retry from
-   * printing another sheet, and users from printing titles for free by cancelling each document.
+   * The pairs of owner and printer for which no document page followed the last cover sheet. They get no
+   * further cover sheet. Otherwise every retry would print one, and users could print titles for free by
+   * cancelling each document.
    */
   const unfollowedSheets = new Set<string>();
   const keyOf = ({ sender }: Job, printer: PrinterName): string =>
@@ -96,7 +100,7 @@ export function createCoverSheets({
         },
       );
       const { sent, final } = await Promise.race([printing, hanging.promise]);
-      // Remember it even if it was stopped, because it may have printed anyway.
+      // Remember the cover sheet even if its print was stopped, because it may have come out anyway.
       if (sent) unfollowedSheets.add(keyOf(job, printer));
       if (sent && final !== "canceled" && final !== "aborted") countOwnPages(printer, 1);
     } catch (error) {

@@ -1,5 +1,6 @@
-// Decides when to offer to stop a print and when to cancel it, because pages left in a stopped printer may be
-// confidential. Pure: it takes a delivery's state and the time, and returns the next step.
+// Decides when to offer the user to stop a print, and when to cancel it automatically. Cancelling matters
+// because pages left in a stopped printer may be confidential. Pure: it takes a delivery's state and the
+// time, and returns the next step.
 import type { ExpectedPages } from "../../domain/evidence.ts";
 import type { Progress } from "../printers/drivers/contract.ts";
 

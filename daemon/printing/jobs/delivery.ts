@@ -1,6 +1,7 @@
-// Sends jobs to printers, one at a time per printer. The delivery record is on disk before the first byte is
-// sent, stopped printers are watched, and every delivery ends with evidence. The policy is in
-// `daemon/printing/jobs/delivery-policy.ts`, the drivers in `daemon/printing/printers/drivers/`.
+// Sends jobs to printers, one at a time per printer. A record of the delivery is on disk before the first
+// byte is sent. Stopped printers are watched. Every delivery ends with a report of what was printed
+// (`Evidence`). The policy is in `daemon/printing/jobs/delivery-policy.ts`, the drivers in
+// `daemon/printing/printers/drivers/`.
 import { type Evidence, judgeEvidence } from "../../domain/evidence.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
@@ -50,8 +51,8 @@ export interface DeliveryObserver {
 
 export interface Delivery {
   /**
-   * Prints a document and returns the evidence. Throws only if nothing was sent: Fault printer-failed or
-   * overloaded, or an error from writing the record.
+   * Prints a document and returns a report of what was printed. Throws only if nothing was sent: Fault
+   * printer-failed or overloaded, or an error from writing the delivery record.
    */
   deliver(
     order: PrintOrder,
@@ -60,10 +61,11 @@ export interface Delivery {
     observer: DeliveryObserver,
   ): Promise<Evidence>;
   /**
-   * After a restart, asks the printer at the job's original address what became of it, with the usual policy
-   * for a stopped printer. It sends nothing and skips the printer's queue, because the payer's money stays
-   * reserved until the result. If `stop` aborts, the job is canceled once the printer has responded. Throws
-   * Fault printer-failed if the printer is unreachable.
+   * After a restart, asks the printer what became of a job, at the address to which the job was sent. A
+   * stopped printer is handled by the usual policy. No document is sent. The call does not wait its turn for
+   * the printer, because the payer's money stays reserved until the result is known. If `stop` aborts, the
+   * job is canceled once the printer has responded. Throws Fault printer-failed if the printer is
+   * unreachable.
    */
   recall(
     reservation: Pick<Reservation, "id" | "printer" | "quote">,
@@ -92,7 +94,9 @@ export interface Delivery {
  */
 const driverGraceMs = 180_000;
 
-/** Creates the delivery, with one queue for each printer. */
+/**
+ * Creates the service that sends jobs to printers. It keeps a separate waiting line of jobs for each printer.
+ */
 export function createDelivery(deps: DeliveryDeps): Delivery {
   const { clock, log, deviceFor, record } = deps;
   const limits = deps.limits ?? defaultDeliveryLimits;
@@ -166,8 +170,8 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
 }
 
 /**
- * Forwards `stop` only after the first progress report, because a driver aborted before it has found the job
- * could not cancel it.
+ * Delays the `stop` signal until the driver's first progress report. A driver that is aborted before it has
+ * found the job at the printer could not cancel that job.
  */
 function deferStopUntilFound(
   stop: AbortSignal | undefined,
@@ -262,8 +266,8 @@ async function supervise(
   };
   let latest: Progress = { state: "sending" };
   /**
-   * Why the printer was stopped before the job was canceled. Kept because afterwards it reports only the
-   * cancellation.
+   * The reasons why the printer had stopped before the job was canceled. They are kept here because
+   * afterwards the printer reports only the cancellation.
    */
   let stopReasons: readonly string[] = [];
   const progress = (now: Progress): void => {

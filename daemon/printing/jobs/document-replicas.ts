@@ -120,7 +120,10 @@ export class DocumentReplicas {
     });
   }
 
-  /** Fetches and records a copy. If it is never recorded, retention destroys it. */
+  /**
+   * Fetches a copy of another box's document, and records in the state that this box has it. A copy that
+   * never gets recorded is destroyed by the retention sweep.
+   */
   async #fetchAndRecord(id: JobId, from: BoxId): Promise<void> {
     const { accounting, documents, spool, mostBytes, log } = this.#deps;
     const job = accounting.query({ name: "job", id });

@@ -1,6 +1,6 @@
 // Measures how long each document has been held in this box. It counts the machine's uptime and saves the
-// totals across restarts. The wall clock will not do: a box without a battery boots years in the past, and
-// jumps when it learns the date.
+// totals across restarts. The wall clock is unsuitable: a box without a clock battery boots with a date years
+// in the past, and its clock jumps when it learns the real date.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { JobId } from "../../domain/ids.ts";
@@ -41,8 +41,8 @@ export class HoldTimes {
   #savedAt: number;
   #hasSavedEntries: boolean;
   /**
-   * Set after a reboot: the machine was off from `since`. The duration is added once the clock can be
-   * trusted.
+   * Set after a reboot. `since` is when the machine went off. The time spent off is added to the hold times
+   * once the clock can be trusted.
    */
   #downtime:
     | { readonly since: number; readonly openedAt: number; readonly jobs: ReadonlySet<JobId> }

@@ -73,9 +73,9 @@ export interface IntakeDeps {
 const commitWaitMs = 5_000;
 
 /**
- * What is known about a job left in the spool. `live`: it is in the state. `ended`: the outbox or ledger has
- * its row. `unknown`: it never reached the state. `unsure`: no box that knows is reachable, so the file is
- * left alone.
+ * What is known about a job whose file was left in the spool. `live`: the job is in the replicated state.
+ * `ended`: the job has a ledger row, possibly still in the outbox. `unknown`: the job never reached the
+ * state. `unsure`: no box that could tell is reachable, so the file is left alone.
  */
 export type LeftoverState = "live" | "ended" | "unknown" | "unsure";
 
@@ -181,7 +181,8 @@ export class Intake {
       const file = await this.#deps.spool.createDurable(job);
       return isRefusal(file) ? file : this.#awaitDocument(job, file);
     } finally {
-      // Release the temporary slot; a job that was opened has taken its own.
+      // Give back the temporary place under the limit on open jobs. If the job was opened, it now counts
+      // against that limit itself.
       this.#openSlots.release(senderKey);
     }
   }
@@ -392,7 +393,10 @@ export class Intake {
     }
   }
 
-  /** Accepts a job. A further document of a job that is still open waits until that job closes. */
+  /**
+   * Accepts a job. If it is an additional document of a client's job that is still open, it is accepted only
+   * when that job closes.
+   */
   #acceptInTurn(job: StoredJob): Job {
     const open = job.partOf && this.#open.get(job.partOf);
     if (!open) return this.#accept(job, job.document);

@@ -1,4 +1,4 @@
-// Recovers or destroys the documents that the previous run left in the spool.
+// Recovers or destroys the documents that were left in the spool when the box last stopped.
 import type { Accounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
@@ -16,7 +16,7 @@ interface SpoolRecoveryDeps {
   readonly box: BoxId;
   readonly accounting: Accounting;
   readonly books: Pick<Books, "findJob" | "highestNumber">;
-  /** Lists the boxes that have the ledger. Given only if this box does not. */
+  /** Lists the boxes that store the ledger. Provided only if this box has no ledger of its own. */
   readonly voters?: () => readonly string[];
   readonly clock: Clock;
   readonly log: Log;
@@ -32,9 +32,9 @@ interface SpoolServices {
 }
 
 /**
- * Recovers or destroys what the previous run left in the spool. Whether a file's job has ended is looked up
- * in the state and the ledger, which saves a disk sync per job. If no box can tell yet, the lookup is
- * retried, and the returned function says which files must be kept until then.
+ * Recovers or destroys the files left in the spool when the box last stopped. Whether a file's job has ended
+ * is looked up in the state and the ledger, which saves a disk sync per job. If no box can tell yet, the
+ * lookup is retried. The returned function says which files must be kept in the meantime.
  */
 export async function recoverSpool(
   deps: SpoolRecoveryDeps,
@@ -68,8 +68,8 @@ export async function recoverSpool(
 }
 
 /**
- * Destroys other boxes' documents that a crash left here, except replicas. A document that was being sent to
- * a printer stays until its delivery is settled.
+ * Destroys other boxes' documents that a crash left here, except those kept as second copies. A document that
+ * was being sent to a printer stays until the charge for that print is settled.
  */
 async function destroyForeignDocuments({ accounting, box }: SpoolRecoveryDeps, spool: Spool): Promise<void> {
   for (const id of await spool.ids()) {
@@ -102,7 +102,8 @@ export function findHighestJobNumber({ accounting, books, box }: SpoolRecoveryDe
 /** Looks up what the state, the outbox and the ledger know about a spool file's job. */
 function findLeftoverState({ accounting, books, box }: SpoolRecoveryDeps, id: JobId): LeftoverState {
   if (accounting.query({ name: "job", id })) return "live";
-  // The job ended at another box, but its delivery from this one is not settled yet.
+  // The job ended at another box, but this box has not yet settled the charge for its own attempt to print
+  // it.
   if (accounting.query({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box))
     return "live";
   const isInOutbox = accounting

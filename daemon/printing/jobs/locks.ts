@@ -44,8 +44,8 @@ const peerPath = "unlock";
 /** Timeout for unlocking at another box, the same as for inspecting a document. */
 const peerTimeoutMs = 60_000;
 /**
- * How long a typed PIN stays valid: enough to check the price and wait for paper. The session alone is no
- * limit, because browsers stay signed in for weeks.
+ * How long a typed PIN keeps its job unlocked: enough to check the price and wait for paper. Ending it with
+ * the user's session would not be enough, because browsers stay signed in for weeks.
  */
 const pinValidMs = 5 * 60_000;
 
@@ -118,9 +118,9 @@ export class Locks {
   }
 
   /**
-   * Runs `check`, which returns undefined for a wrong secret, under the attempt limit. Attempts count per
-   * owner, because people use one PIN for all their jobs and each job would otherwise allow five more
-   * guesses.
+   * Runs `check` under the limit on wrong attempts. `check` returns undefined for a wrong secret. Attempts
+   * are counted per owner, not per job. People use one PIN for all their jobs, so each job would otherwise
+   * allow five more guesses.
    */
   async #withAttemptLimit<T>(job: Job, check: () => Promise<T | undefined>): Promise<T | Refusal> {
     const found = await this.#deps.tries.attempt(

@@ -1,5 +1,6 @@
-// Delivers drivers' files: as originals if the reservation says so, otherwise with their commands stripped.
-// An original is stopped as soon as the printer counts more pages than were reserved.
+// Sends files made by printer drivers to a printer. If the job's reservation says so, the file is sent as an
+// original, with the driver's commands. Otherwise those commands are stripped. An original is stopped as soon
+// as the printer counts more pages than credit was reserved for.
 import type { AccountingCode } from "../../domain/accounting-code.ts";
 import { defined } from "../../domain/defined.ts";
 import { canceledByUserReason, type Evidence } from "../../domain/evidence.ts";

@@ -35,8 +35,8 @@ interface PrinterQuote {
 export class Pools {
   readonly #deps: PoolDeps;
   /**
-   * Printers chosen for a job but not reserved yet, once per job. They count as load, so that simultaneous
-   * jobs do not all pick the same printer.
+   * The printers chosen for jobs whose credit is not reserved yet, with one entry per job. Each entry counts
+   * as load on its printer, so that simultaneous jobs do not all pick the same one.
    */
   readonly #chosen: PrinterName[] = [];
   readonly #polls = new Map<PrinterName, Promise<void>>();
@@ -146,8 +146,8 @@ export class Pools {
   }
 
   /**
-   * Lists the printers that may print the job with the fewest options dropped, so that a colour document
-   * waits for a colour printer.
+   * Lists the printers that may print the job and that drop the fewest of its options. A colour document
+   * therefore waits for a colour printer.
    */
   #offersFor(job: Job, queue: Queue): readonly PrinterQuote[] {
     const { accounting } = this.#deps;

@@ -14,7 +14,7 @@ interface SentDocument {
 }
 
 export class DuplicateDetector {
-  /** The latest job for each document key, oldest first. */
+  /** The latest job for each distinct document, oldest first. */
   readonly #last = new Map<string, SentDocument>();
 
   /** Returns the job, marked `sentTwice` if it duplicates a recent one. */

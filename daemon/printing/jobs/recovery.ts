@@ -1,6 +1,7 @@
-// Recovers after a power cut by ending each open reservation exactly once. Without a delivery record nothing
-// was sent, so the reservation is voided. With one, the document is never resent: the printer is asked, the
-// proven pages are settled, and the rest is listed for an administrator.
+// Recovers after a power cut by ending each open credit reservation exactly once. If the job has no delivery
+// record, nothing was sent, so the reservation is voided. If it has one, the document is never resent.
+// Instead the printer is asked what it printed, the proven pages are charged, and the rest is listed for an
+// administrator.
 import type { Accounting } from "../../accounting.ts";
 import { type Evidence, withStoppedBy } from "../../domain/evidence.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
@@ -28,8 +29,8 @@ export interface RecoveryDeps {
   };
   readonly releases: Pick<Releases, "knows" | "settle">;
   /**
-   * Asks the printer what became of the job. Throws if the printer is unreachable; the evidence is `unknown`
-   * if it responds but cannot tell.
+   * Asks the printer what became of the job. Throws if the printer is unreachable. The result is `unknown` if
+   * the printer responds but cannot tell.
    */
   readonly recall: (
     reservation: Reservation,
@@ -44,13 +45,14 @@ export interface RecoveryDeps {
 }
 
 /**
- * How long a printer may stay unreachable, from the first query, before its job is settled on what is proven.
+ * How long a printer may stay unreachable, counted from the first query. After that, its job is charged for
+ * the pages that are proven to have printed.
  */
 export const unreachablePrinterTimeoutMs = 15 * 60_000;
 
 /**
- * The evidence for a damaged delivery record: something may have been sent, but the printer's job cannot be
- * identified.
+ * The print result to assume if the delivery record is damaged. Something may have been sent, but the
+ * printer's job cannot be identified.
  */
 const damagedRecordEvidence: Evidence = {
   source: "quote",
@@ -66,7 +68,10 @@ interface StopState {
   by?: Actor;
 }
 
-/** Ends this box's open reservations that no running release is handling. */
+/**
+ * Ends this box's open credit reservations that no print in progress is handling, such as those left by a
+ * crash.
+ */
 export class Recovery {
   readonly #deps: RecoveryDeps;
   readonly #resolving = new Set<ReservationId>();
@@ -82,8 +87,8 @@ export class Recovery {
   }
 
   /**
-   * Tries once to resolve each of this box's open reservations that no running release is handling. Runs at
-   * start, then every few seconds.
+   * Tries once to end each of this box's open credit reservations that no print in progress is handling. Runs
+   * at start, then every few seconds.
    */
   async pass(): Promise<void> {
     const ownReservations = this.#deps.accounting

@@ -1,6 +1,6 @@
-// Runs a release from reservation to settlement, in a guaranteed order: the reservation is committed before
-// anything prints, the delivery record is on disk before the first byte is sent, and the same reservation id
-// is settled whatever happens in between.
+// Prints a released job, from reserving the credit to settling the charge. Three things are guaranteed. The
+// reservation is committed before anything prints. The delivery record is on disk before the first byte is
+// sent. The same reservation is settled, whatever happens in between.
 import type { Accounting } from "../../accounting.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
 import { canceledByUserReason, type Evidence, withStoppedBy } from "../../domain/evidence.ts";
@@ -30,8 +30,8 @@ export interface ReleaseRequest {
   /** The effect of the print rules that was shown with the price. */
   readonly effect?: string;
   /**
-   * Set if the user asked for the print by typing the job's secret, before its price was known. It prints
-   * even if they have left since.
+   * Set if the user asked for the print by typing the job's PIN or password, before the job's price was
+   * known. The job prints even if the user has left since.
    */
   readonly opened?: true;
   /** The more expensive printer that the user passed up for this one. */
@@ -39,7 +39,10 @@ export interface ReleaseRequest {
   readonly by: Actor;
 }
 
-/** An idempotent release, for callers that may retry: the job prints with its own ticket, once per `id`. */
+/**
+ * A request to print a job that is safe to retry. The job prints with its stored options, and only once per
+ * `id`.
+ */
 export type IdempotentReleaseRequest = Omit<ReleaseRequest, "ticket"> & { readonly id: CommandId };
 
 export interface RunningRelease {
@@ -59,8 +62,8 @@ export interface RunningRelease {
    */
   stop(actor?: Actor): void;
   /**
-   * Withdraws the job if it is still waiting for its printer, so that the box can try another. Does nothing
-   * later.
+   * Withdraws the job if it is still waiting for its printer, so that the box can try another printer. Does
+   * nothing once the job has stopped waiting.
    */
   withdraw(): void;
 }
@@ -99,7 +102,8 @@ export interface ReleaseDeps {
 }
 
 /**
- * Refusals that are not recorded in the user's history, because refreshing or typing a secret resolves them.
+ * Refusals that are not recorded in the user's history, because the user can resolve them by refreshing or by
+ * typing a PIN or password.
  */
 const transientRefusals: ReadonlySet<RefusalCode> = new Set([
   "job-not-found",
@@ -109,22 +113,28 @@ const transientRefusals: ReadonlySet<RefusalCode> = new Set([
   "strength-too-low",
   "upgrade-under-way",
 ]);
-/** How long a refusal's response waits at most for the refusal to be recorded. */
+/**
+ * The longest time that the response to a refused release waits for the refusal to be written to the user's
+ * history.
+ */
 const recordTimeoutMs = 1_000;
 
 /**
- * Delay between attempts to commit a settlement. Meanwhile the evidence is in memory and the delivery record
- * on disk.
+ * Delay between attempts to commit a job's final charge. Meanwhile the printer's report is kept in memory,
+ * and the delivery record stays on disk.
  */
 const settleRetryMs = 1_000;
 
-/** Starts the releases of this box, at most one for each job, and follows them to their settlement. */
+/**
+ * Starts the prints of released jobs at this box, at most one at a time for each job. It follows each print
+ * until its charge is settled.
+ */
 export class Releases {
   readonly #deps: ReleaseDeps;
   readonly #running = new Map<JobId, RunningRelease>();
   /**
-   * A per-job lock, held while a reservation is requested or settled by recovery, so that two terminals
-   * cannot release the same job.
+   * One lock per job, so that two terminals cannot release the same job. The lock is held while credit is
+   * being reserved for the job, and while recovery settles its reservation.
    */
   readonly #jobLocks = new Map<JobId, Promise<void>>();
   readonly #settling = new Set<Promise<unknown>>();
@@ -150,8 +160,8 @@ export class Releases {
    */
   async release(request: ReleaseRequest): Promise<RunningRelease | Refusal> {
     const { job: id } = request;
-    // Wait for a concurrent request instead of failing: it may be the box's own automatic release, which can
-    // be refused where a user's is not.
+    // If another request is releasing this job, wait for it instead of failing. It may be the box's own
+    // automatic release, which can be refused in cases where a user's release succeeds.
     return this.#withJobLock(id, async () => {
       if (this.#stopped || this.#running.has(id)) return refuse("job-not-possible");
       const reserved = await this.#reserve(request);
@@ -163,9 +173,9 @@ export class Releases {
   }
 
   /**
-   * An idempotent release: repeating its id, even after a restart or the job's end, returns the same result
-   * and starts nothing. If that attempt printed nothing, a repeat is refused, and only a new id releases the
-   * job again.
+   * Releases a job idempotently. Repeating a request id returns the same result and starts nothing, even
+   * after a restart or after the job has ended. If the first attempt printed nothing, a repeat is refused,
+   * and only a new id releases the job again.
    */
   async releaseOnce(request: IdempotentReleaseRequest): Promise<ReservationAnswer | Refusal> {
     const { job: id } = request;
@@ -179,8 +189,8 @@ export class Releases {
       if (accounting.query({ name: "resolution", id: reserved.id }))
         return refuse("job-not-possible", { reservation: reserved.id });
       const job = accounting.query({ name: "job", id });
-      // Start only a reservation that this call made. One from an earlier call is already running, with
-      // recovery, or finished.
+      // Start printing only if this call made the reservation. A reservation from an earlier call is already
+      // printing, is being handled by recovery, or is finished.
       const isNewReservation = before?.reservation !== reserved.id && job?.reservation === reserved.id;
       const reservation = accounting.query({ name: "reservation", id: reserved.id });
       if (isNewReservation && reservation) {
@@ -364,8 +374,8 @@ export class Releases {
   }
 
   /**
-   * Settles a reservation for recovery. It holds the job's lock, because removing the old delivery record
-   * could otherwise remove a new release's.
+   * Settles a reservation on behalf of crash recovery. It holds the job's lock meanwhile. Otherwise, removing
+   * the old delivery record could remove the record of a new attempt to print the job.
    */
   settle(
     job: JobId,
@@ -383,8 +393,9 @@ export class Releases {
   ): Promise<SettlementAnswer> {
     const settled = await this.#commitSettlement(reservation, evidence);
     await this.#removeForeignDocument(job);
-    // An ended job's delivery record is deleted with its spool file, but a job that is held again must not
-    // look half sent. If clearing fails, the stale record is harmless and the next attempt replaces it.
+    // If the job is held again, clear its delivery record, so that it does not look half sent. An ended job's
+    // record is deleted with its spool file anyway. If clearing fails, the stale record is harmless and the
+    // next attempt replaces it.
     if (settled.heldAgain)
       await this.#deps.spool
         .clearDelivery(job)

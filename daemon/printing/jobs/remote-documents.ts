@@ -138,8 +138,8 @@ export class RemoteDocuments {
   }
 
   /**
-   * Describes the job's box if no box with its document is reachable; undefined if one is, as far as is
-   * known.
+   * If no box that has the job's document is reachable, describes the box that accepted the job. Returns
+   * undefined if, as far as is known, one is reachable.
    */
   away({ spoolBox, copy }: Pick<Job, "spoolBox" | "copy">): AwayBox | undefined {
     const { box, accounting, seen } = this.#deps;
@@ -178,8 +178,8 @@ export class RemoteDocuments {
   }
 
   /**
-   * Has the job's own box record the hand-over, without transferring any bytes, because this box has a
-   * replica.
+   * Asks the box that accepted the job to record that this box now prints it. No bytes are transferred,
+   * because this box already has a copy of the document.
    */
   async #requestHandOver(job: Job, purpose: Purpose, signal: AbortSignal): Promise<void> {
     for await (const _ of this.#streamWithResume(job, job.spoolBox, purpose, signal, job.document?.bytes));
@@ -258,8 +258,8 @@ export class RemoteDocuments {
   }
 
   /**
-   * Serves a document only to the box that holds its current reservation, and records the hand-over before
-   * the first byte.
+   * Sends a document to another box for printing, but only to the box that holds the job's current
+   * reservation. The hand-over to that box is recorded before the first byte is sent.
    */
   async #serveDocument(
     node: BoxId,
@@ -292,8 +292,8 @@ export class RemoteDocuments {
   }
 
   /**
-   * Serves a document only to the box that was asked to keep a replica. No hand-over is recorded, because
-   * this box may still print it.
+   * Sends a document to another box as a second copy, but only to the box that was asked to keep one. No
+   * hand-over is recorded, because this box may still print the document.
    */
   async #serveReplica(node: BoxId, { job: id, from }: { job: JobId; from: number }, signal: AbortSignal) {
     if (this.offered.get(id) !== node || !this.#deps.spool.has(id))
@@ -342,8 +342,8 @@ export async function readBodyText(body: AsyncIterable<Uint8Array>): Promise<str
 }
 
 /**
- * Says whether the job's own box refused the hand-over. Its refusal is final; a replica is used only if that
- * box is unreachable or has lost the document.
+ * Says whether the box that accepted the job refused to hand its document over. Such a refusal is final. A
+ * second copy is printed only if that box is unreachable or has lost the document.
  */
 const isHandOverRefusal = (error: unknown): boolean => {
   const peerError = isFault(error)

@@ -42,8 +42,8 @@ export const findExpiringJobs = (
   });
 
 /**
- * Finds the files that were unneeded in both this sweep and the last. One sweep is not enough, because a file
- * can exist just before its job is visible.
+ * Finds the spool files that were unneeded in both this sweep and the previous one. One sweep is not enough,
+ * because a file can exist just before its job is visible.
  */
 export const findUnneededFiles = (
   ids: readonly JobId[],
@@ -57,7 +57,10 @@ export const findUnneededFiles = (
   };
 };
 
-/** Two sweeps take 40 s at most, so a document is destroyed within the promised minute. */
+/**
+ * The time between retention sweeps. Destroying a document takes two sweeps, 40 s at most, which is within
+ * the promised minute.
+ */
 const sweepIntervalMs = 20_000;
 /** Limit per sweep, because each cancellation is a commit and a backlog is not urgent. */
 const maxCancelsPerSweep = 100;

@@ -18,7 +18,7 @@ export interface StoppedPrinters {
 /** The reasons to report for a stopped printer that gives none (RFC 8011 §5.4.12). */
 const noReasons: readonly string[] = ["none"];
 
-/** Creates the record of stopped printers, and of the jobs that wait behind each. */
+/** Creates the tracker of stopped printers, and of the jobs that wait for each. */
 export function createStoppedPrinters(): StoppedPrinters {
   const stopped = new Map<PrinterName, readonly string[]>();
   const waiters = new Map<PrinterName, Set<() => void>>();

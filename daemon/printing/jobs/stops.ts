@@ -1,5 +1,5 @@
-// Stops a job that is being printed, at whichever box. As with any release, the printed pages are charged and
-// the rest refunded. The result has that settlement unless the printer has not reported yet.
+// Stops a job that is being printed, whichever box is printing it. As usual, the printed pages are charged
+// and the rest is refunded. The result includes that final charge, unless the printer has not reported yet.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
@@ -16,7 +16,10 @@ import { type DocumentPeers, readBodyText } from "./remote-documents.ts";
 export interface StopRequest {
   readonly job: JobId;
   readonly by: Actor;
-  /** If set, a job that is held again because nothing printed is deleted, with this reason. */
+  /**
+   * If set, and the job is stopped before anything printed, the job is deleted with this reason instead of
+   * being held again.
+   */
   readonly delete?: string;
 }
 

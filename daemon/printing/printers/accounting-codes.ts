@@ -1,5 +1,6 @@
-// Adds the accounting code that a printer requires to every print: the payer's code if the printer is set up
-// for that, otherwise the printer's own. Test pages, calibration and cover sheets use the printer's own.
+// Adds an accounting code to every print for a printer that requires one. If the printer is set up for
+// per-user codes, the paying user's code is sent, otherwise the printer's own code. Test pages, calibration
+// prints and cover sheets always use the printer's own code.
 import type { Accounting } from "../../accounting.ts";
 import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
 import { ownerOf, type PrinterName, type ReservationId } from "../../domain/ids.ts";
@@ -91,7 +92,8 @@ export function withAccountingCodes(
       return printer()?.accounting?.make === "kyocera" ? preferPostScript(capabilities) : capabilities;
     },
     async print(order, watcher) {
-      // A driver's original file already has a code: its own, or one that the box inserted.
+      // A driver's file that is sent as an original already has an accounting code, put there by the driver
+      // or by the box.
       if (order.original) return device.print(order, watcher);
       const accountingCode = findAccountingCode(deps, name, order.reference);
       if (!accountingCode) return device.print(order, watcher);

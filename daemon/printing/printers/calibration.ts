@@ -1,7 +1,7 @@
-// Learns how a printer counts from one small test print: 3 pages, duplex, 2 copies, one page in colour. If
-// several ways of counting fit, the printer stays uncalibrated and its counts unverified. A count of one copy
-// is accepted only if the sheet count shows that both printed; otherwise the box makes the copies for this
-// printer.
+// Learns how a printer counts pages, from one small test print: 3 pages, duplex, 2 copies, one page in
+// colour. If several ways of counting fit the result, the printer stays uncalibrated and its counts stay
+// unverified. Some printers report the pages of only one copy. That is accepted only if their sheet count
+// shows that both copies printed. Otherwise the box makes the copies itself for this printer.
 
 import type { Ticket } from "../../domain/document.ts";
 import type { Evidence, EvidenceProfile } from "../../domain/evidence.ts";
@@ -24,7 +24,7 @@ export type CalibrationFailure =
 export interface Calibration {
   readonly profile?: EvidenceProfile;
   readonly why?: CalibrationFailure;
-  /** Evidence of the last test print. */
+  /** What the printer reported for the last test print. */
   readonly evidence?: Evidence;
   /** If `why` is `lacks`: the IPP features that the printer is missing. */
   readonly lacks?: readonly Feature[];
@@ -39,7 +39,10 @@ export interface TestPrint {
 
 type CountingRule = Omit<EvidenceProfile, "calibratedAt">;
 
-/** The possible ways of counting, each with the number that it `shows` for one copy of the test print. */
+/**
+ * Lists the ways in which a printer might count pages. For each, `shows` is the count that the printer would
+ * report for one copy of the test print.
+ */
 const listCountingRules = (
   duplex: boolean,
 ): readonly { readonly shows: number; readonly counting: CountingRule }[] => [
@@ -57,7 +60,9 @@ const listCountingRules = (
 
 const sheetsInCopy = (duplex: boolean): number => (duplex ? Math.ceil(testPageCount / 2) : testPageCount);
 
-/** Finds the one way of counting that explains the evidence, or returns why there is none. */
+/**
+ * Finds the one way of counting pages that explains what the printer reported, or returns why there is none.
+ */
 export function deriveProfile(
   evidence: Evidence,
   { copies, duplex }: TestPrint,
@@ -99,8 +104,9 @@ export interface CalibrationDeps {
 }
 
 /**
- * Calibrates with one test print of 2 copies, or a second one of 3 if that is ambiguous. A count of 4 could
- * be one copy's sides with the blank back, or both copies' sheets.
+ * Calibrates a printer with a test print of 2 copies. If the result is ambiguous, a second test print of 3
+ * copies follows. For example, a count of 4 could be the sides of one copy including its blank back, or the
+ * sheets of both copies.
  */
 export async function calibrate(
   { device, clock, reference }: CalibrationDeps,
@@ -110,8 +116,8 @@ export async function calibrate(
   if (capabilities.passesOn) return { why: "passes-on" };
   const support = capabilitiesForFormat(capabilities, "application/pdf");
   const maxCopies = Math.min(support.copies, 3);
-  // Copies that the printer supports only for other formats, such as photos, cannot be tested, so the box
-  // makes all copies itself.
+  // If the printer supports copies only for other formats, such as photos, this test cannot check them. The
+  // box then makes all copies itself.
   const untested = maxCopies === 1 && capabilities.copies > 1 ? { singleCopies: true as const } : {};
   for (const copies of maxCopies < 2 ? [1] : [2, 3].slice(0, maxCopies - 1)) {
     const print = { copies, duplex: support.duplex };

@@ -17,7 +17,10 @@ interface CodeParts {
  * 10¹¹.
  */
 const attempts = [0, 1, 2, 3, 4, 5];
-/** Users per command, kept small because a transaction compares every key it read. */
+/**
+ * How many users get their codes in one command. It is kept small because a transaction must check every
+ * store key that it read.
+ */
 const usersPerCommand = 50;
 
 const toFixedDigits = (digits: number, random: number): string =>

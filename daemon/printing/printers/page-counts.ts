@@ -15,8 +15,8 @@ import type { Log } from "../../runtime/log.ts";
 const retentionMs = 8 * 24 * hourMs;
 
 /**
- * How many individual counter increases are kept besides the hourly totals, to work out how the printer
- * counts.
+ * How many individual increases of the page counter are kept besides the hourly totals. They are used to work
+ * out how the printer counts pages.
  */
 const maxMoves = 24;
 
@@ -44,8 +44,8 @@ const fileSchema = z.record(z.string(), recordSchema);
 
 export interface PageCountsDeps {
   /**
-   * Says whether any box has a job at this device. Its pages appear on the counter before the ledger row that
-   * explains them.
+   * Says whether any box has a job in progress at this printer. Such a job's pages show on the printer's
+   * counter before the job is booked in the ledger.
    */
   readonly isBusy: (device: string) => boolean;
   readonly clock: Clock;

@@ -54,7 +54,10 @@ export interface PrinterMonitorDeps extends DeviceDeps {
 
 /** Timeout for a printer that may be asleep: a Canon needs 18 s for its first response. */
 const wakeTimeoutMs = 25_000;
-/** Timeout for a printer that did not respond last time. If it was only asleep, that request has woken it. */
+/**
+ * Timeout for a printer that did not respond to the previous poll. It can be short: if the printer was only
+ * asleep, the previous poll has woken it.
+ */
 const unreachableTimeoutMs = 5_000;
 /**
  * Enough for the calibration print (two duplex copies of three pages) on the slowest printer still in use.

@@ -5,8 +5,8 @@ import { Fault } from "../../runtime/faults.ts";
 export interface PrinterQueues<Name> {
   /**
    * Runs `action` when the printer is free. `onWaiting` gets the number of jobs ahead, at first and on every
-   * change. Without running `action`, throws Fault overloaded if the queue is full or the wait too long, and
-   * Fault printer-failed if the signal aborts. `jobId` identifies the entry for `next`.
+   * change. Throws Fault overloaded if the queue is full or the wait is too long, and Fault printer-failed if
+   * the signal aborts; `action` is then not run. `jobId` lets the method `next` find this job in the queue.
    */
   runExclusive<T>(
     name: Name,
@@ -25,7 +25,10 @@ export interface PrinterQueues<Name> {
 
 /** At 20 s per job the 50th would wait a quarter of an hour, so further jobs are refused. */
 export const maxWaitingPerPrinter = 50;
-/** No user stays at a terminal longer than this, and a reservation should not tie up money for nothing. */
+/**
+ * The longest that a job waits for its printer. No user stays at a terminal longer than this, and the money
+ * reserved for the job should not stay blocked for nothing.
+ */
 export const maxPrinterWaitMs = 30 * 60_000;
 
 const abortedFault = (): Fault =>
@@ -94,7 +97,12 @@ export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
         resolve();
       };
     });
-    const entry: QueueEntry = { who: jobId, ahead: queue.length, onPosition: onWaiting, begin: () => begin() };
+    const entry: QueueEntry = {
+      who: jobId,
+      ahead: queue.length,
+      onPosition: onWaiting,
+      begin: () => begin(),
+    };
     queue.push(entry);
     if (entry.ahead === 0) entry.begin();
     else onWaiting(entry.ahead);

@@ -1,6 +1,7 @@
-// Delivery records, synced to disk before the first byte is sent, so that after a crash the box knows whether
-// a job may have printed. Each is a small file beside the job's, with two checksummed lines: that sending has
-// begun, and the printer's job handle once it is known.
+// Delivery records tell the box after a crash whether a job may have printed. A record is a small file next
+// to the job's spool file, synced to disk before the first byte is sent to the printer. It has two
+// checksummed lines: the first says that sending has begun, and the second holds the printer's id for the job
+// once that is known.
 import { constants } from "node:fs";
 import { readFile, truncate, unlink } from "node:fs/promises";
 import { crc32 } from "node:zlib";
@@ -26,8 +27,9 @@ export interface Delivery extends SendingRecord {
 }
 
 /**
- * Records that sending begins. Replaces the record of any earlier attempt, which must be resolved for this
- * one to have been reserved. If it throws Fault, nothing may be sent.
+ * Records that sending to the printer begins. This replaces the record of any earlier print attempt, which is
+ * safe because a new attempt is reserved only after the earlier one is resolved. If this throws Fault,
+ * nothing may be sent.
  */
 export function writeSending(path: string, sending: SendingRecord, directory: DirectorySync): Promise<void> {
   return replaceRecord(path, sending, directory, "recording a delivery");

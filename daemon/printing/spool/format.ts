@@ -24,7 +24,7 @@ export const slotBytes = 128;
  * delayed.
  */
 export const chunkBytes = 64 * 1024;
-/** A title of 255 octets and a full ticket are near 2 KB. */
+/** Size limit of a spool file's header. A title of 255 octets and a full job ticket take about 2 KB. */
 export const maxHeaderBytes = 60 * 1024;
 const tagBytes = 16;
 const endText = 256;
@@ -70,7 +70,8 @@ export const personTag = (keys: SpoolKeys, person: string): string =>
   createHmac("sha256", keys.person).update(person).digest().subarray(0, personPlace.length).toString("hex");
 
 /**
- * Builds a file's slot: the sender's tag in the clear, and the file's key wrapped and bound to the job's id.
+ * Builds the slot, the first 128 bytes of a spool file. It holds the sender's pseudonymous tag unencrypted,
+ * and the file's key, which is encrypted and bound to the job's id.
  */
 export function buildSlot(
   keys: Pick<SpoolKeys, "wrap">,
@@ -91,7 +92,10 @@ export function buildSlot(
   return slot;
 }
 
-/** Returns the sender's tag in a slot, or undefined if the bytes are not a valid slot. */
+/**
+ * Returns the sender's pseudonymous tag from a slot (the first 128 bytes of a spool file), or undefined if
+ * the bytes are not a valid slot.
+ */
 export function readSlotSenderTag(slot: Buffer): string | undefined {
   if (
     slot.length < slotBytes ||
@@ -142,8 +146,8 @@ export function openHeader(key: KeyObject, record: Buffer): Job | undefined {
 }
 
 /**
- * Encrypts a document chunk by chunk as it arrives, and buffers the output, with the file's other records,
- * until the writer takes it.
+ * Encrypts a document chunk by chunk as it arrives. The encrypted chunks and the spool file's other parts are
+ * buffered until the writer takes them.
  */
 export class SealedBytes {
   readonly #key: KeyObject;

@@ -16,7 +16,7 @@ export class HandOvers {
     this.#path = path;
   }
 
-  /** Loads the hand-over records among the spool's file names, at startup. */
+  /** Loads the hand-over records at startup. `names` lists all files in the spool directory. */
   async read(names: readonly string[]): Promise<void> {
     for (const name of names.filter((fileName) => fileName.endsWith(handedSuffix))) {
       const id = name.slice(0, -handedSuffix.length) as JobId;

@@ -13,7 +13,10 @@ const blockSize = 1000;
 const refillThreshold = 300;
 /** RFC 8011 §5.3.2: integer(1:MAX). */
 const maxJobNumber = 2 ** 31 - 1;
-/** The slots are far enough apart that a torn sector corrupts only one. */
+/**
+ * Distance between the two copies (slots) of the high-water mark in the file. It is large enough that a torn
+ * sector corrupts only one copy.
+ */
 const slotOffset = 4096;
 const slotLength = 64;
 
@@ -40,7 +43,8 @@ export class JobNumbers {
     if (slots.every((mark) => mark === undefined))
       throw new Fault("data-damaged", `${path}: both marks are spoiled`, { retry: "never" });
     const best = Math.max(1, ...slots.map((mark) => mark ?? 0));
-    // If a slot is corrupt, assume the worst: it held at most one block more than the other.
+    // If one of the two stored marks is corrupt, assume the highest value that it can have had: one block of
+    // numbers above the other mark.
     const mark = slots.includes(undefined) ? best + blockSize : best;
     const numbers = new JobNumbers(file, mark, slots[0] === best ? 1 : 0);
     await numbers.raise();
@@ -48,8 +52,8 @@ export class JobNumbers {
   }
 
   /**
-   * Skips all numbers up to `highest`. Needed after a restore, when the state has job numbers that this file
-   * does not know of.
+   * Skips all job numbers up to `highest`. Needed after a backup is restored, because the restored jobs may
+   * have numbers above the mark in this file.
    */
   async passOver(highest: number): Promise<void> {
     if (highest < this.next) return;
@@ -67,9 +71,10 @@ export class JobNumbers {
   }
 
   /**
-   * Releases the unused reserved numbers, so that people see no gap after a clean stop. Writes both slots in
-   * turn, which is safe: after a crash in between the higher mark counts, and a corrupt slot still held at
-   * most one block more than the other.
+   * Gives back the job numbers that were reserved but not used, so that people see no gap after a clean stop.
+   * The lower mark is written to both slots, one after the other. A crash between the two writes is safe,
+   * because the higher mark then counts. A corrupt slot is safe too, because it still held at most one block
+   * more than the other.
    */
   async close(): Promise<void> {
     await this.raising?.catch(() => {});

@@ -9,7 +9,7 @@ import { buildSlot, SealedBytes, type SpoolKeys, sealEnd, sealHeader } from "./f
 /** What a spool file holds besides its document. */
 export interface SpoolFileHeader {
   readonly id: JobId;
-  /** The sender's tag. */
+  /** The pseudonymous tag that identifies the job's sender. */
   readonly person: string;
   /** The job as accepted, in JSON. */
   readonly job: string;

@@ -63,8 +63,8 @@ parentPort?.on("message", async (files: readonly NewFile[]) => {
 });
 
 /**
- * Appends files to the log. After a failure the log is reopened, because a full disk may get room again, and
- * refused files must not be restored from it after a crash.
+ * Appends files to the write-ahead log. After a failure the log is reopened, for two reasons: a full disk may
+ * get room again, and the files that were refused must not be restored from the log after a crash.
  */
 async function appendToLog(createdFiles: readonly JobFile[]): Promise<void> {
   log = log.catch(openLog);

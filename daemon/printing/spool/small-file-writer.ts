@@ -1,6 +1,7 @@
 // Encrypts and durably writes small documents in a worker thread, with one message and one sync per batch.
-// Node's own pool wakes a thread for each call (open, write, sync, close), which together with the encryption
-// took half of the main thread's time for a one-page job. The thread exits after some idle minutes.
+// Node's own thread pool would wake a thread for each call (open, write, sync, close). For a one-page job,
+// those calls and the encryption would take half of the main thread's time. The worker thread exits after
+// some idle minutes.
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { assert } from "../../domain/bug.ts";
@@ -33,7 +34,10 @@ export class SmallFileWriter {
   #waiting: PendingDocument[] = [];
   /** The batch that the thread is working on. */
   #batch: readonly PendingDocument[] = [];
-  /** Size of the last batch; about as many clients are about to send their next document. */
+  /**
+   * Number of documents in the last batch. It estimates how many clients are about to send their next
+   * document.
+   */
   #lastBatchSize = 0;
   #used = false;
   #closed = false;
@@ -86,9 +90,9 @@ export class SmallFileWriter {
   }
 
   /**
-   * Sends the next batch once the thread is idle. A batch takes at most half of the active senders'
-   * documents, so that the others are read and answered while it is written; otherwise the two threads would
-   * take turns waiting for each other.
+   * Sends the next batch to the worker thread once that thread is idle. A batch takes at most half of the
+   * active senders' documents, so that the main thread can serve the other senders while the batch is
+   * written. Otherwise the two threads would take turns waiting for each other.
    */
   #sendBatch(): void {
     if (this.#ending || this.#batch.length > 0 || this.#waiting.length === 0) return;

@@ -10,7 +10,10 @@ export interface SpoolLimits {
   /** Limit of bytes waiting for one user, or for one address if the user is not authenticated. */
   readonly personBytes: number;
   readonly totalBytes: number;
-  /** Jobs are limited too, because even a tiny one costs a record in the store and a line in every list. */
+  /**
+   * Limit on the number of one sender's waiting jobs. Even a tiny job takes a record in the store and appears
+   * in every list of jobs.
+   */
   readonly personJobs: number;
   readonly totalJobs: number;
   /**
@@ -19,7 +22,10 @@ export interface SpoolLimits {
   readonly keepFreeBytes: number;
 }
 
-/** Each file costs whole blocks, and at least one: a hundred thousand empty jobs are not free. */
+/**
+ * The disk's block size. A file counts against the quota in whole blocks, at least one, so that a hundred
+ * thousand empty jobs are not free.
+ */
 export const blockBytes = 4096;
 /** Rounds a size in bytes up to whole blocks, at least one. */
 export const roundUpToBlocks = (bytes: number): number =>

@@ -168,7 +168,8 @@ export class Spool {
   }
 
   /**
-   * Skips job numbers up to `highest`, which were used before a restore. Call it before accepting any job.
+   * Skips job numbers up to `highest`, because jobs in a restored backup already use them. Call this before
+   * accepting any job.
    */
   passOver(highest: number): Promise<void> {
     return this.numbers.passOver(highest);
@@ -278,8 +279,8 @@ export class Spool {
   }
 
   /**
-   * Closes the spool. Open jobs with a durable header are kept for the next start; other partial documents
-   * are deleted.
+   * Closes the spool. A job that still waits for its document is kept for the next start if its header is on
+   * disk. Other partial documents are deleted.
    */
   close(): Promise<void> {
     this.closing ??= this.end();
@@ -337,8 +338,8 @@ export class Spool {
   }
 
   /**
-   * Adds the files that existed at startup to the quotas, by the sender's tag in the slot and the file's
-   * size.
+   * Adds the files that existed at startup to the quotas. Each file's size is counted for the sender whose
+   * unencrypted tag is at the start of the file.
    */
   private async count(ids: readonly JobId[]): Promise<void> {
     const queue = ids.values();

@@ -50,9 +50,9 @@ const pageBytes = 4096;
 const halfBytes = 16 * 1024 * 1024;
 const halfStarts = [0, halfBytes] as const;
 /**
- * A half is emptied after `calmMs` without a document, so that new ones find room and an idle disk, and after
- * `emptyAfterMs` at the latest, because until it is emptied the box's key can still open deleted documents in
- * it.
+ * One half of the log is emptied after `calmMs` without a new document, so that later documents find room and
+ * an idle disk. It is emptied after `emptyAfterMs` at the latest, because until then the box's key can still
+ * decrypt the log's copies of deleted documents.
  */
 const calmMs = 500;
 const emptyAfterMs = 20_000;
@@ -92,8 +92,9 @@ export class WriteAheadLog {
   }
 
   /**
-   * Opens the log, and first rewrites and syncs the files that it still holds. `missingFiles` says why a file
-   * may be absent: "cut" (a power cut) recreates it, "destroyed" does not. Throws disk errors.
+   * Opens the write-ahead log, and first rewrites and syncs the spool files that the log still holds.
+   * `missingFiles` says why a spool file may be absent: with "cut" (a power cut) the file is recreated, and
+   * with "destroyed" it is not. Throws disk errors.
    */
   static async open(
     directory: string,
@@ -129,9 +130,9 @@ export class WriteAheadLog {
   }
 
   /**
-   * Durably appends files to the log; their own files must be written already, and need no sync. Throws disk
-   * errors, including earlier ones from emptying a half; the caller must then close this log and open a new
-   * one.
+   * Durably appends copies of spool files to the write-ahead log. The spool files themselves must be written
+   * already, but need not be synced. Throws disk errors, including an earlier error from emptying one half of
+   * the log. The caller must then close this log and open a new one.
    */
   async add(files: readonly JobFile[]): Promise<void> {
     if (this.#failure) throw this.#failure.error;
@@ -189,8 +190,9 @@ export class WriteAheadLog {
   }
 
   /**
-   * Syncs a half's files and empties it. A failed sync is never retried, because the kernel may have dropped
-   * the unwritten data; the half keeps the files for the next opening.
+   * Syncs the spool files that one half of the log holds copies of, and then empties that half. A failed sync
+   * is never retried, because the kernel may have dropped the unwritten data. The half then keeps its copies
+   * until the log is next opened.
    */
   #empty(half: LogHalf): Promise<void> {
     if (half.ids.length === 0) return Promise.resolve();
@@ -250,8 +252,9 @@ function* readLoggedFiles(log: Descriptor, start: number): Generator<{ id: JobId
 }
 
 /**
- * Rewrites a file from the log, even if it exists, because after a failed sync the disk may not have it. A
- * file whose key is different or destroyed is left alone.
+ * Rewrites a spool file from its copy in the log. This is done even if the file exists, because after a
+ * failed sync its content may not be on the disk. A file whose encryption key is different or destroyed is
+ * left alone.
  */
 function restoreFile(path: string, bytes: Buffer, openFlags: number): void {
   let file: Descriptor;
@@ -265,7 +268,8 @@ function restoreFile(path: string, bytes: Buffer, openFlags: number): void {
     const slot = read(file, 0, slotBytes);
     const hasSlot = readSlotSenderTag(slot) !== undefined;
     if (hasSlot && !slot.equals(bytes.subarray(0, slotBytes))) return;
-    // Do not rewrite an existing slot: its key may be being destroyed at this very moment.
+    // Do not rewrite an existing slot (the start of the file, which holds the encryption key), because the
+    // key may be being destroyed at this very moment.
     const from = hasSlot ? slotBytes : 0;
     writeAllSync(file, [bytes.subarray(from)], from);
   } finally {

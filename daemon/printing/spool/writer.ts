@@ -138,8 +138,8 @@ export class SpoolWriter implements SpoolFile {
   }
 
   /**
-   * Closes the writer at shutdown. A file whose header is durable is kept, so that the next start finds an
-   * open job.
+   * Closes the writer at shutdown. A file whose header is already on disk is kept, so that after the next
+   * start the job is still waiting for its document.
    */
   async leave(): Promise<void> {
     if (!this.entryDurable) return this.abort();

@@ -27,7 +27,8 @@ export async function makeFileInThread(
 }
 
 /**
- * Streams the file as it is made, so that a large one is never whole in memory. Resolves when it has begun.
+ * Streams the file while the thread makes it, so that a large file is never in memory as a whole. Resolves
+ * once the thread has begun the file.
  */
 export async function streamFileFromThread(
   script: URL,

@@ -1,4 +1,5 @@
-// The thread's side of `runner.ts`: asks for input, reports progress, and sends the file.
+// The worker-thread counterpart of `runner.ts`: asks the main thread for input, reports progress, and sends
+// the file.
 import { once } from "node:events";
 import { type MessagePort, parentPort } from "node:worker_threads";
 

@@ -34,7 +34,9 @@ export class MailServers {
     this.#clock = clock;
   }
 
-  /** Lists the servers in the order of the settings, each with its last answer where it failed. */
+  /**
+   * Lists the mail servers in the order of the settings. A server that failed is listed with its last answer.
+   */
   list(): readonly {
     readonly number: ServerNumber;
     readonly server: string;

@@ -15,8 +15,8 @@ let builtIn: readonly string[] | undefined;
 let pending: readonly string[] | undefined;
 
 /**
- * Sets the certificates (PEM) that are trusted beside the public authorities and the machine's. They replace
- * those of an earlier call.
+ * Sets the site's CA certificates (PEM), which are trusted in addition to the public authorities and those
+ * installed on the machine. Each call replaces the certificates of the previous call.
  */
 export function setSiteAuthorities(certificates: readonly string[]): void {
   pending = certificates;

@@ -55,8 +55,8 @@ export async function deliverToFolder(
   const run = (commands: readonly string[], document?: () => AsyncIterable<Uint8Array>): Promise<string> =>
     runClient({ program, account, commands, clock, document });
   const partial = `.quoin-${file.id}.part`;
-  // Use a separate run for the listing, because smbclient runs no more commands after reading a file from
-  // stdin.
+  // List the folder in a separate call of smbclient, because smbclient runs no more commands after reading a
+  // file from stdin.
   const sent = await run([`put - "${partial}"`], file.open);
   const listed = /NT_STATUS|no answer/.test(sent) ? "" : await run([`ls "${partial}"`]);
   if (!listedBytes(listed, partial).includes(file.bytes)) {

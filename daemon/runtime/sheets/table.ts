@@ -14,13 +14,16 @@ export interface TableColumn<Field extends string> {
 export interface ImportTable<Field extends string> {
   readonly columns: readonly TableColumn<Field>[];
   readonly rows: readonly SheetRow[];
-  /** The most cells a row may have. Absent if the list has no header. */
+  /** The most cells a row may have. Absent if the spreadsheet has no header row. */
   readonly width?: number;
   /** The indexes of unmapped columns that appear to contain money. */
   readonly unclear: readonly number[];
 }
 
-/** The reasons for refusing a row in any kind of list. Each has a translated message. */
+/**
+ * The reasons for refusing a row that apply to every kind of imported spreadsheet. Each has a translated
+ * message.
+ */
 export type CellProblem =
   | "extra-cells"
   | "unclear-column"

@@ -1,5 +1,6 @@
-// Decides boxes' allowances. They are set aside and recalled by commands, but spent and returned only through
-// the boxes' journals.
+// Decides commands for allowances. An allowance is part of a user's credit that is set aside for one box, so
+// that the box can spend it while cut off. Commands grant and recall allowances, but only a box's offline
+// journal spends or returns them.
 import { type Account, availableCredit, withOwedAmount } from "../../domain/account.ts";
 import {
   type Allowance,
@@ -47,8 +48,8 @@ export const allowanceCommands: CommandTable<AllowanceCommands> = {
 type Command<N extends keyof AllowanceCommands> = CommandOf<AllowanceCommands, N>;
 
 /**
- * Sets credit aside for the box that a user is at. A recalled allowance must be returned before it is
- * increased.
+ * Sets part of a user's credit aside as an allowance for the box that the user is at. If that allowance was
+ * recalled, the box must return it before it can be increased.
  */
 function grantAllowance(
   command: Command<"grant-allowance">,
@@ -91,7 +92,10 @@ function recallAllowance({ box, account }: Command<"recall-allowance">, view: Vi
   return { done: true };
 }
 
-/** Current epoch of a box; 1 where none is recorded. */
+/**
+ * Returns a box's current epoch, a number that goes up when the box is declared dead. It is 1 if none is
+ * recorded.
+ */
 export const epochOf = (view: View, box: BoxId): number => view.get(keys.epoch(box))?.epoch ?? 1;
 
 interface AllowanceKey {
@@ -100,7 +104,10 @@ interface AllowanceKey {
   readonly epoch: number;
 }
 
-/** Returns a box's allowance for this epoch. One from an earlier epoch is deleted and its credit freed. */
+/**
+ * Returns a box's allowance (credit set aside for it) for this epoch. An allowance from an earlier epoch is
+ * deleted, and its credit becomes available again.
+ */
 export function getCurrentAllowance(
   view: View,
   { box, account, epoch }: AllowanceKey,
@@ -111,7 +118,7 @@ export function getCurrentAllowance(
   return undefined;
 }
 
-/** Deletes an allowance, and frees in its account what was still set aside. */
+/** Deletes an allowance, and makes its unspent credit available again in the user's account. */
 export function releaseAllowance(view: View, record: Allowance): void {
   const account = view.get(keys.account(record.account));
   if (account)
@@ -128,8 +135,9 @@ interface AllowanceChange extends AllowanceKey {
 }
 
 /**
- * Books what a box spent or returned, trusting its numbers. If a restore lost part of the allowance, the
- * shortfall is added to it now; the caller checks whether the account can bear that.
+ * Books the amount that a box spent or returned from its allowance, trusting the box's numbers. If restoring
+ * a backup lost part of the allowance, the missing amount is added to the allowance now. The caller checks
+ * whether the user's account can cover that.
  */
 export function bookAllowanceUse(view: View, { amount, as, ...key }: AllowanceChange): void {
   const record = getCurrentAllowance(view, key) ?? openAllowance(key.box, key.account, key.epoch, view.at);
@@ -157,7 +165,8 @@ export function addPaymentToAllowance(
   const account = view.get(keys.account(key.account));
   if (!account || record.epoch !== key.epoch) return;
   view.put(keys.allowance(key.box, key.account), { ...record, paidIn: money(record.paidIn + amount) });
-  // The payment may have cleared a debt, which comes back now that the money is set aside for the box.
+  // The payment may have paid off a debt. Now that the money is set aside for the box, the user owes that
+  // debt again.
   view.put(
     keys.account(account.id),
     withOwedAmount(

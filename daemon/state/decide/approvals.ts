@@ -45,7 +45,8 @@ export const approvalCommands: CommandTable<ApprovalCommands> = {
   "ask-approval": {
     decide: askApproval,
     level: 2,
-    // Voters only, because the box that is asked later executes the action without a browser session.
+    // Only a voting box may send this command, because the box that receives the request later executes the
+    // action without a browser session.
     observer: "voter",
     // Roles are checked when the action is executed.
     permission: "none",
@@ -124,7 +125,9 @@ function isSecondAdministrator(act: LargeAct, { by }: Command<"judge-act">, view
   return user !== undefined && isAdministrator(user);
 }
 
-/** Returns the user behind an API key, following keys that were created by other keys. */
+/**
+ * Returns the user who created an API key. If another API key created it, follows the chain back to a user.
+ */
 function findKeyCreator(view: View, actor: string): string {
   let maker = actor;
   for (let i = 0; i < maxApiKeys; i++) maker = apiKeyOf(view, keyOfActor(maker) ?? "")?.by ?? maker;

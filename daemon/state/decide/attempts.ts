@@ -30,12 +30,15 @@ interface RefusedAttempt {
   readonly printer?: PrinterName;
 }
 
-/** Maximum refusal rows per day for one job, or for all of a user's documents that were not accepted. */
+/**
+ * Maximum number of ledger rows per day that record refusals. The limit applies to one job, or to all of a
+ * user's rejected documents together.
+ */
 const maxRowsPerDay = 10;
 
 /**
- * Appends a refusal row, unless it repeats a recent one, the daily limit is reached, or the feature level is
- * too low.
+ * Appends a ledger row that records a refused print attempt. Does nothing if the same refusal was recorded
+ * recently, the daily limit is reached, or the cluster's feature level is too low.
  */
 export function appendRefusal(view: View, past: EarlierRows, by: Actor, refused: RefusedAttempt): void {
   if (!supportsAttemptRows(view)) return;
@@ -65,12 +68,15 @@ function withoutManager({ refused, with: facts }: Refusal): Refusal {
 }
 
 /**
- * Removes a user's name from an actor. The row already has their id, and other text may stay in the hash
- * chain forever.
+ * Removes the user's name from an actor that goes into a ledger row. The row already has the user's id, and
+ * any other text may stay in the ledger's hash chain forever.
  */
 const withoutName = (by: Actor): Actor => (by.kind === "user" ? { kind: "user", name: "" } : by);
 
-/** Appends a row for a job that stopped without printing. The box's automatic retries write only one. */
+/**
+ * Appends a ledger row for a job that stopped without printing. All of the box's automatic retries of the job
+ * share one row.
+ */
 export function appendStop(
   view: View,
   job: Job,

@@ -1,5 +1,6 @@
-// Limits what an observer may request. Because its disk could be stolen, it is trusted only about jobs, cards
-// and printers; anything else needs a user's browser session that a voter opened.
+// Limits which commands an observer (a box without a vote) may send. An observer's disk could be stolen, so
+// it is trusted only about jobs, cards and printers. Any other command needs a user's browser session that a
+// voting box opened.
 import { isKeyExpired, keyOfActor } from "../../domain/api-key.ts";
 import { hasPermission } from "../../domain/permissions.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -18,8 +19,8 @@ import type { ObserverRule } from "./command-table.ts";
 import { isObserverBox } from "./observers.ts";
 
 /**
- * Refuses a command that the sending observer may not request. Offline commands are checked later, when the
- * journal is booked.
+ * Refuses a command that its sender, an observer (a box without a vote), may not request. Commands that the
+ * box decided offline are checked later, when its journal is booked.
  */
 export function checkObserverAuthority(
   command: Command,
@@ -55,8 +56,8 @@ function hasValidApiKey({ by }: Command, view: View, { session, at }: Stamp): bo
 }
 
 /**
- * Returns the user of the command's browser session, if a voter opened it. An observer could forge its own
- * sessions.
+ * Returns the user of the browser session that came with the command, but only if a voting box opened that
+ * session. A non-voting box (an observer) could forge sessions of its own.
  */
 function findSessionUser(view: View, { session: id, at }: Stamp): User | undefined {
   const session = id === undefined ? undefined : view.get(keys.session(id));

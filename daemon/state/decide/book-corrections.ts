@@ -53,7 +53,10 @@ function correctBooks(
   return { corrected };
 }
 
-/** Whether a correction matches its row: the same receipt number, or VAT on no more than the row's amount. */
+/**
+ * Whether a correction matches the ledger row that it corrects: it has the same receipt number, or it applies
+ * VAT to no more than the row's amount.
+ */
 function fitsRow(correction: BookCorrection, row: Row | undefined): boolean {
   if (!row || !isPosted(row)) return false;
   if ("receipt" in correction) return row.till?.receipt === correction.receipt;

@@ -1,5 +1,6 @@
-// Books one fact from a box's offline journal: unchanged if it still fits, otherwise to the suspense account.
-// It has already happened, so it is never refused.
+// Books one fact (such as a charge or a payment) from the journal that a box kept while offline. The fact has
+// already happened, so it is never refused. It is booked unchanged if it still fits the current state, and
+// otherwise to the suspense account.
 import { availableCredit, postAmount } from "../../domain/account.ts";
 import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
@@ -41,7 +42,10 @@ import { taxPayment } from "./vat.ts";
 
 interface BookingContext {
   readonly entry: JournalEntry;
-  /** The box's current epoch. Allowances of earlier epochs have already been freed. */
+  /**
+   * The box's current epoch, a number that goes up when the box is declared dead. Credit that was set aside
+   * for the box in earlier epochs has already been freed.
+   */
   readonly epoch: number;
   readonly stamp: Stamp;
   /** Time of booking. */
@@ -130,8 +134,8 @@ function replayTillCommand(command: DrawerCommand, view: View, _stamp: Stamp, pa
 }
 
 /**
- * Whether a command id was already executed. A stored refusal does not count, since the box may have missed
- * it and accepted the command offline.
+ * Whether the command with this id was already executed. A stored refusal does not count as executed, since
+ * the box may never have received the refusal and then accepted the command offline.
  */
 function isDone(view: View, id: CommandId, past: EarlierRows): boolean {
   const record = view.get(keys.receipt(id));
@@ -166,7 +170,8 @@ const commandHandlers: {
   "empty-till": replayTillCommand,
   "close-till": replayTillCommand,
   "report-unclaimed": replayTillCommand,
-  // Ignored from observers, because a stolen one could use up everyone's codes.
+  // Ignored if it comes from a non-voting box (an observer), because a stolen observer could use up every
+  // user's second-factor codes.
   "spend-second-factor": (command, view, stamp) =>
     isObserverBox(view, stamp) ? undefined : spendSecondFactor(command, view),
 };
@@ -179,8 +184,8 @@ function replayCancel(command: JournaledCommand<"cancel-job">, view: View): void
 }
 
 /**
- * Voids a job's open reservation, since no other box can be printing it. A job with a second copy is left
- * alone, because another box might be.
+ * Voids a job's open reservation, since no other box can be printing the job. If a second box has a copy of
+ * the job's document, the reservation is left alone, because that box might be printing it.
  */
 function voidOpenReservation(view: View, id: JobId): void {
   const job = view.get(keys.job(id));
@@ -189,7 +194,10 @@ function voidOpenReservation(view: View, id: JobId): void {
   if (reservation) cancelReservation(view, reservation);
 }
 
-/** Voids a reservation, or records it as void in advance so that it can never be made. */
+/**
+ * Voids a reservation. If the reservation does not exist yet, its id is recorded as void, so that it can
+ * never be made later.
+ */
 function voidReservation(view: View, id: ReservationId, jobId: JobId): void {
   if (view.get(keys.resolve(id)) !== undefined) return;
   const reservation = view.get(keys.reservation(id));
@@ -200,7 +208,10 @@ function voidReservation(view: View, id: ReservationId, jobId: JobId): void {
   view.put(keys.job(job.id), { ...job, resolved: [...job.resolved, id] });
 }
 
-/** Books a void. Even a reservation that was never made uses up its attempt number. */
+/**
+ * Books the voiding of a reservation from a box's offline journal. The job's attempt number is used up even
+ * if the reservation was never made.
+ */
 function bookVoided(
   { box }: Drain,
   view: View,
@@ -227,14 +238,14 @@ function bookReservation(
   if (job) view.put(keys.job(job.id), job);
   if (context.entry.epoch < context.epoch || view.get(keys.resolve(id)) !== undefined) return;
   if (!job && hasJobEnded(view, reservation.job, context.past, id)) return;
-  // The payer was removed, so the charge will later go to the suspense account.
+  // The paying account was removed, so the charge will later go to the suspense account.
   if (reservation.holds.some(({ account }) => !view.get(keys.account(account)))) return;
   const holds = reservation.holds.map((hold) =>
     hold.allowance === undefined ? reserveHold(view, hold) : hold,
   );
   view.put(keys.reservation(id), { ...reservation, holds });
-  // If the job has ended or is being printed elsewhere from a copy, the reservation is booked without
-  // updating it.
+  // If the job has ended, or another box is printing it from a second copy of the document, book the
+  // reservation but leave the job unchanged.
   if (job && job.reservation === undefined)
     view.put(keys.job(job.id), {
       ...job,
@@ -249,8 +260,8 @@ function bookReservation(
 }
 
 /**
- * Reserves the hold of a user who was unlimited offline. If they are limited now, only their available credit
- * is reserved.
+ * Reserves the amount for a user who had no credit limit when the offline box accepted the print. If the user
+ * has a limit now, only their available credit is reserved.
  */
 function reserveHold(view: View, hold: Hold): Hold {
   const account = view.get(keys.account(hold.account));
@@ -294,7 +305,9 @@ function bookSettled(
   });
 }
 
-/** Records the till line for an offline payment, with the receipt number that was issued. */
+/**
+ * Adds a payment that was taken offline to the till's transactions, with the receipt number that was issued.
+ */
 const recordTillLine = (
   view: View,
   { name, form }: PayingTill,

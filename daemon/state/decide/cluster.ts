@@ -23,9 +23,9 @@ import { putBox } from "./upgrades.ts";
 
 export interface ClusterCommands {
   /**
-   * Adds a join token by the `hash` of its secret; it admits the first box that presents it in time.
-   * `replaces` names a box to remove on joining. `invited` names the new box in advance and gives it thirty
-   * days.
+   * Adds a token that lets one box join the cluster: the first box that presents it before it expires. `hash`
+   * is the hash of the token's secret. `replaces` names a box to remove when the new box joins. `invited`
+   * names the new box in advance and gives it thirty days to join.
    */
   "add-join-token": {
     input: { hash: string; replaces?: BoxId; invited?: InvitedBox };
@@ -74,13 +74,13 @@ export interface ClusterCommands {
   };
   /** Allows a box to become a voter, and so to receive the data that only voters hold. */
   "promote-box": { input: { box: BoxId }; answer: { done: true } };
-  /** Removes a lost box's vote, possibly temporarily. `standIn` votes in its place. */
+  /** Takes the vote away from a lost box, possibly temporarily. The box `standIn` votes in its place. */
   "demote-box": { input: { box: BoxId; standIn: BoxId }; answer: { done: true } };
   /** Removes a box permanently; the other boxes then refuse all its requests. */
   "remove-box": { input: { box: BoxId; reason: string }; answer: { done: true } };
   /**
-   * Recovers the cluster from one box after the `others` that voted are lost, starting a new `incarnation` of
-   * the state. Only that box may request it.
+   * Recovers the cluster from one surviving box after the other voting boxes (`others`) are lost. This starts
+   * a new `incarnation` of the replicated state. Only the surviving box may request it.
    */
   "recover-cluster": {
     input: { box: BoxId; others: readonly BoxId[]; incarnation: string };
@@ -181,11 +181,14 @@ const done = { done: true } as const;
 const maxNameLength = 100;
 const maxAddresses = 8;
 /**
- * Serial numbers kept per box. A certificate lasts a year and is renewed once in that time, or more often if
- * responses are lost.
+ * How many certificate serial numbers are kept per box. A certificate lasts a year and is renewed once in
+ * that time, or more often if responses are lost.
  */
 const maxSerials = 32;
-/** Receipt issuers kept per box. They change rarely, and older receipts show the oldest one kept. */
+/**
+ * How many past names of the receipt issuer are kept per box. The name changes rarely. A receipt older than
+ * all of the kept names shows the oldest one.
+ */
 const maxIssuers = 32;
 /** Same limit as in the settings. */
 const maxIssuerLength = 300;
@@ -215,7 +218,7 @@ function addJoinToken(
   return done;
 }
 
-/** Deletes a join token that has expired by the timer of the box that created it. */
+/** Deletes an expired join token. Expiry is judged by the timer of the box that created the token. */
 function endJoinToken(command: Command<"end-join-token">, view: View): { done: true } {
   if (view.get(keys.joinToken(command.hash))) view.delete(keys.joinToken(command.hash));
   return done;
@@ -252,7 +255,8 @@ function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRec
   };
   view.delete(keys.joinToken(hash));
   putBox(view, record);
-  // A rejoining box keeps its epoch record, which says how much of its journal is booked.
+  // A rejoining box keeps its stored epoch record, because that record says how much of the box's offline
+  // journal is already booked.
   if (!before) view.put(keys.epoch(box), { epoch: 1 });
   appendAuditRow(view, command, "box joined", name, addresses.join(", "));
   const former = token.replaces === undefined ? undefined : view.get(keys.box(token.replaces));
@@ -313,8 +317,8 @@ function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { 
 }
 
 /**
- * Adds a new issuer to a box's history. Receipts are rendered on demand and must show the issuer of their own
- * time.
+ * Adds a new receipt issuer to a box's history of issuers. Receipts are rendered on demand, and each must
+ * show the issuer from the time when the receipt was issued.
  */
 function recordIssuer(view: View, box: BoxId, name: string): void {
   const before = view.get(keys.issuers(box)) ?? [];
@@ -323,8 +327,8 @@ function recordIssuer(view: View, box: BoxId, name: string): void {
 }
 
 /**
- * Records that a box has reported, so that upgrades wait for it again. The time is updated only once a day,
- * which suffices to find unused boxes.
+ * Records that a box has reported to the cluster, so that upgrades wait for that box again. The report time
+ * is updated only once a day, which is enough to find unused boxes.
  */
 function withReportTime(
   { passedOver: _back, standIn: _standIn, ...before }: BoxRecord,
@@ -398,12 +402,15 @@ function demoteBox(command: Command<"demote-box">, view: View): { done: true } |
   return done;
 }
 
-/** Number of earlier incarnations remembered, for a box that was switched off during several recoveries. */
+/**
+ * How many earlier incarnations of the state are remembered (each cluster recovery starts a new one). They
+ * are needed for a box that was switched off during several recoveries.
+ */
 const maxFormerIncarnations = 16;
 
 /**
- * Starts a new incarnation with this box as the only voter. The other voters become observers, so a stolen
- * one cannot vote if it returns.
+ * Starts a new incarnation of the replicated state, with this box as the only voter. The other voting boxes
+ * become non-voting observers, so that a stolen box cannot vote if it returns.
  */
 function recoverCluster(
   command: Command<"recover-cluster">,
@@ -432,8 +439,8 @@ function recoverCluster(
 }
 
 /**
- * Stops upgrades from waiting for a box. If it returns with old software it shuts down; once upgraded it
- * uploads its journal.
+ * Stops cluster upgrades from waiting for a box. If that box returns with old software, it shuts down. Once
+ * it is upgraded, it uploads its offline journal.
  */
 function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
@@ -447,8 +454,9 @@ function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp
 }
 
 /**
- * Raises the feature level to the highest that all awaited boxes support. It is never lowered, because older
- * code would not maintain the newer data.
+ * Raises the cluster's feature level to the highest one that every box supports, not counting boxes that
+ * upgrades no longer wait for. The level is never lowered, because older code would not maintain the newer
+ * data.
  */
 function raiseLevel(command: Command<"raise-level">, view: View): { level: number } {
   const meta = view.get(keys.meta);

@@ -1,5 +1,5 @@
-// The shape of a command's entry. Each file that decides commands declares their types in one interface and
-// their entries in one table; `command-list.ts` lists the tables.
+// The type of an entry in a command table. Each file that decides commands declares their types in one
+// interface, and their handlers and rules in one table. `command-list.ts` lists all the tables.
 import type { CommandId } from "../../domain/ids.ts";
 import type { Actor, MoneyRow } from "../../domain/ledger.ts";
 import type { Permission } from "../../domain/permissions.ts";
@@ -12,8 +12,9 @@ export interface CommandHeader<Name = string> {
   readonly name: Name;
   readonly by: Actor;
   /**
-   * Idempotency key: the command takes effect once, however often it is sent. Required for money that people
-   * move. Jobs and reservations carry their own identity.
+   * Idempotency key: the command takes effect once, however often it is sent. Required for commands with
+   * which people move money. Commands for jobs and reservations need none, because these have ids of their
+   * own.
    */
   readonly id?: CommandId;
 }
@@ -21,7 +22,9 @@ export interface CommandHeader<Name = string> {
 /** An interface that maps each command name to the command's input and its answer on success. */
 type Signatures<T> = { readonly [N in keyof T]: { readonly input: object; readonly answer: unknown } };
 
-/** The command `N` of the interface `T`, as its decision receives it. */
+/**
+ * The type of the command named `N` in the interface `T`, as it is passed to the command's `decide` function.
+ */
 export type CommandOf<T extends Signatures<T>, N extends keyof T = keyof T> = N extends unknown
   ? CommandHeader<N> & T[N]["input"]
   : never;
@@ -33,7 +36,10 @@ export type CommandTable<T extends Signatures<T>> = {
 
 /** Everything that Quoin needs to know about a command. Every field is required. */
 export interface CommandEntry<C, Answer, Offline = OfflineRule> {
-  /** Reads and writes single keys through the view. Its writes are dropped if it returns a refusal. */
+  /**
+   * Decides the command. It reads and writes individual keys of the replicated state through `view`. Its
+   * writes are dropped if it returns a refusal.
+   */
   readonly decide: (command: C, view: View, stamp: Stamp, past: EarlierRows) => Answer | Refusal;
   /**
    * Feature level that introduced the command, as a number that never changes (`daemon/state/levels.ts`).
@@ -92,7 +98,10 @@ type OfflineRuleFor<N> = N extends PlainAct
     ? "journal-amounts"
     : VoterOnlyRule;
 
-/** Commands that a journal holds as they were sent. `booking.ts` says how each is replayed. */
+/**
+ * Commands that a box's offline journal stores exactly as they were sent. `booking.ts` says how each is
+ * replayed.
+ */
 export type PlainAct =
   | "accept-job"
   | "describe-document"

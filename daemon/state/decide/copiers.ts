@@ -22,16 +22,16 @@ export interface CopierCommands {
   };
   "remove-copier": { input: { copier: CopierName }; answer: { done: true } };
   /**
-   * Records the counters found in a copier with settings `version`. Ignored if the settings have changed
-   * since.
+   * Records the counters that a box found in a copier. `version` is the version of the copier's settings that
+   * the box used; the command is ignored if the settings have changed since.
    */
   "report-copier": {
     input: { copier: CopierName; version: number; found: FoundCounters };
     answer: { done: true };
   };
   /**
-   * Gives each user who has no copier code the first unused one of their candidates. `indexes` are the
-   * candidates' hashes.
+   * Gives a copier code to each listed user who has none: the first of that user's candidate codes that no
+   * other user has. `indexes` are the hashes of the candidate codes.
    */
   "give-copier-codes": {
     input: { people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] };
@@ -81,7 +81,10 @@ const refuseUnknown = (kind: string, name: string): Refusal => refuse("no-such-t
 const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
   ignoreScans === true || (trial?.color ?? trial?.scan ?? trial?.a3) !== undefined;
 
-/** Adds or changes a copier. A new one is counted by the box that saves it, unless another is named. */
+/**
+ * Adds or changes a copier. A new copier's counters are read by the box that saves the copier, unless the
+ * command names another box.
+ */
 function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): Copier | Refusal {
   const { name } = command.copier;
   if (!isName(name)) return refuse("bad-input", { field: "copier", detail: "name" });

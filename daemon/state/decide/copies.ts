@@ -292,7 +292,8 @@ function reviewOf(
 type Reads = Pick<View, "get" | "at">;
 
 /**
- * Whether a user's groups allow a copier function, using the rights of the printer that is the same machine.
+ * Whether a user's groups allow a copier function. If the copier is also set up as a printer, the groups'
+ * rights for that printer apply.
  */
 export function mayUseCopierFunction(
   view: Pick<Reads, "get">,
@@ -304,7 +305,10 @@ export function mayUseCopierFunction(
   return rights === undefined || judgeRight(rights, groups, printerFunction, machineOf(view, copier)).allowed;
 }
 
-/** Whether a user may scan to at least one destination. A counter does not show where a scan went. */
+/**
+ * Whether a user may scan to at least one destination. Any destination will do, because a copier's counter
+ * does not show where a scan went.
+ */
 export const mayScan = (view: Pick<Reads, "get">, copier: Copier, user: User): boolean =>
   Object.values(rightByScanTarget).some((each) => mayUseCopierFunction(view, copier, user, each));
 
@@ -320,7 +324,10 @@ const machineOf = (view: Pick<Reads, "get">, { name, printer }: Copier) =>
     name: name as string as PrinterName,
   };
 
-/** Returns a user's prices at a copier: from its own price profile, or else its printer's. */
+/**
+ * Returns a user's prices at a copier. They come from the copier's own price profile, or else from the
+ * profile of the printer that is the same machine.
+ */
 export function copierPricesFor(view: Reads, copier: Copier, user: User | undefined): UserPrices {
   const name =
     copier.price ??

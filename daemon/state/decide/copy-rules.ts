@@ -55,15 +55,18 @@ const isForCopies = ({ when, action }: Rule): boolean =>
   (action.do === "refuse" || action.do === "black" || action.do === "activity");
 
 /**
- * Whether a rule needs the time or size of a copier session. A copier with its own user codes reports only
- * totals.
+ * Whether a print rule needs to know the time or size of a copier session. A copier that manages user codes
+ * itself reports only totals, not sessions.
  */
 const needsSessionDetails = ({ when }: Rule): boolean =>
   (["hours", "pagesOver", "colorPagesOver", "costOver"] as const).some(
     (condition) => when[condition] !== undefined,
   );
 
-/** Checks copies against the print rules and the opening hours of the printer that is the same machine. */
+/**
+ * Checks copies against the print rules. If the copier is also set up as a printer, also checks that
+ * printer's opening hours.
+ */
 export function judgeCopies(
   view: Pick<View, "get">,
   { copier, user, own, sides, at }: CopyCheck,
@@ -96,8 +99,8 @@ export function judgeCopies(
 }
 
 /**
- * Whether the printer that is the same machine is open at this time. Opening hours do not apply to a copier
- * with its own user codes.
+ * Whether a copier is open at this time, by the opening hours of the printer that is the same machine.
+ * Opening hours do not apply to a copier that manages user codes itself.
  */
 export function isCopierOpenAt(
   view: Pick<View, "get">,

@@ -140,8 +140,8 @@ function removeCard(command: Command<"remove-card">, view: View): User | Refusal
 }
 
 /**
- * Sets a user's code. A taken code is refused exactly like a short one, always asking for more digits, so
- * that no other user's code is revealed.
+ * Sets a user's code. A code that another user already has gets the same refusal as a code that is too short
+ * (a request for more digits), so that no other user's code is revealed.
  */
 function setCode(command: Command<"set-code">, view: View): User | Refusal {
   const user = findOpenUser(view, command.user);

@@ -19,9 +19,9 @@ import { taxPayment } from "./vat.ts";
 
 export interface CreditCommands {
   /**
-   * Adds credit. `till`: where it was paid; the result then has a receipt number. `after`: the last receipt
-   * number that the till's box issued or reserved. `alone`: the box was cut off, so `balance` is only what it
-   * knows.
+   * Adds credit to a user's account. `till` is the till where the money was paid; the answer then has a
+   * receipt number. `after` is the last receipt number that the till's box issued or reserved. `alone` in the
+   * answer means that the box was cut off, so `balance` is only the balance known to that box.
    */
   "top-up": {
     input: { user: UserId; amount: Money; reason: string; till?: PayingTill; after?: number };
@@ -88,7 +88,9 @@ export const creditCommands: CommandTable<CreditCommands> = {
 
 type Command<N extends keyof CreditCommands> = CommandOf<CreditCommands, N>;
 
-/** Credits a payment to a user. At a till it also writes a till line with a receipt. */
+/**
+ * Credits a payment to a user. A payment at a till is also added to the till's transactions, with a receipt.
+ */
 function topUp(
   command: Command<"top-up">,
   view: View,

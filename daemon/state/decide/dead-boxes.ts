@@ -1,5 +1,5 @@
-// Declares a box dead: its reservations and allowances are freed, and charges that it reports later from that
-// epoch go to the suspense account.
+// Declares a box dead, which frees the credit in its reservations and allowances. If the box later reports
+// charges from before it was declared dead, they go to the suspense account.
 import type { AccountId, BoxId, ReservationId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
@@ -11,8 +11,8 @@ import { cancelReservation } from "./settle.ts";
 
 export interface DeadBoxCommands {
   /**
-   * Ends a box's `epoch` and frees the listed reservations and allowances. Repeated in batches until none is
-   * left.
+   * Declares a box dead: ends its current `epoch` and frees the listed reservations and allowances. The
+   * command is repeated with further batches until the box has none left.
    */
   "declare-dead": {
     input: {
@@ -40,13 +40,14 @@ export const deadBoxCommands: CommandTable<DeadBoxCommands> = {
 type Command<N extends keyof DeadBoxCommands> = CommandOf<DeadBoxCommands, N>;
 
 /**
- * Maximum entries per command. A reservation writes four keys and an allowance two; a transaction allows 512.
+ * Maximum number of reservations and allowances that one command frees. Freeing a reservation writes four
+ * store keys and freeing an allowance two; a transaction allows 512 writes.
  */
 export const maxDeclareDeadEntries = 60;
 
 /**
- * Starts a box's next epoch and frees the listed reservations and allowances of earlier ones. Can be repeated
- * with further entries.
+ * Starts a box's next epoch, and frees the listed reservations and allowances from its earlier epochs. Can be
+ * repeated with further reservations and allowances.
  */
 function declareDead(command: Command<"declare-dead">, view: View): { done: true } | Refusal {
   const { box, epoch, reason } = command;

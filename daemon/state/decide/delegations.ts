@@ -19,8 +19,8 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface DelegationCommands {
   /**
-   * Lets user `to` release the held documents of `user` until `endsAt` (ms since 1970). Repeating it replaces
-   * the end.
+   * Lets user `to` release the held documents of `user` until `endsAt` (ms since 1970). Repeating the command
+   * replaces the end time.
    */
   "set-delegation": { input: { user: UserId; to: UserId; endsAt: number }; answer: Delegation };
   "remove-delegation": { input: { user: UserId; to: UserId }; answer: { done: true } };
@@ -89,8 +89,9 @@ function removeDelegation(command: Command<"remove-delegation">, view: View): { 
 }
 
 /**
- * Whether a user may release a job at a printer: its owner, a delegate, an operator for the owner's site or
- * department, or a user with the "Admin" right there. Non-owners print it as it was sent.
+ * Whether a user may release a job at a printer. Allowed are the job's owner, the owner's delegate, an
+ * operator for the owner's site or department, and a user with the "Admin" right at that printer. Anyone but
+ * the owner must print the job as it was sent.
  */
 export function mayReleaseAsUser(
   view: Pick<View, "get" | "at">,

@@ -1,5 +1,5 @@
-// Decides commands for user sources (directories and lists): their sync runs, and the users that those add,
-// change and remove.
+// Decides commands for the sources from which users are synchronised (directories and imported lists):
+// starting and ending a sync run, and adding, changing and removing users during it.
 import { availableCredit, openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
 import { type BoxId, type SourceName, type UserId, userAccount } from "../../domain/ids.ts";
@@ -35,8 +35,8 @@ export interface DirectoryCommands {
   "begin-run": { input: { source: SourceName; run: number; box: BoxId; full: boolean }; answer: SourceRun };
   "end-run": {
     /**
-     * `confirmed` means that an administrator approved the removals, so they do not count towards later runs'
-     * safeguard.
+     * `confirmed` means that an administrator approved this run's removals of users. They then do not count
+     * towards the safeguard against mass removals in later sync runs.
      */
     input: { source: SourceName; run: number; counts: RunCounts; confirmed?: boolean } & Partial<
       Pick<SourceRun, "problem" | "detail" | "awaits" | "marker">
@@ -54,8 +54,8 @@ export interface DirectoryCommands {
       user: UserId;
       personId: string;
       /**
-       * The id to use if this user was removed earlier, since the ledger already has rows for the account of
-       * `user`.
+       * The id to use instead of `user` if this person was removed earlier. The old id cannot be reused,
+       * because the ledger already has rows for its account.
        */
       returning: UserId;
       /** Hash of the fields below, by which the next run detects that nothing changed. */
@@ -68,8 +68,8 @@ export interface DirectoryCommands {
     answer: SyncAnswer;
   };
   /**
-   * The source no longer has this user. A user in no other source leaves: cards, codes and sessions end at
-   * once, even during a print.
+   * Reports that a source (a directory or imported list) no longer has this user. If no other source has the
+   * user, the user counts as having left: their cards, codes and sessions end at once, even during a print.
    */
   "leave-source": { input: { source: SourceName; run: number; user: UserId }; answer: User };
 }
@@ -86,7 +86,8 @@ export const directoryCommands: CommandTable<DirectoryCommands> = {
     decide: setSource,
     level: 2,
     observer: "administrator",
-    // Unlike a directory, a list verifies no passwords.
+    // An imported user list needs a lesser permission than a directory, because a list is not used to verify
+    // passwords.
     permission: ({ source }) => (source.kind === "list" ? "people.import" : "settings.change"),
     offline: "never",
     repeat: "by-id",
@@ -137,7 +138,7 @@ export const directoryCommands: CommandTable<DirectoryCommands> = {
 type Command<N extends keyof DirectoryCommands> = CommandOf<DirectoryCommands, N>;
 
 const done = { done: true } as const;
-/** A run that started this long ago and has not ended counts as interrupted. */
+/** A sync run that started this long ago and has not ended counts as interrupted. */
 const runTimeoutMs = 15 * 60_000;
 /**
  * Removals within this window count together, so that a slow trickle triggers the safeguard like a mass
@@ -169,7 +170,10 @@ function removeSource(command: Command<"remove-source">, view: View): { done: tr
   return done;
 }
 
-/** Starts a source's next run. Refused while another is in progress, unless that one has timed out. */
+/**
+ * Starts the next sync run of a directory or user list. Refused while another run is in progress, unless that
+ * run has timed out.
+ */
 function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const { source, run, box, full } = command;
   if (!view.get(keys.source(source))) return refuse("no-such-thing", { kind: "source", name: source });
@@ -192,7 +196,7 @@ function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): Sour
   return begun;
 }
 
-/** Ends a run with its counts or its problem, and records how many users left recently. */
+/** Ends a sync run and records its counts or its problem. Also records how many users left recently. */
 function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const run = findActiveRun(view, command);
   if ("refused" in run) return run;
@@ -219,7 +223,10 @@ function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRu
   return ended;
 }
 
-/** Returns the run that a command belongs to, or refuses if it has ended or was superseded. */
+/**
+ * Returns the sync run that a command belongs to. Refuses the command if that run has ended or a newer run
+ * has replaced it.
+ */
 function findActiveRun(
   view: View,
   { source, run }: { readonly source: SourceName; readonly run: number },
@@ -241,8 +248,8 @@ function syncPerson(
   if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
   if (needsUpgrade(view, command.fields)) return refuse("upgrade-under-way");
   const known = findSyncedUser(view, command, login);
-  // Do not reopen a closed user who is identified only by login, or next year's namesake would inherit their
-  // money.
+  // Do not reopen a closed user whom the source identifies only by login. Otherwise a new person who gets the
+  // same login next year would inherit the closed user's money.
   if (known?.closed && normalizeLogin(command.personId) === login) return refuse("account-closed");
   const before = known ?? createSyncedUser(view, command, login, past);
   const cards = syncCards(view, command, before, stamp);
@@ -250,7 +257,8 @@ function syncPerson(
     name: command.source,
     id: command.personId,
     fields: Object.keys(command.fields),
-    // Clear the digest if some cards belong to other users, so that every run tries them again.
+    // If some of the cards belong to other users, clear the digest (the hash that marks the user as
+    // unchanged), so that every sync run tries those cards again.
     digest: cards.taken > 0 ? "" : command.digest,
     ...(cards.given.length === 0 ? {} : { cards: cards.given }),
   };
@@ -271,7 +279,8 @@ function syncPerson(
     ...assignLogins(view, command, { before, login, isNew: !known }),
   });
   const isSettled = setLimit(view, named) && named.login === login;
-  // Clear the digest so that the next run retries; the login may be free by then, or the debt paid.
+  // Clear the digest (the hash that marks the user as unchanged), so that the next sync run tries again. By
+  // then the login may be free, or the debt paid.
   const user = isSettled ? named : { ...named, sources: withSource(named, { ...sourceEntry, digest: "" }) };
   view.put(keys.user(user.id), user);
   if (!known || known.closed) view.put(keys.userCount, (view.get(keys.userCount) ?? 0) + 1);
@@ -328,15 +337,15 @@ function findSyncedUser(
     localUser.sources?.some(({ name }) => view.get(keys.source(name)))
   )
     return undefined;
-  // A directory never adopts a user who has a role.
+  // A local user who has a role is never linked to a directory entry with the same login.
   if ((localUser.roles?.length ?? 0) > 0) return undefined;
   view.put(keys.linked(id), localUser.id);
   return localUser;
 }
 
 /**
- * Creates a new user. One who was removed earlier gets a new id and account, since the old account's row
- * numbers would restart at 1.
+ * Creates a new user. A person who was removed earlier gets a new id and a new account, because reusing the
+ * old account would restart the numbering of its ledger rows at 1.
  */
 function createSyncedUser(
   view: View,
@@ -361,7 +370,10 @@ function createSyncedUser(
   };
 }
 
-/** Makes the account limited or unlimited like its user. Returns false if a debt must be paid first. */
+/**
+ * Sets whether the user's account has a credit limit, to match the user's `limited` flag. Returns false if a
+ * debt must be paid first.
+ */
 function setLimit(view: View, { id, limited }: User): boolean {
   const account = view.get(keys.account(userAccount(id)));
   if (!account || account.limited === limited) return true;

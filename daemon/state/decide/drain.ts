@@ -1,4 +1,5 @@
-// Books a cut-off box's journal: each entry once and in order, and none is refused.
+// Books the offline journal that a box kept while cut off. Each journal entry is booked once and in order,
+// and none is refused.
 
 import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId } from "../../domain/ids.ts";
@@ -16,8 +17,8 @@ export interface DrainCommands {
   /** Books the next entries of a box's offline journal, in order and each once. No entry is refused. */
   drain: { input: { box: BoxId; entries: readonly JournalEntry[] }; answer: DrainPosition };
   /**
-   * Records a completed backup: how far it covers each box's journal (`held`), and up to where the box may
-   * delete entries (`safe`).
+   * Records a completed backup. For each box, `held` is the position in its offline journal up to which the
+   * backup reaches, and `safe` is the position up to which the box may delete journal entries.
    */
   "record-backup": {
     input: { boxes: readonly { box: BoxId; held: number; safe: number }[] };
@@ -66,7 +67,8 @@ function drainJournal(
     if (entry.sequence > drained + 1) break; // an earlier entry was lost in transit
     if (entry.sequence === drained || entry.after !== head) return refuse("journal-forked");
     if (!isKnownFact(entry.fact)) break;
-    // The entry's epoch is higher if the store was restored from before the box was declared dead.
+    // A journal entry can have a higher epoch than the store does, if the store was restored from a backup
+    // made before the box was declared dead.
     epoch = Math.max(epoch, entry.epoch);
     bookEntry(command, view, { entry, epoch, stamp, past });
     drained = entry.sequence;
@@ -94,7 +96,10 @@ interface DrainedEntry {
   readonly past: EarlierRows;
 }
 
-/** Books one entry. A bug raises an alarm instead of blocking later entries, and the box keeps the entry. */
+/**
+ * Books one entry of a box's offline journal. If a bug makes that fail, an alarm is raised and later entries
+ * are still booked. The box keeps the failed entry.
+ */
 function bookEntry(command: Command<"drain">, view: View, { entry, epoch, stamp, past }: DrainedEntry): void {
   const at = Math.min(entry.at, stamp.at); // never book in the future, even if the box's clock is ahead
   try {

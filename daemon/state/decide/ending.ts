@@ -59,7 +59,10 @@ export interface Ending {
   >;
 }
 
-/** Deletes a job and its reservations' resolution keys, and appends the row that records how it ended. */
+/**
+ * Deletes a job from the state, along with the records of how its reservations were resolved. Appends the
+ * ledger row that records how the job ended.
+ */
 export function endJob(view: View, ending: Ending): void {
   const { job, ended, by, reason, printed } = ending;
   const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));
@@ -103,8 +106,8 @@ export function endJob(view: View, ending: Ending): void {
 }
 
 /**
- * Returns the owner's department, and the job's activity if the owner may use it. On a tracked queue, a
- * merely named sender gets no activity.
+ * Returns the department of the job's owner, and the job's activity if the owner may use it. On a tracked
+ * queue, the job gets no activity if its sender only stated a name and did not prove it.
  */
 export function unitsOfJob(view: View, { sender, queue, activity }: Job): Attribution {
   const owner = sender.user === undefined ? undefined : view.get(keys.user(sender.user));
@@ -169,7 +172,8 @@ function notifyJobEnd(view: View, owner: User, { job, ended, by, reason, printed
     const { impressions, charged: amount, refunded } = printed;
     const printer = printed.printer && view.get(keys.printer(printed.printer));
     const at = printer ? { printer: displayName(printer) } : {};
-    // Always notify if the box chose a pool's printer, or the owner would not know where the job is.
+    // If the job went to a printer pool and the box chose the printer, always notify the owner, who would
+    // otherwise not know where the job was printed.
     const queue = view.get(keys.queue(job.queue));
     const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
     // Always report lost options for an automatic release, since the user saw no warning beforehand.
@@ -212,14 +216,19 @@ function toExpectedField({ document, ticket }: Job): Pick<JobRow, "expected"> {
   return facts ? { expected: impressionsInCopy(facts, ticket) * copiesOf(facts, ticket) } : {};
 }
 
-/** Finds the row that records a job's end, in the outbox or the ledger. */
+/**
+ * Finds the ledger row that records a job's end. The row may still be in the outbox, waiting to be written to
+ * the ledger.
+ */
 export function findJobEndRow(view: View, job: JobId, past: EarlierRows): JobRow | undefined {
   const act = jobEndActionId(job);
   const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(act, 0))), ...past(act)];
   return rows.find((row): row is JobRow => row?.kind === "job");
 }
 
-/** Whether a job's end is recorded; with `by`, only if that reservation ended it. */
+/**
+ * Whether the end of a job is recorded. If `by` is given, true only if the job was ended by that reservation.
+ */
 export function hasJobEnded(view: View, job: JobId, past: EarlierRows, by?: ReservationId): boolean {
   const row = findJobEndRow(view, job, past);
   return row !== undefined && (by === undefined || row.reservation === by);

@@ -12,8 +12,8 @@ import type { View } from "../view.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 
 /**
- * Updates a user's account and returns it, writing a row for each grant that became due or expired since its
- * last change.
+ * Brings a user's account up to date and returns it. Writes a ledger row for each grant that became due or
+ * expired since the account last changed.
  */
 export function bookDueGrants(view: View, user: User, account: Account): Account {
   let current = account;
@@ -37,7 +37,10 @@ export function bookDueGrants(view: View, user: User, account: Account): Account
   return current;
 }
 
-/** Takes back a leaving user's granted money. Any part that is reserved follows once it is free. */
+/**
+ * Takes back the granted money of a user who is leaving. Any part that is reserved is taken back once its
+ * reservation ends.
+ */
 export function endGrantsOf(view: View, user: User): void {
   const account = view.get(keys.account(userAccount(user.id)));
   if (account) bookDueGrants(view, { ...user, closed: true }, account);

@@ -1,4 +1,5 @@
-// The entry point for deciding commands. Pure: it reads single keys and writes only through the view.
+// The entry point for deciding commands. Pure: it reads individual keys of the replicated state, and writes
+// only through the view that it is given.
 import type { CommandId } from "../../domain/ids.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import { type Command, type CommandName, isSignInCommand, type Outcome } from "../commands.ts";
@@ -21,11 +22,12 @@ export function decide<N extends CommandName>(
   past: EarlierRows = noEarlierRows,
 ): Outcome<N> {
   const { id, name } = command;
-  // A removed box may still preview its journal and sign users in offline, because the cluster never books
-  // that journal.
+  // A box that was removed from the cluster may still preview its offline journal and sign users in offline.
+  // That is safe because the cluster never books that box's journal.
   const isLocalOnly = stamp.preview === true || (stamp.journal !== undefined && isSignInCommand(name));
   if (isRemoved(view, stamp) && !isLocalOnly) return refuse("box-removed");
-  // Every command reads the level, so older code cannot commit a decision after the level was raised.
+  // Every command reads the cluster's feature level. If the level is raised meanwhile, the transaction fails,
+  // so older code cannot commit a decision afterwards.
   const level = featureLevelOf(view.get(keys.meta));
   if (level > ownFeatureLevel) return refuse("box-outdated");
   const entry = findCommandEntry(name);
@@ -71,9 +73,9 @@ function decideOnce(command: Command, id: CommandId, context: DecisionContext): 
   );
   if (pastOutcome) return pastOutcome;
   const outcome = authorizeAndDecide(command, context);
-  // Store a retry's refusal too, since the first attempt may still be pending at another voter. Not for
-  // `reserve`, which its attempt number guards, or `refund`, whose fixed id must stay usable for another
-  // amount.
+  // Store the refusal of a retried command too, since the first attempt may still be pending at another
+  // voting box. There are two exceptions. `reserve` is already guarded by its attempt number. `refund` has a
+  // fixed id, which must stay usable for another amount.
   const isFinal =
     !isRefusal(outcome) || (stamp.again === true && command.name !== "reserve" && command.name !== "refund");
   if (isFinal) view.put(keys.receipt(id), { fingerprint, outcome, at: stamp.at });

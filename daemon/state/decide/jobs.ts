@@ -195,8 +195,8 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   if (!job) return notFound;
   if (job.reservation !== undefined) return notPossible;
   const { facts, problem: found, ...document } = command.document;
-  // A raw or tracked queue may pass on an uncountable document, but not one that was counted before and has
-  // since been damaged in the spool.
+  // A raw or tracked queue may send a document to the printer even if its pages cannot be counted. That does
+  // not apply to a document that was counted earlier and has since been damaged in the spool.
   const mayPass =
     facts !== undefined || (job.document?.facts === undefined && uncountableProblems.includes(found));
   const queue = view.get(keys.queue(job.queue));
@@ -218,8 +218,8 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
 }
 
 /**
- * Changes a held job's ticket, title, hold, activity or fields. Only operators may change a print-room
- * order's job.
+ * Changes a held job's ticket, title, hold, activity or custom fields. If the job belongs to a print-room
+ * order, only operators may change it.
  */
 export function changeJob(command: Command<"change-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
@@ -306,7 +306,8 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   if (before === command.user) return job;
   const from = before && view.get(keys.user(before))?.login;
   if (before) removeJobMessages(view, before, job.id);
-  // Keep the strength on a tracked queue, which prints regardless and charges only bound or proven senders.
+  // On a tracked queue, keep the sender's `strength` (how well their identity is established). Such a queue
+  // prints every job, but charges only senders whose strength is bound or proven.
   const isTracked = view.get(keys.queue(job.queue))?.mode === "tracked";
   const strength = isTracked || !hasStrength(job.sender.strength, "bound") ? job.sender.strength : "named";
   const sender = { ...job.sender, user: command.user, strength };
@@ -338,9 +339,9 @@ function moveJob(command: Command<"move-job">, view: View): Job | Refusal {
 }
 
 /**
- * Records a second copy of a document, on pull queues only: a cut-off box prints direct jobs automatically
- * and could not know that the copy was printed elsewhere. The job keeps its `copy` if the queue becomes
- * direct later.
+ * Records that a second box has a copy of a job's document. This is allowed only on pull queues. On a direct
+ * queue, a cut-off box prints jobs automatically and could not know that another box had already printed the
+ * copy. The job keeps its `copy` if the queue becomes direct later.
  */
 function keepCopy({ job: id }: Command<"keep-copy">, view: View, { box }: Stamp): { done: true } | Refusal {
   const job = view.get(keys.job(id));

@@ -1,5 +1,5 @@
-// Removes users who left long ago from the state. Their rows stay in the ledger, along with a record that
-// their account was used.
+// Removes users who left long ago from the replicated state. Their ledger rows stay, along with a record that
+// their account was once used.
 import { ownBalance } from "../../domain/account.ts";
 import { type CommandId, type PaymentId, rowId, type UserId, userAccount } from "../../domain/ids.ts";
 import { checkNoOpenMoney } from "../../domain/open-money.ts";
@@ -14,8 +14,9 @@ import type { EarlierRows } from "./repeat.ts";
 
 export interface LeaverCommands {
   /**
-   * Removes a long-closed user without money. `linked` lists their source-derived ids. If the closing time is
-   * unknown, it is set to now and the user stays.
+   * Removes a user who was closed long ago and has no money left. `linked` lists the ids derived for the user
+   * from directories or imported lists. If the time of closing is unknown, it is set to now and the user is
+   * not removed yet.
    */
   "remove-user": { input: { user: UserId; linked: readonly UserId[] }; answer: { removed: boolean } };
 }
@@ -72,15 +73,16 @@ function removeUser(
   ];
   for (const key of userKeys) if (view.get(key) !== undefined) view.delete(key);
   for (const source of linked) if (view.get(keys.linked(source)) === id) view.delete(keys.linked(source));
-  // The row identifies the user by id only, since their name has expired from the job history.
+  // This ledger row identifies the user by id only, since the user's name has already expired from the job
+  // history.
   if (!wasRemoved(view, id, past))
     view.append(removalActionId(id), { kind: "audit", act: "user removed", subject: id, by });
   return { removed: true };
 }
 
 /**
- * Expires a closed user's last grants, and refuses if other money of theirs is unsettled. The caller lists
- * their `payments`.
+ * Expires a closed user's remaining grants. Refuses if any other money of that user is unsettled. The caller
+ * supplies the user's `payments`.
  */
 export function checkLeaverSettled(
   view: View,
@@ -100,8 +102,8 @@ export function checkLeaverSettled(
 }
 
 /**
- * Whether a directory or list still has this locally closed user. If removed, they would return with its next
- * run.
+ * Whether a user who was closed in Quoin is still in a directory or imported list. If such a user were
+ * removed, the next sync run would create them again.
  */
 const isStillInSource = (view: View, { leavingSince, sources = [] }: User): boolean =>
   leavingSince === undefined && sources.some(({ name }) => view.get(keys.source(name)) !== undefined);

@@ -1,4 +1,5 @@
-// Builds the legs and user fields of ledger rows.
+// Builds the parts of ledger rows: the legs (one for each account whose balance changes) and the fields that
+// describe the user.
 import type { Account } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId } from "../../domain/ids.ts";
@@ -6,7 +7,10 @@ import type { Leg, MoneyRow } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
 import type { User } from "../../domain/user.ts";
 
-/** The user's leg of a row: the amount, and the account's counter and balance afterwards. */
+/**
+ * The leg of a ledger row that changes the user's account: the amount, and the account's counter and balance
+ * afterwards.
+ */
 export const customerLeg = (after: Account, amount: Money): Leg => ({
   account: after.id,
   currency: "money",
@@ -23,8 +27,9 @@ export const contraLeg = (account: AccountId, amount: Money): Leg => ({
 });
 
 /**
- * Returns a row's user fields, with the current department so that history survives a move. A charge passes
- * the department and activity validated for it.
+ * Returns the fields of a ledger row that describe the user. They include the user's current department, so
+ * that old rows stay correct when the user changes department. For a charge, the caller passes the department
+ * and activity that were validated for that charge.
  */
 export const toRowUserFields = (
   user: User,

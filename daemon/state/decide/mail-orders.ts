@@ -1,5 +1,5 @@
-// Decides the shared mail queue, from which boxes with a mail server claim entries, and incidents, which
-// several boxes may report at once.
+// Decides commands for two things: the cluster's shared mail queue, from which boxes with a mail server claim
+// mails to send, and incidents, which several boxes may report at once.
 import type { BoxId, UserId } from "../../domain/ids.ts";
 import {
   type Incident,
@@ -23,7 +23,10 @@ export interface MailOrderCommands {
     input: { box: BoxId; incident: string; texts?: IncidentTexts };
     answer: { done: true };
   };
-  /** A box claims these queued mails for sending, or with `isOver` confirms that they are on its disk. */
+  /**
+   * A box claims these queued mails in order to send them. With `isOver`, the box confirms that it has stored
+   * the mails on its own disk.
+   */
   "claim-mail-orders": {
     input: { ids: readonly string[]; isOver?: true };
     answer: { mine: readonly string[] };
@@ -32,8 +35,8 @@ export interface MailOrderCommands {
   "add-push": { input: { user: UserId; push: PushAddress }; answer: { done: true } };
   "remove-push": { input: { user: UserId; endpoint: string }; answer: { done: true } };
   /**
-   * A box claims an incoming mail with documents, or with `isOver` marks it as processed. The result says who
-   * has it.
+   * A box claims an incoming mail with documents, or with `isOver` marks the mail as processed. The answer
+   * says who holds the claim.
    */
   "claim-received-mail": {
     input: { mail: string; isOver?: true };
@@ -168,7 +171,10 @@ function claimMailOrders(
 
 /** Lease on an incoming mail. If its box has not finished by then, another box may take it. */
 const receivedMailLeaseMs = 10 * 60_000;
-/** Limits on remembered mails. Mail servers retry delivery for up to five days. */
+/**
+ * Limits on how many incoming mails are remembered to detect duplicates, and for how long. Mail servers retry
+ * delivery for up to five days.
+ */
 const maxReceivedMails = 1_000;
 const receivedMailRetentionMs = 5 * 24 * 60 * 60_000;
 

@@ -1,5 +1,5 @@
-// Moves one user's credit with a two-legged row, once per command id. Used for payments, corrections, grants
-// and refunds.
+// Changes one user's credit and writes a ledger row with two legs: one for the user's account and one for the
+// balancing account. Each command id takes effect once. Used for payments, corrections, grants and refunds.
 import {
   type Account,
   addMoney,
@@ -29,9 +29,10 @@ import { reclaimWriteOff } from "./write-offs.ts";
 const maxMovementAmount = money(10_000 * currencyUnit);
 
 /**
- * How much own money a debit may take. `payable`: only unreserved own money, for pay-outs, transfers and
- * vouchers. `overdraft`: that plus the overdraft, or anything for an unlimited account. `none`: no limit, for
- * a reversal that has already happened; any shortfall is owed.
+ * How much of the user's own money (paid in, not granted) a debit may take. `payable`: only own money that is
+ * not reserved; used for pay-outs, transfers and vouchers. `overdraft`: that plus the overdraft, or any
+ * amount for an unlimited account. `none`: no limit, for a reversal that has already happened; the user owes
+ * any shortfall.
  */
 export type DebitLimit = "payable" | "overdraft" | "none";
 
@@ -50,11 +51,14 @@ interface MovementOptions {
   readonly names?: Partial<
     Pick<MoneyRow, "corrects" | "job" | "vat" | "moreVat" | "untaxed" | "grants" | "till" | "voucher">
   >;
-  /** Pages of a refund, and the department and activity of its charge. */
+  /** For a refund: the refunded pages, and the department and activity of the original charge. */
   readonly refunded?: Pick<MoneyRow, "department" | "activity" | "pages" | "colorPages" | "quotas">;
   /** Set for a transfer between accounts, which does not count towards the box's takings. */
   readonly within?: true;
-  /** The daily takings limit if the box is an observer, or "any" if no money came in. */
+  /**
+   * The most money that the box may take in per day if it is an observer (a box without a vote). "any" means
+   * no limit, for a movement that brings no money in.
+   */
   readonly most?: Money | "any";
   /** Time of the charge that a refund undoes, ms since 1970. */
   readonly chargedAt?: number;
@@ -89,8 +93,8 @@ export function moveCreditWithRow(
   const { amount } = command;
   const parts: readonly Grant[] = names?.grants ?? [];
   const after = amount < 0 ? takeMoney(account, money(-amount), parts) : addMoney(account, amount, parts);
-  // A closed user's balance may only move towards zero, except for refunds and reversals until they are
-  // erased.
+  // A closed user's balance may only move towards zero. Refunds and reversals are exempt, unless the user's
+  // data has been erased.
   const isUndoing = user.erasedAt === undefined && (kind === "refund" || limit === "none");
   if (user.closed && !isUndoing && !movesTowardsZero(ownBalance(account), amount))
     return refuse("account-closed", { balance: ownBalance(account) });
@@ -117,19 +121,20 @@ export function moveCreditWithRow(
     chargedAt === undefined
       ? after
       : reclaimWriteOff(view, user, { before: account, after, causedAt: chargedAt });
-  // Expire grants again, since a refund may have gone back to an expired one.
+  // Expire grants again, since the refund may have returned money to a grant that has expired.
   return { balance: bookDueGrants(view, user, reclaimed).balance, row };
 }
 
 /**
- * Refuses a debit beyond the limit. The refusal has `lent` if boxes' allowances hold the missing amount, so
- * that a recall may free it.
+ * Refuses a debit beyond the limit. If the missing amount is set aside for boxes as allowances, the refusal
+ * includes `lent`, because recalling those allowances may free the money.
  */
 function checkDebitLimit(before: Account, after: Account, limit: DebitLimit): Refusal | undefined {
   if (limit === "none" || (limit === "overdraft" && !before.limited)) return undefined;
   const overdraft = limit === "overdraft" ? before.overdraft : 0;
   const missingAfter = (account: Account): number => {
-    // A debit of granted money only must merely leave the reservations and allowances covered.
+    // A debit that takes only granted money has a looser limit: the remaining balance must still cover the
+    // reservations and allowances.
     const takesOwn = ownBalance(account) < ownBalance(before);
     return takesOwn
       ? -(freeOwnBalance(account) + overdraft)
@@ -144,7 +149,8 @@ function checkDebitLimit(before: Account, after: Account, limit: DebitLimit): Re
     spendable: Math.max(0, amount - missing),
     account: before.id,
     ...(isLent ? { lent: before.allowances } : {}),
-    // If allowances include an overdraft, more than the amount itself must be recalled.
+    // If the boxes' allowances were partly funded by an overdraft, more than the debited amount must be
+    // recalled from them.
     ...(isLent && missing > amount ? { toRecall: missing } : {}),
   });
 }

@@ -123,8 +123,9 @@ export function confirmMessage({ user, message }: Command<"confirm-message">, vi
 }
 
 /**
- * After a payment, drops low-credit messages and marks those about still-held jobs as credited. Any remaining
- * shortfall is shown beside the job's price.
+ * After a payment, deletes the user's messages about low or missing credit. A message about a job that is
+ * still held is kept, and marked as credited. If credit is still missing, that is shown beside the job's
+ * price.
  */
 export function clearLowCreditMessages(view: View, user: UserId): void {
   updateMessages(view, user, (message) => {
@@ -158,8 +159,8 @@ export function tellRefusal(
 ): { done: true } {
   const { user: id, title, refusal, job, strength = "none", by } = command;
   const user = view.get(keys.user(id));
-  // Record an attempt only if there is no job (refused releases are recorded elsewhere) and the sender is
-  // more than merely named.
+  // Record the refused attempt only if no job exists, because refused releases of a job are recorded
+  // elsewhere. The sender's identity must also rest on more than a stated name.
   if (user && job === undefined && hasStrength(strength, "bound"))
     appendRefusal(view, past, by, { user: id, refusal });
   const { refused: problem, with: facts } = refusal;
@@ -186,8 +187,8 @@ export function notifyUser(view: View, user: User, event: NoticeEvent, facts: Me
 }
 
 /**
- * Notifies a user regardless of their preferences, as for a document that an administrator deleted or that
- * printed at a pool.
+ * Notifies a user regardless of their preferences. Used, for example, when an administrator deleted their
+ * document or the box chose a printer from a pool.
  */
 export function notifyUserAlways(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
   const notice = noticeOf(view, user, event);

@@ -1,4 +1,5 @@
-// Tells observers from voters, and limits the money that an observer may take in.
+// Tells observers (boxes without a vote) from voting boxes, and limits the money that an observer may take in
+// per day.
 import { type Money, money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { currentTakings, dailyTakingsLimit } from "../../domain/takings.ts";

@@ -1,5 +1,5 @@
-// Adapts `decide` to an executor that works with keys and strings, by parsing reads and serialising writes as
-// JSON.
+// Adapts `decide` to a store that holds plain strings: values that are read are parsed as JSON, and values
+// that are written are serialised as JSON.
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
 import { keys } from "../keys.ts";

@@ -113,8 +113,8 @@ function listAffectedUsers(
 }
 
 /**
- * Limits a site's operators to its printers: other printers appear not to exist, and none can be moved to
- * another site.
+ * Limits an operator of a site to that site's printers. Other printers appear not to exist, and no printer
+ * can be moved to another site.
  */
 function checkPrinterReach(command: Command, view: View, reach: Reach): Refusal | undefined {
   if (!("printer" in command) || typeof command.printer !== "string") return undefined;
@@ -127,7 +127,7 @@ function checkPrinterReach(command: Command, view: View, reach: Reach): Refusal 
     : refuse("bad-input", { field: "site", detail: "outside" });
 }
 
-/** Refuses as if the subject did not exist. */
+/** Refuses a command as if the user or job that it names did not exist. */
 const refuseAsUnknown = (command: Command): Refusal => {
   if ("job" in command) return refuse("job-not-found");
   if (command.name === "add-user") return refuse("bad-input", { field: "site", detail: "outside" });

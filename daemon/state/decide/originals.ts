@@ -1,5 +1,6 @@
-// Handles queues that pass drivers' original files: ties them to a driver, chooses between original and
-// conversion for a release, and records overruns.
+// Handles queues that send a printer driver's file (the "original") to the printer without converting it.
+// Ties such a queue to a driver, chooses between the original and a conversion at each release, and records
+// overruns (jobs that printed more pages than were counted).
 import type { Actor } from "../../domain/actor.ts";
 import { type ConversionEngine, type MissingFeatures, planPrint } from "../../domain/conversion.ts";
 import { defined } from "../../domain/defined.ts";
@@ -68,7 +69,10 @@ export function checkOriginals(
   );
 }
 
-/** Describes for the audit log how a queue passes originals. */
+/**
+ * Returns a note for the audit log on whether and how a queue sends drivers' files to the printer
+ * unconverted.
+ */
 export const originalsNote = ({ driver, raw }: Queue): string =>
   driver ? `, originals of ${driver.name}` : raw ? ", raw" : "";
 
@@ -131,9 +135,9 @@ export function createPrintPlanner(
 export const unchangeableDocument: MissingFeatures = { lacks: ["document-format"] };
 
 /**
- * Whether a rule may apply this ticket; if not, the rule is skipped. An original that cannot be made black is
- * refused instead, so that a driver cannot bypass the rule. A tracked queue refuses nothing, and leaves
- * locked prints unchanged.
+ * Whether a print rule may change a job to this ticket; if not, the rule is skipped. A rule that forces black
+ * is not skipped for a driver's original file that cannot be made black: the job is refused instead, so that
+ * a driver cannot bypass the rule. A tracked queue refuses nothing, and leaves locked prints unchanged.
  */
 export function mayRuleChange(
   { mode }: Queue,
@@ -163,7 +167,7 @@ export const checkLockedPrintKept = (
 ): Refusal | undefined =>
   by.kind === "box" && original && lost?.includes("locked-print") ? refuse("locked-print-lost") : undefined;
 
-/** Adds the current model of each of its printers to a driver. */
+/** Returns a queue's driver with the current model of each printer that the driver is for. */
 export function withPrinterModels(view: View, driver: QueueDriver): QueueDriver {
   const printers = driver.printers.map(({ name }) => ({
     name,
@@ -172,7 +176,10 @@ export function withPrinterModels(view: View, driver: QueueDriver): QueueDriver 
   return { ...driver, printers };
 }
 
-/** Records that a printer counted more than was reserved, replacing any earlier entry for the same sender. */
+/**
+ * Records an overrun: the printer counted more pages than were reserved for the job. It replaces any earlier
+ * overrun of the same sender.
+ */
 export function recordOverrun(
   view: View,
   { job, printer, quote }: Reservation,
@@ -186,7 +193,10 @@ export function recordOverrun(
   view.put(keys.overruns, [...others, overrun].slice(-maxOverruns));
 }
 
-/** Removes an overrun, so that its warning ends and the user's files pass as originals again. */
+/**
+ * Removes an overrun (the record that a job printed more pages than were reserved). Its warning ends, and
+ * that user's driver files are sent to the printer unconverted again.
+ */
 function clearOverrun(command: Command<"clear-overrun">, view: View): { done: true } | Refusal {
   const overruns = view.get(keys.overruns) ?? [];
   const overrun = overruns.find(({ job }) => job === command.job);

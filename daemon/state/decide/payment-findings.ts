@@ -1,5 +1,5 @@
-// Decides findings about online payments. Each is recorded once and settled once by an administrator; the
-// ledger records the settlement.
+// Decides commands for payment findings: problems with online payments that an administrator must look at.
+// Each finding is recorded once and settled once, and the settlement is recorded in the ledger.
 import { completePayment, reversalRound } from "../../domain/booked-payment.ts";
 import { defined } from "../../domain/defined.ts";
 import {
@@ -28,7 +28,10 @@ import { findRow } from "./rows.ts";
 export interface PaymentFindingCommands {
   "record-payment-finding": { input: { finding: NewPaymentFinding }; answer: { done: true } };
   "withdraw-payment-finding": { input: { finding: string }; answer: { done: true } };
-  /** With `user` the payment is credited to that person; `amount` is needed where the finding has none. */
+  /**
+   * Settles a problem found with an online payment. With `user`, the payment is credited to that person.
+   * `amount` is needed if the finding has no amount.
+   */
   "settle-payment-finding": {
     input: { finding: string; user?: UserId; amount?: Money; reason: string };
     answer: { balance?: Money };
@@ -74,8 +77,8 @@ const hasRow = (view: View, act: CommandId, past: EarlierRows): boolean =>
   findRow(view, rowId(act, 0), past) !== undefined;
 
 /**
- * Returns the action ids that record a settlement: one for the amount and one for the reversed total, so that
- * a later reversal is a new finding.
+ * Returns the ids under which the ledger records that a payment finding was settled. One id includes the
+ * amount and the other the total reversed so far, so that a later reversal counts as a new finding.
  */
 function settlementActionIds({ id, amount = money(0), reversed }: NewPaymentFinding): readonly CommandId[] {
   const act = `finding.${id}.${amount}`;
@@ -90,7 +93,8 @@ function recordPaymentFinding(
   past: EarlierRows,
 ): { done: true } | Refusal {
   const { id, kind, payment } = finding;
-  // The reporting box may lag behind the one that started or credited the payment.
+  // The box that reports the finding may have an older copy of the state than the box that started or
+  // credited the payment.
   const isCredited = (): boolean => hasRow(view, paymentCreditCommandId(payment), past);
   if (
     (kind === "unknown" && (view.get(keys.payment(payment)) || isCredited())) ||
@@ -161,8 +165,9 @@ interface FindingCredit {
 }
 
 /**
- * Credits a finding under the payment's own id, so that a later notification sees it as booked and a later
- * reversal finds the user.
+ * Credits the payment of a finding to a user, under the same command id that the payment itself would have
+ * used. A later notification from the provider then sees the payment as booked, and a later reversal finds
+ * the user.
  */
 function creditFinding(
   { command, finding, user, stamp, past }: FindingCredit,
@@ -193,7 +198,8 @@ function creditFinding(
   );
   const total = money(Math.min(amount, finding.reversed ?? 0));
   if (isRefusal(credited) || total === 0) return credited;
-  // Book the reversal as the box and not the administrator, so that the provider can still undo it.
+  // Book the reversal in the box's name instead of the administrator's, so that the payment provider can
+  // still undo it.
   const box = { kind: "box", name: stamp.box } as const;
   return reversePayment(
     { name: "reverse-payment", by: box, id: reversalCommandId(id, total), payment: id, user, total, reason },
@@ -203,7 +209,10 @@ function creditFinding(
   );
 }
 
-/** Lowers a manually booked reversal to the provider's total. The money can only go back to the payer. */
+/**
+ * Reduces a reversal that was booked by hand to the total that the payment provider reports. The difference
+ * can be credited only to the user who paid.
+ */
 function reinstateFinding(
   { command, finding, user, stamp, past }: FindingCredit,
   view: View,

@@ -62,11 +62,12 @@ export interface PaymentCommands {
     answer: { balance: Money };
   };
   /**
-   * Books money that the provider took back; `total` is the cumulative amount for this payment. Credit that
-   * is already spent becomes debt. A lower total than before restores credit, under the next round's id
-   * (`reversalRound`). Without an id the command books nothing, and is refused unless `total` is already
-   * booked. `after` is the payment's `confirmations` before the provider was queried; the command is refused
-   * if a later confirmation has arrived since.
+   * Books money that the provider took back from a payment. `total` is the cumulative amount taken back from
+   * this payment. Credit that is already spent becomes debt. A `total` lower than before gives credit back,
+   * and must use the command id of the next reversal round (`reversalRound`). Without a command id, nothing
+   * is booked: the command only confirms `total`, and is refused unless that total is already booked. `after`
+   * is the payment's `confirmations` count from before the provider was queried; the command is refused if a
+   * later confirmation has arrived since.
    */
   "reverse-payment": {
     input: { payment: PaymentId; user: UserId; total: Money; reason: string; after?: number };
@@ -183,8 +184,8 @@ function beginPayment({ payment, by }: Command<"begin-payment">, view: View): Pa
   const before = view.get(keys.payment(payment.id)) ?? view.get(keys.paid(payment.user, payment.id));
   if (before) return before;
   if (!view.get(keys.contract(payment.contract))) return refuse("payment-off");
-  // Erasure relies on no payment starting after a user is closed. Boxes are exempt because they only
-  // re-record payments lost in a restore.
+  // A closed user must not start a payment, because erasing their data relies on that. Commands from a box
+  // are exempt, because a box only records again the payments that were lost in a restore.
   if (by.kind !== "box" && view.get(keys.user(payment.user))?.closed) return refuse("account-closed");
   view.put(keys.payment(payment.id), payment);
   return payment;
@@ -279,7 +280,8 @@ export function reversePayment(
   if (total > payment.amount)
     return refuse("bad-input", { field: "amount", detail: "most-money", total: payment.amount });
   const amount = money(total - (payment.reversed ?? 0));
-  // A lower total under the current round's id comes from an outdated report.
+  // A total that is not higher than the booked one, sent with the current reversal round's command id, comes
+  // from an outdated report by the provider.
   if (amount <= 0 && id === reversalCommandId(paymentId, total, payment.reinstatements))
     return { balance: account.balance };
   const isBelowFloor = total < (by.kind === "box" ? (payment.reversedByHand ?? 0) : 0);
@@ -329,8 +331,8 @@ export function reversePayment(
 }
 
 /**
- * Confirms that `total` is the booked reversed total, and invalidates reversals in flight that are based on
- * older reports.
+ * Confirms that `total` is the amount already booked as reversed for this payment. Reversal commands that are
+ * still on their way and are based on older provider reports become invalid.
  */
 function confirmReversed(view: View, payment: Payment, total: Money): Refusal | undefined {
   if (total !== (payment.reversed ?? 0))

@@ -59,7 +59,7 @@ export interface PeopleCommands {
   "close-user": { input: { user: UserId; jobs: readonly JobId[]; reason: string }; answer: User };
 }
 
-/** What `change-user` can change beside the profile. */
+/** The user fields that `change-user` can change in addition to the profile fields. */
 type ChangeableField =
   | "name"
   | "limited"
@@ -194,7 +194,10 @@ function permissionForChange({ change }: Command<"change-user">): PermissionRule
   return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
 }
 
-/** Fields outside the profile's table that exist from `userProfilesFrom` on. */
+/**
+ * User fields that are not in the table of profile fields, but likewise need the feature level
+ * `userProfilesFrom`.
+ */
 const profileFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
 
 /** Tells whether one of these fields needs a feature level that the cluster has not reached yet. */
@@ -251,7 +254,7 @@ function applyCreditLimit(
   return undefined;
 }
 
-/** Drops a scope that names no unit: the user's roles then apply everywhere. */
+/** Removes a user's scope if it names no site or department. The user's roles then apply everywhere. */
 function withoutEmptyScope({ scope, ...user }: User): User {
   const units = withoutEmpty<RoleScope>(scope ?? {});
   return Object.keys(units).length === 0 ? user : { ...user, scope: units };

@@ -49,7 +49,9 @@ export function priceRelease(
   requested: Ticket,
   engines: readonly ConversionEngine[] = [],
 ): PricedJob | Refusal {
-  view.get(keys.config); // this one counter changes with every price, queue and printer read below
+  // reading this one counter covers the prices, queue and printers read below, because it changes whenever
+  // any of them does
+  view.get(keys.config);
   const queue = view.get(keys.queue(job.queue));
   if (!queue) return refuse("no-such-thing", { kind: "queue", name: job.queue });
   if (isPaused(queue, job)) return refuse("queue-paused", { name: queue.name });
@@ -170,8 +172,8 @@ function findFreePrices(view: Reads, payer: User | undefined, printer: Printer):
 }
 
 /**
- * Returns the ticket that the rules start from. It gains the queue's confidentiality, and keeps `asSent` only
- * if the user may override a rule that forces black.
+ * Returns the ticket to which the print rules are applied. It is made confidential if the queue is. It keeps
+ * `asSent` only if the user may override a rule that forces black.
  */
 function buildBaseTicket(
   view: Reads,

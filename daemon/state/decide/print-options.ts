@@ -25,8 +25,8 @@ export const checkOptionsLevel = (view: Pick<View, "get">, ticket: Ticket): Refu
     : undefined;
 
 /**
- * Refuses defaults that none of the queue's printers supports. If neither defaults nor printers changed, they
- * are not checked again.
+ * Refuses a queue's default print options if none of the queue's printers supports them. The check is skipped
+ * if neither the defaults nor the printers changed.
  */
 export function checkQueueDefaults(view: View, queue: Queue, before: Queue | undefined): Refusal | undefined {
   const { defaults = {} } = queue;

@@ -31,7 +31,10 @@ import {
 } from "./quota-counts.ts";
 import { taxCharge } from "./vat.ts";
 
-/** The states of which the owner is notified. The others result from their own actions. */
+/**
+ * The order states of which the order's owner is notified. The other states result from the owner's own
+ * actions.
+ */
 const notifiedStates: ReadonlySet<OrderState> = new Set<OrderState>(["quoted", "printed", "refused"]);
 
 /** Stores an order in a new state, and notifies its owner of the states that concern them. */
@@ -121,8 +124,8 @@ export function captureOrder(
       title,
       legs: [customerLeg(after, money(-price)), contraLeg(revenueAccount, money(-price))],
       ...toRowUserFields(user, attribution),
-      // If the job has already ended, as after a print that stopped halfway, no job row will include this
-      // charge.
+      // If the job has already ended, as after a print that stopped halfway, the job's own ledger row is
+      // already written and cannot include this charge.
       ...(view.get(keys.job(job)) ? {} : { standalone: true, ...defined({ counted }) }),
       job,
       ...(reservation ? { reservation: reservation.id } : {}),

@@ -1,4 +1,4 @@
-// Records prints that bypassed Quoin in the ledger, with their price but without charging it.
+// Records prints that bypassed Quoin. Each gets a ledger row with its price, but nobody is charged.
 import { type CountedPrint, maxCountedPerCommand, maxEarlierLines } from "../../domain/counted-print.ts";
 import { defined } from "../../domain/defined.ts";
 import { type PackedFacts, packCounts, plainTicket } from "../../domain/document.ts";
@@ -104,7 +104,7 @@ function recordPrint({ by }: CommandHeader, view: View, { printer, profile, prin
     by,
     ended: "completed",
     isSilent: true,
-    // A log names no activity, and its prints count against no quota.
+    // A print server's log names no activity, and the prints in it count against no quota.
     attribution: defined({ department: owner?.department }),
     ...(priced ? { lines: priced.lines } : {}),
     printed: {

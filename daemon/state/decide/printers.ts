@@ -37,7 +37,7 @@ export interface PrinterCommands {
       /** Opening hours. If none are listed, the printer is always open. */
       open?: OpeningHours;
       cleared?: boolean;
-      /** Makes a name optional; the empty string clears it. */
+      /** An empty string means no site. */
       site?: string;
       groups?: readonly string[];
       pinNeeded?: boolean;

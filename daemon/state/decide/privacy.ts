@@ -20,8 +20,9 @@ export interface PrivacyCommands {
   /** Sets how many days personal data is kept. Omitted kinds stay unchanged. */
   "set-retention": { input: { retention: Partial<Retention> }; answer: Retention };
   /**
-   * Erases a closed user without credit: name, mail address and devices. The caller lists the user's `tokens`
-   * and `sessions`; `marks` are hashes of their names, for ledger rows without the id.
+   * Erases the name, mail address and devices of a closed user who has no credit. The caller lists the user's
+   * `tokens` and `sessions`. `marks` are hashes of the user's names, used to find ledger rows that lack the
+   * user's id.
    */
   "erase-user": {
     input: {

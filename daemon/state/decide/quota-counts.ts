@@ -36,7 +36,8 @@ export function saveQuotaAccount(view: View, account: QuotaAccount): void {
 }
 
 /**
- * Builds a job's attribution: the user's department, the validated activity, and the quotas that apply today.
+ * Builds a job's attribution, which says what the job counts against: the user's department, the validated
+ * activity, and the quotas that apply today.
  */
 export function buildAttribution(
   view: View,
@@ -60,7 +61,10 @@ export function buildAttribution(
   return { ...defined({ department: user.department, activity }), ...(quotas.length > 0 ? { quotas } : {}) };
 }
 
-/** Derives the quotas from the quota accounts in an older version's reservation or row, dated `at`. */
+/**
+ * Works out which quotas applied to a reservation or ledger row from an older version, which recorded only
+ * quota accounts. `at` is the time of that reservation or row.
+ */
 export function quotasOfAccounts(
   view: View,
   accounts: readonly { readonly account: AccountId }[],
@@ -78,8 +82,8 @@ export function quotasOfAccounts(
 }
 
 /**
- * Adds a job to its quota owners' usage. Call it before changing their accounts, from which a first usage
- * record is derived.
+ * Adds a job to the usage records of the users, departments and activities whose quotas count it. Call this
+ * before changing their quota accounts, because a missing usage record is derived from those accounts.
  */
 export function recordQuotaUse(view: View, { use, quotas }: CountedUse): void {
   for (const counted of quotas) {
@@ -88,7 +92,10 @@ export function recordQuotaUse(view: View, { use, quotas }: CountedUse): void {
   }
 }
 
-/** Releases a quota hold and deducts `used`, even if the limit has been lowered since. */
+/**
+ * Frees an amount that was reserved in a quota and deducts `used` from the quota, even if its limit has been
+ * lowered since.
+ */
 export function releaseQuotaHold(
   view: View,
   { account: id, amount, allowance }: QuotaHold,
@@ -101,8 +108,9 @@ export function releaseQuotaHold(
 }
 
 /**
- * Counts unreserved usage: copies, or a refund as negative numbers. Only periods that contain the job's day
- * change, and a refund never lifts one above its limit. Returns each account's change.
+ * Counts quota usage that was not reserved beforehand: copies, or a refund as negative numbers. Only quota
+ * periods that contain the job's day change. A refund never raises what is left of a quota above its limit.
+ * Returns the change to each quota account.
  */
 export function countUnreservedQuotaUse(
   view: View,

@@ -88,7 +88,7 @@ function decideRefund(
   if (reason.trim() === "") return refuse("bad-input", { field: "reason", detail: "too-short", n: 1 });
   const isGranted = amount > 0 || granted === true;
   if (isGranted) {
-    // Below this feature level, the pages are derived from the amount.
+    // Below this feature level, the number of refunded pages is derived from the refunded amount.
     const size = defined({
       pages: featureLevelOf(view.get(keys.meta)) >= pageRefundsFrom ? pages : undefined,
       order,

@@ -1,4 +1,5 @@
-// Decides refunds and approvals of past charges. A refund's row refers to the charge and reverses its VAT.
+// Decides refunds and approvals of past charges. A refund's ledger row refers to the original charge and
+// reverses that charge's VAT.
 import { formatLoggedJobNumber } from "../../domain/box.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
@@ -152,8 +153,8 @@ function validateRefundSize(
 }
 
 /**
- * Refuses a page or order refund until all boxes support it. An older box would see only the money, or not
- * find the charge.
+ * Refuses a refund of pages, or a refund of a print-room order, until all boxes support it. An older box
+ * would see only the money of a page refund, and would not find the charge of an order.
  */
 function checkRefundLevel(
   view: View,
@@ -186,7 +187,10 @@ function countedUseOf(view: View, { charge, ending }: ChargeRows): CountedUse | 
   return { use, quotas: quotasOfAccounts(view, accounts, charge.at) };
 }
 
-/** Returns the quotas of a free job that ended before an older version's counters were migrated. */
+/**
+ * Returns the quotas that counted a free job, for a job that ended before the quota counters of an older
+ * version were migrated.
+ */
 function carriedQuotas(
   view: View,
   { user, activity, report, reservation, strength, price, at }: JobRow,
@@ -238,7 +242,8 @@ function findChargeRows(
   const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(actionId, 0))), ...past(actionId)];
   const charge = rows.find((row): row is MoneyRow => row?.kind === "charge");
   const ending = findJobEndRow(view, job, past);
-  // Like any charge, an order can be refunded under only one id: that of its release, or else of its job.
+  // Like any charge, a print-room order can be refunded under only one id: the reservation id of its release
+  // if it had one, and otherwise its job's id.
   if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job })))
     return {};
   return defined({ charge, ending: ending && chargeIdOf(ending) === reservation ? ending : undefined });

@@ -40,9 +40,10 @@ export interface ReleaseCommands {
   /** Records a refused release in the job owner's history. */
   "record-refusal": { input: { job: JobId; printer: PrinterName; refusal: Refusal }; answer: { done: true } };
   /**
-   * Reserves a release's price on all accounts atomically; refuses with `price-changed` if it differs from
-   * `shown`. `ticket` defaults to the job's. `attempt` must be the next one, so a late request has no effect.
-   * `engines` lists the settler's converters, and `instead` the dearer printer that the user avoided.
+   * Reserves the price of a release on all accounts atomically. Refuses with `price-changed` if the price
+   * differs from `shown`. `ticket` defaults to the job's ticket. `attempt` must be the job's next attempt
+   * number, so that a late request has no effect. `engines` lists the document converters of the box that
+   * will print. `instead` is the more expensive printer that the user switched away from.
    */
   reserve: {
     input: {
@@ -86,8 +87,8 @@ export const releaseCommands: CommandTable<ReleaseCommands> = {
 type Command<N extends keyof ReleaseCommands> = CommandOf<ReleaseCommands, N>;
 
 /**
- * Maximum release attempts per job. Each leaves a key that is deleted with the job, in one transaction of at
- * most 512 operations.
+ * Maximum release attempts per job. Each attempt leaves a key in the store. All these keys are deleted with
+ * the job in one transaction, which allows at most 512 operations.
  */
 const maxAttempts = 200;
 
@@ -185,15 +186,18 @@ function checkAttempt(view: View, job: Job, command: Command<"reserve">, stamp: 
   return undefined;
 }
 
-/** Whether an order's job may be released: only by an operator, and only once the quote is accepted. */
+/**
+ * Whether the job of a print-room order may be released: only by an operator, and only once the owner has
+ * accepted the quoted price.
+ */
 const isAccepted = (view: View, order: OrderId, by: Actor): boolean =>
   by.kind === "operator" && view.get(keys.order(order))?.state === "accepted";
 
 const withoutPayer = ({ payer: _payer, ...priced }: PricedJob): PricedJob => priced;
 
 /**
- * Adds printer-choice savings to the quote: what was saved over the dearer printer that the user left, or
- * what a rule's suggested printer would have saved.
+ * Adds to the quote the savings that depend on the choice of printer. That is either the amount saved by
+ * switching from a more expensive printer, or the amount that a printer suggested by a rule would have saved.
  */
 function withPrinterChoiceSavings(
   view: View,
@@ -234,8 +238,8 @@ function checkRequiredFields(view: View, { queue }: PricedJob, { fields }: Job):
 }
 
 /**
- * Records a refused release. If the job ended before a cut-off box reported this, the owner comes from the
- * job's end row.
+ * Records a refused release. A cut-off box may report the refusal after the job has ended; the job's owner is
+ * then read from the ledger row that records the job's end.
  */
 export function recordRefusal(
   command: Command<"record-refusal">,

@@ -1,5 +1,5 @@
-// Answers a repeated command whose idempotency record was trimmed, from its ledger rows and without executing
-// it again.
+// Answers a repeated command whose stored result (its idempotency record) has already been deleted. The
+// answer is rebuilt from the command's ledger rows, without executing the command again.
 import { defined } from "../../domain/defined.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "../../domain/ledger.ts";
@@ -7,8 +7,8 @@ import { type Money, money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 /**
- * Returns the ledger rows that a command id wrote. An idempotency record is trimmed only once they are there.
- * A `reversalIdPrefix` matches several commands.
+ * Returns the ledger rows written by the command with this id. A command's stored result is deleted only once
+ * its rows are in the ledger. An id that is a `reversalIdPrefix` matches several commands.
  */
 export type EarlierRows = (id: CommandId) => readonly Row[];
 
@@ -20,8 +20,9 @@ export const fingerprintOf = (command: object): string =>
   JSON.stringify({ ...command, by: undefined, attempt: undefined, engines: undefined, after: undefined });
 
 /**
- * Rebuilds a command's outcome from its rows, or returns undefined if there are none and it is new. Commands
- * that write no row keep their idempotency record.
+ * Rebuilds a repeated command's outcome from its ledger rows. Returns undefined if there are no rows, which
+ * means that the command is new. Commands that write no row never need this, because their stored result is
+ * kept.
  */
 export function rebuildOutcome(
   rows: readonly Row[],
@@ -44,8 +45,8 @@ interface MovementAnswer {
 }
 
 /**
- * Says whether a row has the given kind and the command's user and reason. `amount` is the expected change of
- * the user's balance; leave it out if it depended on the state.
+ * Says whether a ledger row has the given kind, and the same user and reason as the command. `amount` is the
+ * expected change of the user's balance. Leave it out if the amount depended on the state.
  */
 export function isSameMovement(
   { user, reason }: { readonly user: UserId; readonly reason: string },

@@ -1,11 +1,14 @@
-// Finds rows that a decision refers to.
+// Finds the ledger rows that a command refers to.
 import type { CommandId, RowId } from "../../domain/ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "../../domain/ledger.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import type { EarlierRows } from "./repeat.ts";
 
-/** Finds a row in the outbox or the ledger. */
+/**
+ * Finds a ledger row, either in the ledger or in the outbox, where new rows wait until they are copied to the
+ * ledger.
+ */
 export const findRow = (view: View, id: RowId, past: EarlierRows): Row | undefined =>
   view.get(keys.row(id)) ?? past(id.slice(0, id.lastIndexOf("/")) as CommandId).find((row) => row.id === id);
 

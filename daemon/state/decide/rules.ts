@@ -27,8 +27,8 @@ import { isStale, nextVersion } from "./versions.ts";
 
 export interface RuleCommands {
   /**
-   * Sets a group's rights for all printers, a printer group or one printer. `null` removes an entry; the
-   * group "*" is the default row.
+   * Sets a user group's rights for all printers, a printer group or one printer. `null` removes a right's
+   * setting. The group "*" holds the default rights.
    */
   "set-right": {
     input: {

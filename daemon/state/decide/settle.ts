@@ -1,5 +1,6 @@
-// Ends a release exactly once: charges what the evidence proves, or frees everything if nothing printed. Each
-// finished attempt leaves a resolution key that blocks a late request; these keys are deleted with the job.
+// Ends a release exactly once: charges the pages that are proven to have printed, or frees the whole
+// reservation if nothing printed. Each finished attempt leaves a marker in the store (its resolution key),
+// which blocks a late request for that attempt. The markers are deleted with the job.
 import { type Account, availableCredit, capture, postAmount, withOwedAmount } from "../../domain/account.ts";
 import { hasBlankBacks } from "../../domain/blank-backs.ts";
 import { assert } from "../../domain/bug.ts";
@@ -45,13 +46,13 @@ import { taxCharge } from "./vat.ts";
 
 export interface SettlementCommands {
   /**
-   * Charges what the evidence proves and releases the rest. Ends the job, or holds it again if nothing was
-   * printed.
+   * Charges the pages that `evidence` proves were printed, and frees the rest of the reservation. Ends the
+   * job, or makes it a held job again if nothing was printed.
    */
   settle: { input: { reservation: ReservationId; evidence: Evidence }; answer: SettlementAnswer };
   /**
-   * Cancels a reservation for which nothing was sent, and holds the job again. The resolution is recorded
-   * even if the reservation does not exist.
+   * Cancels a reservation for which nothing was sent to the printer, and makes the job a held job again. The
+   * reservation's id is recorded as void even if the reservation does not exist.
    */
   void: { input: { reservation: ReservationId; job: JobId; reason: string }; answer: { done: true } };
 }
@@ -93,7 +94,10 @@ type Command<N extends keyof SettlementCommands> = CommandOf<SettlementCommands,
 export const settlementActionId = (reservation: ReservationId): CommandId =>
   `settle.${reservation}` as CommandId;
 
-/** Judges a release's evidence and books the result. Only the settler may request it, and only once. */
+/**
+ * Evaluates the evidence of what a release printed, and books the result. Only the box that made the
+ * reservation (the settler) may request this, and only once.
+ */
 function settleReservation(command: Command<"settle">, view: View, stamp: Stamp): SettlementAnswer | Refusal {
   const reservation = view.get(keys.reservation(command.reservation));
   if (!reservation) return refuse("job-not-found");
@@ -108,8 +112,8 @@ function settleReservation(command: Command<"settle">, view: View, stamp: Stamp)
 }
 
 /**
- * Only the settler may end a reservation. One made from an allowance must end through the journal, or it
- * would be counted twice.
+ * Only the box that made a reservation (the settler) may end it. A reservation paid from a box's offline
+ * allowance must be ended through that box's journal, or it would be counted twice.
  */
 const maySettle = ({ holds, quotas = [], settler }: Reservation, { journal, box }: Stamp): boolean =>
   settler === box &&
@@ -121,15 +125,18 @@ interface EndedReservation {
 }
 
 /**
- * Returns the reservation's job, unless it has ended or another attempt owns it. An offline release is
- * charged even then.
+ * Returns the reservation's job, or undefined if the job has ended or now belongs to another release attempt.
+ * A release that was made offline is charged even in those cases.
  */
 const jobOf = (view: View, reservation: Reservation): Job | undefined => {
   const job = view.get(keys.job(reservation.job));
   return job?.reservation === reservation.id ? job : undefined;
 };
 
-/** Returns the row fields for uncharged paper, used when comparing with the printer's lifetime counter. */
+/**
+ * Returns the ledger row fields for paper that was printed but not charged. They are used when the ledger is
+ * compared with the printer's lifetime counter.
+ */
 function toFreePaperFields(
   view: View,
   job: Job,
@@ -171,8 +178,8 @@ export function bookSettlement(
   const held = reservation.holds.reduce((sum, { amount }) => sum + amount, 0);
   const refunded = money(Math.max(0, held - charged));
   view.delete(keys.reservation(reservation.id));
-  // Never retry a job that a user stopped: they were told that it is canceled, even if the box dies before
-  // committing that.
+  // Never retry a job that a user stopped. The user was told that the job is canceled, which must hold even
+  // if the box dies before committing the cancellation.
   const mayRetry = !evidence.sent && !evidence.reasons?.includes(canceledByUserReason);
   if (job && none) {
     appendStop(view, job, reservation, settlement);
@@ -220,8 +227,8 @@ interface ChargeResult {
 }
 
 /**
- * Charges an order's quote if it was printed completely. Otherwise the operator who prints the rest marks it
- * as done.
+ * Charges the quoted price of a print-room order if the order was printed completely. Otherwise an operator
+ * prints the rest and marks the order as done.
  */
 function chargeOrder(
   view: View,
@@ -235,8 +242,8 @@ function chargeOrder(
 }
 
 /**
- * Charges a release. If its job has already ended there will be no job row, so the charge row carries the
- * quota usage.
+ * Charges a release. Quota usage normally goes in the ledger row that records the job's end. If the job has
+ * already ended, the usage goes in the charge's ledger row instead.
  */
 function chargeRelease(
   command: CommandHeader,
@@ -250,8 +257,8 @@ function chargeRelease(
 }
 
 /**
- * Moves the name of whoever stopped the job from the evidence, which is hashed permanently, to a field that
- * can be deleted.
+ * Moves the name of the person who stopped the job out of the evidence and into a separate field. The
+ * evidence is hashed permanently, whereas that field can be deleted later.
  */
 function withoutStopper(view: View, evidence: Evidence): Pick<JobRow, "evidence" | "stopper"> {
   const { stoppedBy } = evidence;
@@ -259,7 +266,10 @@ function withoutStopper(view: View, evidence: Evidence): Pick<JobRow, "evidence"
   return { evidence: { ...evidence, stoppedBy: { ...stoppedBy, name: "" } }, stopper: stoppedBy.name };
 }
 
-/** Releases every hold and charges its share of the price, with one row per charged account. */
+/**
+ * Frees the amount reserved on each account and charges that account its share of the price. Writes one
+ * ledger row per charged account.
+ */
 function captureHolds(
   command: CommandHeader,
   view: View,
@@ -313,7 +323,10 @@ function captureHolds(
   return charged;
 }
 
-/** Counts what was printed against each of the release's quotas, in the period it was reserved from. */
+/**
+ * Counts the printed pages against each quota that the release reserved from, in the quota period in which
+ * the reservation was made.
+ */
 function countInQuotas(view: View, { reservation, settlement }: EndedReservation): CountedUse | undefined {
   const { attribution, quotas: holds = [], settler } = reservation;
   const quotas = attribution?.quotas ?? quotasOfAccounts(view, holds, reservation.at);
@@ -384,7 +397,7 @@ function notifyLowCredit(
   notifyUser(view, user, "credit-low", { id: `${reservationId} low`, amount: after.balance });
 }
 
-/** Holds the job again, and writes the resolution key that marks this attempt as finished. */
+/** Makes the job a held job again, and records in the store that this release attempt is finished. */
 function holdAgain(
   view: View,
   job: Job,
@@ -404,8 +417,8 @@ function holdAgain(
 }
 
 /**
- * Cancels a reservation for which nothing was sent. The resolution key is written even without a reservation,
- * so that a late one cannot be made.
+ * Cancels a reservation for which nothing was sent to the printer. Its id is recorded as void even if the
+ * reservation does not exist, so that a late request cannot make it.
  */
 function voidReservation(command: Command<"void">, view: View, stamp: Stamp): { done: true } | Refusal {
   const resolved = view.get(keys.resolve(command.reservation));
@@ -424,7 +437,10 @@ function voidReservation(command: Command<"void">, view: View, stamp: Stamp): { 
   return { done: true };
 }
 
-/** Cancels an open reservation that printed nothing: frees its holds and holds the job again. */
+/**
+ * Cancels an open reservation that printed nothing: frees the reserved amounts and makes the job a held job
+ * again.
+ */
 export function cancelReservation(view: View, reservation: Reservation): void {
   for (const hold of [...reservation.holds, ...(reservation.quotas ?? [])]) {
     const account = view.get(keys.account(hold.account));

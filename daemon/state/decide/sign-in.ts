@@ -21,7 +21,8 @@ export interface SignInCommands {
   "see-session": { input: { hash: string }; answer: { done: true } };
   "end-session": { input: { hash: string }; answer: { done: true } };
   /**
-   * Counts a failed attempt against each subject. It must be committed before the client gets its response.
+   * Counts a failed sign-in attempt against each rate-limited subject, such as the user or the box. The
+   * command must be committed before the client gets its response.
    */
   "count-wrong-try": {
     input: { subjects: readonly { subject: string; limit: TryLimit }[] };

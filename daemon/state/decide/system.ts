@@ -66,7 +66,10 @@ function initBox(command: Command<"init-box">, view: View): { done: true } {
   return done;
 }
 
-/** Records in an audit row that a backup was restored, and how many rows it lacks. */
+/**
+ * Writes an audit row saying that a backup was restored, and how many rows of the replaced ledger the backup
+ * lacks.
+ */
 function recordRestore(command: Command<"record-restore">, view: View): { done: true } {
   appendAuditRow(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
   return { done: true };

@@ -220,8 +220,9 @@ function applyDrawerCommand(
 }
 
 /**
- * Writes the opening line. The accountant supplies the top-up that the cashier declares, or else the whole
- * float of an empty drawer; any other change in cash is booked as a difference.
+ * Records the opening of a till. If the cashier declares a top-up, that amount is booked as coming from the
+ * accountant. If not, and the drawer was empty, the whole starting cash (`float`) is. Any other change in the
+ * cash is booked as a difference.
  */
 function writeOpening({ float, topped }: Command<"open-till">, view: View, action: TillAction): void {
   const { name } = action.till;
@@ -235,8 +236,8 @@ function writeOpening({ float, topped }: Command<"open-till">, view: View, actio
 }
 
 /**
- * Writes the closing count: any difference gets its own line, and everything except the cash left for the
- * next day goes to the accountant.
+ * Records the cashier's count when a till is closed. Any difference from the expected amount is booked as a
+ * separate till line. Everything except the cash left for the next day goes to the accountant.
  */
 function writeCount({ counted, left }: Command<"close-till">, view: View, action: TillAction): void {
   const { name } = action.till;

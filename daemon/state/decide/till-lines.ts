@@ -1,6 +1,6 @@
-// Writes a till's lines and their ledger rows. A till that was moved to another box keeps a second drawer for
-// its former box, which may have kept working while cut off. That box's lines are booked in full but do not
-// affect the current cashier's count.
+// Writes a till's lines (the entries in its cash book) and their ledger rows. When a till is moved to another
+// box, its former box may be cut off and keep working. The till therefore keeps a separate drawer for the
+// former box. Lines from the former box are booked in full, but do not affect the current cashier's count.
 import { defined } from "../../domain/defined.ts";
 import {
   type AccountId,
@@ -38,8 +38,8 @@ import { contraLeg } from "./legs.ts";
 export type TillPlace = Pick<Till, "name" | "zone" | "automatic">;
 
 /**
- * Returns the state of a till. After a restore, starts a new receipt series: lost numbers may already be
- * printed.
+ * Returns the state of a till. After a backup was restored, starts a new series of receipt numbers, because
+ * numbers that the backup lacks may already be on printed receipts.
  */
 export function tillStateOf(view: View, name: TillName): TillState {
   const meta = view.get(keys.meta);
@@ -134,8 +134,8 @@ export function moveTillFromBox(view: View, name: TillName, box: BoxId): void {
 }
 
 /**
- * Runs `act`, an entry from the journal of `view.box`, on that box's own drawer, even if the till has since
- * been moved or removed.
+ * Runs `act`, which books an entry from the offline journal of `view.box`. It acts on the drawer that the
+ * till keeps for that box, even if the till has since been moved or removed.
  */
 export function inDrawerOfBox<T>(
   view: View,
@@ -165,15 +165,15 @@ export function inDrawerOfBox<T>(
 }
 
 /**
- * Keeps the list of unclaimed money when a count at a former box clears it: that count does not cover the
- * current box's coins.
+ * A cash count clears a till's list of unclaimed money. If the count was made at the till's former box, this
+ * keeps the list, because that count does not cover the coins at the current box.
  */
 const mergeUnclaimed = (before: TillState, after: Pick<TillState, "unclaimed">): TillState["unclaimed"] =>
   after.unclaimed ?? before.unclaimed;
 
 /**
- * Adds to the current drawer the money that former boxes took in or paid out. If the drawer has been counted
- * since, that count booked the money as a difference, which is reversed here.
+ * Adds the money that a till's former boxes took in or paid out to the till's current drawer. If the drawer
+ * has been counted since, that count booked the money as a difference, and the difference is reversed here.
  */
 export function settleFormerDrawers(
   view: View,

@@ -188,9 +188,9 @@ function mayCorrectTill(view: View, by: Actor): boolean {
 }
 
 /**
- * Adds a line with the till's next receipt number. In a cluster the box has reserved the number that follows
- * `after`. If later numbers are already issued the request is refused, because the box may issue further ones
- * while it is cut off.
+ * Adds a till line with the till's next receipt number. In a cluster, the till's box has reserved the number
+ * that follows `after`. The request is refused if later numbers have already been issued, because the box may
+ * issue more numbers while it is cut off.
  */
 export function recordReceipt(
   view: View,
@@ -277,9 +277,9 @@ const changeReceipt = (view: View, state: TillState, changed: TillReceipt): void
 export const idRequiredRefusal = refuse("bad-input", { field: "id", detail: "key" });
 
 /**
- * Reverses a payment with an opposite line. The cashier may do so until the till is counted; after that it
- * takes an administrator and a reason. Money already handed to the accountant is first returned from there,
- * so the drawer's contents do not change.
+ * Reverses a till payment by booking the opposite amount. The cashier may do this until the till is counted;
+ * after that it takes an administrator and a reason. If the money was already handed to the accountant, it is
+ * first booked back from the accountant, so the drawer's contents do not change.
  */
 function takeBackPayment(
   command: Command<"take-back">,
@@ -321,8 +321,8 @@ function takeBackPayment(
     till,
     ...taxReversal(view, { user: paid.user, payment, before: 0, after: amount }, past),
   };
-  // A cheque that bounces and an administrator's correction may leave a debt. A cashier and a card reader
-  // give back only what is left.
+  // Reversing a bounced cheque or making an administrator's correction may leave the user in debt. A cashier
+  // or a card reader can give back only the credit that the user has left.
   const limit = forms.cheque !== 0 || (isCounted && by.kind !== "box") ? "none" : "overdraft";
   const moved = moveCreditWithRow(reversal, view, stamp, {
     movement: "till-payment",

@@ -4,8 +4,9 @@ import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 
 /**
- * Writes a box's record and updates the count of boxes at each feature level. All changes must go through
- * here: the counts are one record, so raising the level cannot miss a box that is joining.
+ * Writes a box's record and updates the count of boxes at each feature level. Every change of a box's record
+ * must go through this function. The counts are kept in a single record, so a command that raises the
+ * cluster's level cannot miss a box that is joining at the same time.
  */
 export function putBox(view: View, after: BoxRecord): void {
   const before = view.get(keys.box(after.id));

@@ -32,8 +32,8 @@ export function taxPayment(view: View, user: UserId, amount: Money): RowVat {
 }
 
 /**
- * Returns the VAT of a pay-out. A pay-out names no payment, so the latest payments are reversed, each at the
- * rate at which it was taxed.
+ * Returns the VAT of a pay-out. A pay-out does not refer to a particular payment, so it is treated as
+ * reversing the user's latest payments, each at the VAT rate that it was taxed at.
  */
 export function taxPayOut(view: View, user: UserId, amount: Money): RowVat {
   const vat = vatOfPayOut(takeLatestParts(view, user, amount));
@@ -53,16 +53,16 @@ interface Reversal {
   /** Ledger row of the payment. */
   readonly payment: RowId;
   /**
-   * Total reversed of the payment before this row, and after it. The total goes down when a reversal is
-   * undone.
+   * How much of the payment was reversed in total before this ledger row, and how much after it. The total
+   * goes down when a reversal is undone.
    */
   readonly before: number;
   readonly after: number;
 }
 
 /**
- * Returns the VAT of a payment that is reversed or reinstated, at the rate of its ledger row, or of the entry
- * that corrected that row.
+ * Returns the VAT for reversing a payment, or for undoing such a reversal. The rate comes from the payment's
+ * ledger row, or from the correcting entry if that row was corrected.
  */
 export function taxReversal(
   view: View,
@@ -116,8 +116,8 @@ export function taxCharge(view: View, { before, after, permille }: Charge): RowV
 }
 
 /**
- * Returns the VAT that a refund of `amount` takes out of a charge of `paid`. The credit comes back taxed as
- * it was before the charge.
+ * Returns the VAT to reverse when `amount` is refunded from a charge of `paid`. The refunded credit gets back
+ * the tax status that it had before the charge.
  */
 export function taxRefund(
   view: View,

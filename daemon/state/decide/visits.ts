@@ -1,5 +1,5 @@
-// Decides the commands for visits (printing without an account). A visit starts with a code and ends like any
-// other user who expires.
+// Decides the commands for visits (printing without an account). A visit creates a temporary user with a
+// print code, and ends in the same way as any user account that expires.
 import { openAccount } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
 import { type UserId, userAccount } from "../../domain/ids.ts";

@@ -17,7 +17,10 @@ import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface WebhookCommands {
-  /** `upTo`: a new webhook is sent the ledger rows after this one. An existing webhook keeps its position. */
+  /**
+   * `upTo` is a position in the ledger: a new webhook receives the ledger rows after it. An existing webhook
+   * keeps its own position.
+   */
   "set-webhook": {
     input: { hook: Pick<Webhook, "id" | "url" | "topics" | "secret" | "upTo"> };
     answer: Webhook;

@@ -1,5 +1,5 @@
-// Undoes a write-off when the cause of the debt is undone: otherwise a refund would turn the forgiven amount
-// into own money.
+// Undoes the write-off of a debt when the charge or reversal that caused the debt is undone. Otherwise a
+// refund would turn the forgiven amount into money that the user owns.
 import { type Account, ownMoney, takeMoney } from "../../domain/account.ts";
 import { money } from "../../domain/money.ts";
 import { contraAccountOf, movements } from "../../domain/movement.ts";

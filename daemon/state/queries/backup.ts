@@ -5,7 +5,7 @@ import type { QueryTable } from "./query-table.ts";
 
 export interface BackupQueries {
   "nightly-backup": { input: object; answer: NightlyBackup | undefined };
-  /** Encrypted. Undefined on boxes that do not vote. */
+  /** The nightly backup's secrets, encrypted. Undefined on boxes that do not vote. */
   "backup-secrets": { input: object; answer: BackupSecrets | undefined };
 }
 

@@ -70,7 +70,8 @@ export function computeCopierTerms(
   const priceOf = (service: "copy" | "scan" | "fax", color: boolean) =>
     quoteCopies(service, [{ color, size: "a4", count: 1 }], prices).total;
   const account = computeCurrentCredit(state, id, state.at)?.account;
-  // Look ahead by the sheets that follow a lock, so that a page-limit rule locks the copier in time.
+  // A copier still makes a few sheets after it is locked. Count those too, so that a page-limit rule locks
+  // the copier in time.
   const nextCopies = 1 + (copier.trial?.runsOn ?? 0);
   const judgeNextCopies = (color: boolean) =>
     judgeCopies(state, {

@@ -23,7 +23,7 @@ export interface CredentialQueries {
   code: { input: { user: UserId }; answer: PrintCode | undefined };
   /** Users whose print code is now too short to sign in on its own, because the number of users has grown. */
   "short-codes": { input: object; answer: readonly User[] };
-  /** Cash movements not yet booked, oldest first. */
+  /** Oldest first. */
   "queue-tokens": { input: { user: UserId }; answer: readonly QueueToken[] };
 }
 
@@ -69,13 +69,18 @@ function listCards(state: StateReader, user: UserId): UserCard[] {
   return (state.get(keys.user(user))?.cards ?? []).map((id) => findCard(state, id) ?? { id });
 }
 
-/** Finds a card by its index, leaving out its holder. Returns undefined if no user has the card. */
+/**
+ * Finds a card by its index (the keyed hash of its number). The result does not name the card's holder.
+ * Returns undefined if no user has the card.
+ */
 function findCard(state: StateReader, id: string): UserCard | undefined {
   const { user, ...known } = state.get(keys.card(id)) ?? {};
   return user === undefined ? undefined : { id, ...known };
 }
 
-/** Returns the index and length of a user's print code, or undefined if they have none. */
+/**
+ * Returns the keyed hash (`index`) and the length of a user's print code, or undefined if the user has none.
+ */
 function findPrintCode(state: StateReader, user: UserId): PrintCode | undefined {
   const index = state.get(keys.user(user))?.code;
   // Early versions did not store the length, and required at least four digits.

@@ -23,7 +23,7 @@ export interface CreditQueries {
     input: { after?: UserId; limit: number };
     answer: { readonly users: readonly UserId[]; readonly next?: UserId };
   };
-  /** The most recent deliveries, newest first. */
+  /** Newest first. */
   "refund-requests": { input: object; answer: readonly RefundRequest[] };
   /** Whether users may transfer credit to each other. */
   transfers: { input: object; answer: boolean };

@@ -1,4 +1,4 @@
-// Queries about the directories and lists that people come from.
+// Queries about the sources that users are synced from: directories and imported lists.
 import type { SourceName, UserId } from "../../domain/ids.ts";
 import type { Source, SourceRun } from "../../domain/source.ts";
 import type { User } from "../../domain/user.ts";

@@ -21,19 +21,19 @@ import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 export interface JobQueries {
   job: { input: { id: JobId }; answer: Job | undefined };
   "job-by-number": { input: { number: number }; answer: Job | undefined };
-  /** Cash movements not yet booked, oldest first. */
+  /** Oldest first. */
   jobs: { input: JobFilter; answer: readonly Job[] };
   /**
-   * Other people's held jobs that a user may release, oldest first: the jobs of people who delegated to the
-   * user and, if `operates`, of people in the user's operator scope, or of everybody if the user has the
-   * "Admin" right at one of `printers`.
+   * Other people's held jobs that a user may release, oldest first. These are the jobs of people who
+   * delegated to the user. If `operates` is set, they also include the jobs of people in the user's operator
+   * scope, or everybody's jobs if the user has the "Admin" right at one of `printers`.
    */
   "shared-jobs": {
     input: { user: UserId; operates: boolean; printers?: readonly PrinterName[] };
     answer: readonly Job[];
   };
   "ended-job": { input: { number?: number; id?: JobId }; answer: EndedJob | undefined };
-  /** Newest first; only the last few hundred are kept. */
+  /** Recently ended jobs, newest first. Only the last few hundred are kept. */
   "ended-jobs": { input: object; answer: readonly EndedJob[] };
   quote: { input: { job: JobId; printer?: PrinterName; ticket?: Ticket }; answer: Quote | Refusal };
   reservation: { input: { id: ReservationId }; answer: Reservation | undefined };

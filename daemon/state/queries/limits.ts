@@ -15,8 +15,8 @@ export interface LimitQueries {
   /** Every quota that was set. */
   quotas: { input: object; answer: readonly Quota[] };
   /**
-   * What is left of an owner's quotas now; for a user, also of their department's and the activity's quotas.
-   * Empty for a group.
+   * What is left of the quotas of a user, department or activity now. For a user, this includes the quotas of
+   * their department and of `activity`. Empty for a group.
    */
   "quota-lines": { input: { owner: QuotaOwner; activity?: string }; answer: readonly QuotaLine[] };
   rights: { input: object; answer: Rights };

@@ -13,11 +13,11 @@ export interface PaymentQueries {
   "payment-secrets": { input: { contract: ContractName }; answer: Readonly<Record<string, string>> };
   /** One payment. A credited payment is found only if `user` is given. */
   payment: { input: { id: PaymentId; user?: UserId }; answer: Payment | undefined };
-  /** Newest first. Finished orders are kept for some weeks. */
+  /** Newest first. Finished payments are kept for some weeks. */
   payments: { input: { user?: UserId }; answer: readonly Payment[] };
   /** Payments that are not credited. */
   "payments-open": { input: object; answer: readonly Payment[] };
-  /** Cash movements not yet booked, oldest first. */
+  /** Oldest first. */
   "payment-findings": { input: object; answer: readonly PaymentFinding[] };
   "payment-finding": { input: { id: string }; answer: PaymentFinding | undefined };
 }

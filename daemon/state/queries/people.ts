@@ -28,7 +28,7 @@ export interface PeopleQueries {
    * or a mail address (`daemon/domain/login.ts`). `present` excludes expired users.
    */
   "user-by-name": { input: { typed: string; present?: true }; answer: User | undefined };
-  /** Finds the only user with this administrator-entered mail address. */
+  /** The user with this mail address, if only one has it and it came from an administrator or a directory. */
   "user-by-email": { input: { email: string }; answer: User | undefined };
   /** The users who share this login across directories; empty if at most one user has it. */
   namesakes: { input: { login: string }; answer: readonly UserId[] };

@@ -6,7 +6,7 @@ import type { QueryTable } from "./query-table.ts";
 
 export interface PrintRoomQueries {
   "print-room": { input: object; answer: PrintRoom | undefined };
-  /** Newest first. Finished orders are kept for some weeks. */
+  /** Print-room orders, newest first. Finished orders are kept for some weeks. */
   orders: { input: { user?: UserId }; answer: readonly PrintRoomOrder[] };
 }
 

@@ -52,7 +52,10 @@ export const printerQueries: QueryTable<PrinterQueries> = {
   prices: { answer: (state) => [...state.scan("/q/price/")], scope: "unscoped" },
 };
 
-/** A printer without a site is seen by every operator, but changed only by those who have all sites. */
+/**
+ * Says whether a printer is within an operator's scope. Every operator can see a printer that has no site,
+ * but only operators of all sites can change it.
+ */
 function isPrinterInScope(printer: Printer, { reach, permission }: OperatorScope): boolean {
   return permission === "printers.change" ? mayChangePrinter(reach, printer) : maySeePrinter(reach, printer);
 }

@@ -1,5 +1,5 @@
-// The shape of a query's entry. Each file of this folder declares the types of its queries in one interface
-// and their entries in one table; `query-list.ts` lists the tables.
+// The type of an entry in a query table. Each file of this folder declares the types of its queries in one
+// interface, and their handlers in one table. `query-list.ts` lists all the tables.
 import type { UserId } from "../../domain/ids.ts";
 import type { Permission, Reach } from "../../domain/permissions.ts";
 import type { StateReader } from "../reader.ts";

@@ -9,7 +9,7 @@ export interface TerminalQueries {
   terminal: { input: { terminal: TerminalName }; answer: Terminal | undefined };
   terminals: { input: object; answer: readonly Terminal[] };
   screen: { input: { id: string }; answer: TerminalScreen | undefined };
-  /** Cash movements not yet booked, oldest first. */
+  /** Oldest first. */
   screens: { input: { terminal: TerminalName }; answer: readonly TerminalScreen[] };
   "reader-profiles": { input: object; answer: ReaderProfiles };
 }

@@ -9,7 +9,7 @@ export interface TillQueries {
   /** All tills, by name. */
   tills: { input: object; answer: readonly TillView[] };
   till: { input: { till: TillName }; answer: TillView | undefined };
-  /** The issuer name on that box's receipts at the time `at` (ms since 1970). */
+  /** The issuer name that is printed on the receipts of `box` at the time `at` (ms since 1970). */
   issuer: { input: { box: BoxId; at: number }; answer: string | undefined };
 }
 

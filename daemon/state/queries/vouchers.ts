@@ -6,7 +6,7 @@ import type { StateReader } from "../reader.ts";
 import type { QueryTable } from "./query-table.ts";
 
 export interface VoucherQueries {
-  /** The recent receipts, newest first. */
+  /** Newest first. */
   "voucher-batches": { input: object; answer: readonly VoucherBatchView[] };
   "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
   /** Says whether a voucher with this index exists, redeemed or not. */

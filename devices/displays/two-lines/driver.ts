@@ -19,8 +19,8 @@ export const twoLineDisplay = defineDriver({
     await line.write(displayInitBytes[commands]);
     let pendingLines: readonly [string, string] | undefined;
     let writing: Promise<void> | undefined;
-    // Write only the newest text, so that a slow line skips outdated ones. Errors are ignored because the
-    // transport detects a lost line.
+    // Write only the newest text, so that a slow serial connection skips outdated texts. Errors are ignored,
+    // because the transport itself detects a lost connection.
     const write = async (): Promise<void> => {
       for (let next = pendingLines; next !== undefined; next = pendingLines) {
         pendingLines = undefined;

@@ -9,8 +9,8 @@ export interface DecodedKeys {
 }
 
 /**
- * Returns the keys that one report presses. A pad's 00 key arrives as two presses of 0. Keys with no meaning
- * at a terminal are ignored.
+ * Returns the keypad keys that one HID report newly presses. A pad's 00 key arrives as two presses of 0. Keys
+ * with no meaning at a terminal are ignored.
  */
 export function decodePadKeys(before: PressedKeys, report: Uint8Array): DecodedKeys {
   const { down, presses } = findKeyPresses(before, report);

@@ -9,7 +9,7 @@ const contact = z.int().min(0).max(15);
 const options = z.strictObject({
   /** Price of a card, such as 1.50. */
   price: z.number().min(0).max(1_000).default(0),
-  /** Driver of the reader at the slot, where the terminal has several. */
+  /** The driver of the card reader at the dispenser's slot. Needed if the terminal has several readers. */
   reader: z.string().min(1).max(64).optional(),
   /** Number of the relay that requests a card. */
   give: contact.default(0),

@@ -66,8 +66,8 @@ export class CctalkBus {
   }
 
   /**
-   * Sends an optional command. Returns undefined if the device refuses it, or ignores it while answering
-   * others; an ignored command is never sent again.
+   * Sends a command that a device need not support. Returns undefined if the device refuses the command, or
+   * ignores it while answering other commands. An ignored command is never sent again.
    */
   async optional(
     to: BusAddress,

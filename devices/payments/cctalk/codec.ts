@@ -102,8 +102,8 @@ export function eventsSince(
 }
 
 /**
- * Returns the whole buffer, oldest first, of a device whose buffer overflowed or that lost power. All of
- * these events are new, because power-up clears the buffer.
+ * Returns all events in a device's buffer, oldest first. Use it after the buffer overflowed or the device
+ * lost power. All of these events are new, because power-up clears the buffer.
  */
 export const bufferedEvents = ({ counter, events }: EventReply): readonly MoneyEvent[] =>
   counter === 0 ? [] : events.toReversed();

@@ -54,8 +54,9 @@ export const cctalkOptions = z.strictObject({
 const openPollMs = 200;
 const closedPollMs = 1_000;
 /**
- * Interval of self-checks and hopper checks. They run only while no money is accepted, because a silent
- * hopper blocks the bus for so long that an open acceptor would close.
+ * Interval of the devices' self-checks and of hopper checks. They run only while no money is being accepted.
+ * A hopper that does not answer blocks the bus for so long that a coin acceptor would close for lack of
+ * polling.
  */
 const inspectEveryMs = 5_000;
 /** A long timeout for opening, because each optional command that a device lacks costs more than a second. */
@@ -68,7 +69,7 @@ interface Opening {
   readonly timers: Timers;
 }
 
-/** Opens the line at 9600 baud, and on it the devices that the options name. */
+/** Opens the serial line at 9600 baud, and then the ccTalk devices on it that the options name. */
 export async function openCctalk({ port, options, report, timers }: Opening): Promise<Closable> {
   const { acceptor, validator, validatorCheck, country, sitePin: pin } = options;
   const line = await port.open({ baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 }, (bytes) =>

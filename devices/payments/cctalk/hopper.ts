@@ -1,5 +1,5 @@
-// A ccTalk hopper, which pays out coins of one value and counts them. A trial payout of zero coins verifies
-// its key and PIN before it is relied on.
+// A ccTalk hopper, which pays out coins of one value and counts them. Before the hopper is relied on, a trial
+// payout of zero coins verifies its PIN and the security bytes (the "key") that its payout command needs.
 import type { Hopper } from "../../cash.ts";
 import type { Timers } from "../../contract.ts";
 import { type DeviceFault, toDeviceFault } from "../../faults.ts";
@@ -50,7 +50,10 @@ export interface HopperParts {
   readonly pin: string;
   /** The coin's value from the options, for a hopper that does not name its coin. */
   readonly cents: number | undefined;
-  /** The key from the options. If set, it is used without a trial payout. */
+  /**
+   * The kind of security bytes that payout commands need, from the options. If set, it is used without a
+   * trial payout.
+   */
   readonly key: HopperKey | undefined;
 }
 
@@ -101,8 +104,8 @@ export class CoinHopper implements Hopper {
   }
 
   /**
-   * Runs one exchange at a time, because a trial between the cipher key request and the payout would use up
-   * the key. A failed exchange marks the hopper as lost.
+   * Runs one exchange with the hopper at a time. A real payout first requests a cipher key, and a trial
+   * payout in between would use that key up. A failed exchange marks the hopper as lost.
    */
   async #enqueue<T>(dialogue: () => Promise<T>): Promise<T> {
     this.#dialogues++;
@@ -210,8 +213,8 @@ export class CoinHopper implements Hopper {
   }
 
   /**
-   * Tries payouts of zero coins with each key and PIN encoding until one is accepted. Only a payout reveals a
-   * wrong PIN, because the hopper acknowledges any PIN.
+   * Tries payouts of zero coins with each kind of security key and each PIN encoding, until the hopper
+   * accepts one. Only a payout reveals a wrong PIN, because the hopper acknowledges any PIN.
    */
   async #findKey(hasPin: boolean): Promise<PaymentFaultCode | undefined> {
     const { bus, key: configured, pin } = this.#parts;
@@ -241,7 +244,10 @@ export class CoinHopper implements Hopper {
     return hasCipher ? "hopper-encrypted" : "hopper-refuses";
   }
 
-  /** Guards against a hopper that reads a payout of no coins as one of 256. */
+  /**
+   * Stops the hopper if its motor is running. This guards against a hopper that takes a trial payout of 0
+   * coins to mean 256 coins.
+   */
   async #stopIfRunning(): Promise<PaymentFaultCode | undefined> {
     const { bus } = this.#parts;
     if ((await bus.require(this.#at, headers.status))[1] === 0) return undefined;

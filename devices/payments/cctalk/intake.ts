@@ -38,8 +38,8 @@ const leverEvent = 254;
 const routes = { giveBack: 0, stack: 1 } as const;
 const stackerAndEscrow = 3;
 /**
- * Event codes of a bill validator. Faults: its stacker is removed, faulty, full or jammed. Repairs: it is in
- * order or put back.
+ * Event codes of a bill validator about its stacker. The fault codes mean that the stacker is removed,
+ * faulty, full or jammed. The repair codes mean that it is in order or has been put back.
  */
 const stackerFaults = [11, 13, 14, 15];
 const stackerRepairs = [10, 12];
@@ -68,8 +68,8 @@ export interface IntakeParts extends ValueSource {
 }
 
 /**
- * A coin acceptor or bill validator. The inhibit mask opens and closes it, together with the master inhibit
- * where it has one.
+ * A coin acceptor or bill validator. It is opened and closed with ccTalk's inhibit mask (one bit for each
+ * coin or note), and also with the master inhibit if the device has one.
  */
 export class MoneyIntake {
   readonly #parts: IntakeParts;
@@ -122,7 +122,7 @@ export class MoneyIntake {
     await this.#recordOpen(false);
   }
 
-  /** Reports new coins and notes. A change counts only once two replies agree. */
+  /** Polls the device and reports new coins and notes. New events count only once two replies agree. */
   async look(): Promise<void> {
     const first = await this.#readEvents();
     if (first.counter !== this.#counter("events")) {
@@ -132,7 +132,8 @@ export class MoneyIntake {
       await this.#report(reply, newEvents);
     }
     if (!this.#open) return;
-    // Detect a power loss by the cleared mask, because the event counter may look unchanged.
+    // Detect a power loss by checking whether the device's inhibit mask was cleared, because the event
+    // counter may look unchanged.
     const isMaskSet = await this.#isMaskSet();
     if (isMaskSet === undefined) await this.#admit(true);
     else if (!isMaskSet) await this.begin();
@@ -158,7 +159,10 @@ export class MoneyIntake {
     if (!(await answers())) throw faultAt(at, "cctalk-locked");
   }
 
-  /** Returns undefined if the device does not report its mask. */
+  /**
+   * Says whether the device's inhibit mask, which a power loss clears, is still set. Returns undefined if the
+   * device does not report its mask.
+   */
   async #isMaskSet(): Promise<boolean | undefined> {
     const { bus, at } = this.#parts;
     return (await bus.optional(at, headers.readMask))?.some((byte) => byte !== 0);
@@ -166,8 +170,8 @@ export class MoneyIntake {
 
   async #admit(open: boolean): Promise<void> {
     const { bus, at } = this.#parts;
-    // Record the opening before a coin can fall in, so that after a power loss we know that a coin may be
-    // unreported.
+    // Record that the slot is open before a coin can fall in, so that after a power loss we know that a coin
+    // may be unreported.
     if (open) await this.#recordOpen(true);
     const mask = open
       ? this.#values.reduce((bits, cents, index) => (cents > 0 ? bits | (1 << index) : bits), 0)
@@ -219,8 +223,8 @@ export class MoneyIntake {
   }
 
   /**
-   * Reports what happened since the last stored counters. `keptMask` means that the device was still open, so
-   * it has not lost power since.
+   * Reports what happened at the device since its counters were last stored. `keptMask` means that the device
+   * was still set to accept money, so it has not lost power since.
    */
   async #catchUp(keptMask: boolean): Promise<void> {
     const { bus, at, kind } = this.#parts;

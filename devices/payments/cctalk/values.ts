@@ -1,5 +1,5 @@
-// Finds the value of each position of a coin acceptor or bill validator, from the names that the device
-// reports, or else from the options.
+// A coin acceptor or bill validator identifies each kind of coin or note by a position number. This finds the
+// value of each position, from the names that the device reports or else from the options.
 import { type BusAddress, type CctalkBus, faultAt, readTwice } from "./bus.ts";
 import { decodeLittleEndian, parseMoneyName } from "./codec.ts";
 

@@ -10,7 +10,7 @@ const lineSettings = { baudRate: 115_200, dataBits: 8, parity: "none", stopBits:
 export const adapterReplyMs = 2_000;
 
 export class MdbAdapter<Line> {
-  /** Called with each line, before any waiters are. */
+  /** Called with each line that the adapter sends, before the line is passed to any pending `next` call. */
   onLine: (line: Line) => void = () => undefined;
   isClosed = false;
   readonly #timers: Timers;

@@ -1,6 +1,6 @@
-// Drives a card reader through the adapter's cashless master mode. The adapter keeps its state when the
-// daemon restarts, so that state is read before anything is sent. It is never reset during a sale, because
-// MDB treats a reset after an approval as a successful sale.
+// Drives a bank card reader through the MDB adapter's cashless master mode. The adapter keeps its state when
+// the daemon restarts, so that state is read before anything is sent. The reader is never reset during a
+// sale, because MDB treats a reset after an approval as a successful sale.
 import type { CardPayControls } from "../../cashless.ts";
 import type { Timers } from "../../contract.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
@@ -68,7 +68,7 @@ export class CashlessMaster implements CardPayControls {
   async start(): Promise<void> {
     const status = await this.#parts.adapter.request("D,STATUS", () => true);
     this.#hasStatusCommand = status !== undefined && isState(status);
-    // Discard a card presented before the start: its owner may have left.
+    // Discard a card that was presented before this driver started, because its owner may have left.
     if (this.#state === "card") await this.#reset();
     else await this.#bringUp();
     this.#isSaleKnown = this.openSale !== undefined;
@@ -138,8 +138,8 @@ export class CashlessMaster implements CardPayControls {
   }
 
   /**
-   * Requests a sale, and returns whether the reader accepted the request. A card-first reader refuses it
-   * until a card is presented.
+   * Requests a sale, and returns whether the reader accepted the request. Some readers need the card first,
+   * and refuse the request until one is presented.
    */
   async #requestSale(cents: number, signal: AbortSignal): Promise<boolean> {
     const { adapter, cardMs } = this.#parts;
@@ -161,8 +161,8 @@ export class CashlessMaster implements CardPayControls {
   }
 
   /**
-   * Ends the reader's open sale. If an approval arrives while its request is being cancelled, the next
-   * iteration reverts it.
+   * Ends the reader's open sale. If the reader approves the sale while the request is being cancelled, the
+   * next loop iteration reverts the approval.
    */
   async #endSale(taken: boolean): Promise<void> {
     for (let steps = 0; steps < maxEndSteps; steps++) {
@@ -186,7 +186,9 @@ export class CashlessMaster implements CardPayControls {
     if (!reply) throw new DeviceFault("mdb-silent", "D,STATUS");
   }
 
-  /** Switches the master on if it is off, and gives the reader a moment to come up. */
+  /**
+   * Switches the adapter's cashless master mode on if it is off, and gives the card reader a moment to start.
+   */
   async #bringUp(): Promise<void> {
     const { adapter } = this.#parts;
     if (this.#state === "off") {

@@ -1,13 +1,13 @@
-// Acts as a vending machine's card reader, through the adapter's cashless slave mode. The adapter keeps its
-// state when the daemon restarts and cannot be queried, so at startup it gets time to report how an open sale
-// ended, and is then switched off and on.
+// Acts as a vending machine's card reader, through the MDB adapter's cashless slave mode. The adapter keeps
+// its state when the daemon restarts, and cannot be asked for that state. So at startup the driver first
+// waits for the adapter to report how an open sale ended, and then switches the adapter off and on.
 import type { VendingControls, VendingOutcome, VendingReports } from "../../cashless.ts";
 import type { Timers } from "../../contract.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
 import { adapterReplyMs, type MdbAdapter } from "./adapter.ts";
 import { formatMdbAmount, type MachineLine, type MachineState } from "./codec.ts";
 
-/** How long to wait for the outcome of a sale from before the start. */
+/** How long to wait for the outcome of a sale that began before the daemon started. */
 const resumeMs = 20_000;
 const maxSaleMs = 300_000;
 const checkEveryMs = 5_000;
@@ -48,7 +48,8 @@ export class CashlessSlave implements VendingControls {
 
   async start(): Promise<void> {
     const isOver = (): boolean => this.#approvedAt === undefined;
-    // The first reply may be about the last sale, and then does not show whether the adapter was already on.
+    // The adapter's first reply may be about the previous sale. Such a reply does not show whether the
+    // adapter was already on.
     const reply = await this.#switchOn();
     if (reply.is !== "inactive" && reply.is !== "disabled") {
       if (!isOver()) await this.#adapter.next(isOver, resumeMs);
@@ -107,8 +108,8 @@ export class CashlessSlave implements VendingControls {
       const isPaid =
         cents !== undefined && this.#isStarted && (await this.#report.asked(cents, item).catch(() => false));
       if (this.#request !== request) {
-        // The machine has dropped the request meanwhile. Do not approve it, because the approval could pay
-        // for the next request.
+        // The vending machine has dropped its sale request meanwhile. Do not approve the request, because the
+        // machine could take the approval as payment for its next sale.
         if (isPaid) await this.#report.ended("failed");
         return;
       }
@@ -137,8 +138,9 @@ export class CashlessSlave implements VendingControls {
   }
 
   /**
-   * Shows the user's credit on the machine. A session has one credit, so a change needs a new session. Sends
-   * nothing during a sale, because `C,STOP` would deny it.
+   * Shows the user's credit on the vending machine. The credit is fixed for an MDB session, so showing a
+   * different amount needs a new session. Sends nothing during a sale, because ending the session with
+   * `C,STOP` would deny the sale.
    */
   #showCredit(): void {
     if (

@@ -1,4 +1,5 @@
-// Parses the lines of a Qibixx MDB adapter: a letter for its role, then comma-separated fields. Pure.
+// Parses the text lines that a Qibixx MDB adapter sends. Each has a letter for the adapter's role (card
+// reader or vending machine), then comma-separated fields. Pure.
 
 /** Lines longer than this are noise. */
 const maxLineLength = 200;
@@ -88,7 +89,8 @@ export function parseReaderLine(line: string): ReaderLine | undefined {
   const [status = "", setup] = line.split(",#,");
   const [side, word, state, result, amount] = status.split(",");
   if (side !== "d" || word !== "STATUS") return undefined;
-  // Any result but a clear denial may have moved money. Treat it as approved, so that it gets reverted.
+  // Any result other than a clear denial may have charged the card. Treat such a result as an approval, so
+  // that the payment gets reverted.
   const is = state === "RESULT" ? (result === "-1" ? "denied" : "approved") : readerStates.get(state);
   const cents = is === "approved" && result === "1" ? parseMdbAmount(amount) : undefined;
   const currency = setup?.split(",")[1];

@@ -7,8 +7,8 @@ import {
 } from "../../transport/keyboard-report.ts";
 
 /**
- * The keyboard layout that the reader is set to. It sends key positions, so the layout is needed to decode
- * them.
+ * The keyboard layout that the card reader is set to. The reader sends key positions, not characters, so
+ * decoding needs the layout.
  */
 export type Layout = "us" | "fr";
 

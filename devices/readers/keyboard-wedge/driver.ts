@@ -20,13 +20,13 @@ export const keyboardWedge = defineDriver({
   name: "keyboard-wedge",
   kind: "reader",
   over: "hid",
-  // Each has a line in image/udev/70-quoin-devices.rules.
+  // Each of these USB devices has a rule in image/udev/70-quoin-devices.rules.
   fits: [
     { vendorId: 0x09d8, productId: 0x0410 }, // ELATEC TWN4 as a keyboard
     { vendorId: rfIdeasVendorId, productId: 0x3bfa }, // rf IDEAS pcProx and WAVE ID
     // "SYC ID&IC USB Reader"; every one has the serial number 08FF20140315
     { vendorId: 0xffff, productId: 0x0035 },
-    { vendorId: 0x08ff, productId: 0x0009 }, // "Sycreader USB Reader", under AuthenTec's number
+    { vendorId: 0x08ff, productId: 0x0009 }, // "Sycreader USB Reader", which uses AuthenTec's USB vendor id
   ],
   options: readerOptions({
     /** `auto` asks an rf IDEAS reader whether it is in SDK mode; `keys` skips that and expects typing. */

@@ -23,8 +23,8 @@ const tickMs = 50;
 const maxPauseMs = 250;
 
 /**
- * Derives the polling times from the reader's settings: it keeps a card's data for its hold time, and rereads
- * a card left on it after its lock-out time.
+ * Derives the polling times from two settings of the reader. The hold time is how long the reader keeps a
+ * card's data. The lock-out time is how long it waits before rereading a card that was left on it.
  */
 export function decodeTimes(times: Uint8Array): PollTimes {
   const holdMs = (times[2] ?? 0) * tickMs;
@@ -36,8 +36,9 @@ export function decodeTimes(times: Uint8Array): PollTimes {
 }
 
 /**
- * Decodes a card's data, which come least significant byte first and without parity bits. A card longer than
- * the data is dropped, because other cards may share the part that fits.
+ * Decodes a card's data, which come least significant byte first and without parity bits. A card with more
+ * bits than the reader's response can hold is ignored, because its truncated number might equal that of
+ * another card.
  */
 export function decodeCard(data: Uint8Array, bitCount: Uint8Array): Sighting | undefined {
   const [bits = 0] = bitCount;

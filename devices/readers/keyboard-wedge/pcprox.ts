@@ -38,8 +38,9 @@ async function detectSdkMode(device: HidDevice, timers: Timers): Promise<boolean
 const polledPaths = new Set<string>();
 
 /**
- * Asks the reader for its mode. `unknown` means that it does not answer, and is treated as a keyboard. If a
- * reader that was in SDK mode before does not answer, throws DeviceFault reader-silent instead.
+ * Asks the reader whether it is in SDK mode. Returns `unknown` if the reader does not answer; it is then
+ * treated as a keyboard. If the silent reader was last seen in SDK mode, throws DeviceFault reader-silent
+ * instead.
  */
 export async function detectPcProxMode(
   device: HidDevice,

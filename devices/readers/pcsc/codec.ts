@@ -28,8 +28,8 @@ export function decodeUid(atr: string, response: string | undefined): Sighting {
 }
 
 /**
- * Omnikey's 125 kHz models, which put the card's number into the ATR. At any other reader, all cards of a
- * kind have the same ATR.
+ * Matches Omnikey's 125 kHz readers, which put the card's number into the ATR. At any other reader the ATR
+ * identifies only the type of card.
  */
 const proximityReader = /OMNIKEY.*\b(5025|5125|5127|5325|5326|5427)/i;
 /** The third byte names the format: raw bits, H10301, H10302, H10304, H10320, Corporate 1000. */

@@ -1,5 +1,6 @@
-// The driver for readers on a serial line, real or over USB. Most write a line for each card. A TWN4 with the
-// Simple Protocol must be polled instead, and has the same USB ids as one that writes lines.
+// The driver for card readers on a serial port, real or over USB. Most send a line of text for each card. An
+// ELATEC TWN4 with Simple Protocol firmware must be polled instead, although it has the same USB ids as a
+// TWN4 that sends lines.
 import { z } from "zod";
 import { readerOptions } from "../../card-options.ts";
 import { closeOnFailure } from "../../card-polling.ts";

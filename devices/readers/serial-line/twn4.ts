@@ -16,8 +16,8 @@ const pauseMs = 150;
 /** A search for every kind of card takes the reader some tenths of a second. */
 const responseMs = 2_000;
 /**
- * Probe several times: the first command may be appended to another program's partial command, or get the
- * response to an earlier one.
+ * Probe several times, because the first attempt can fail: the reader may append our command to a partial
+ * command left by another program, or may still be answering an earlier command.
  */
 const probeAttempts = 3;
 const probeMs = 300;
@@ -62,8 +62,8 @@ export class Twn4Link {
   }
 
   /**
-   * Polls a reader that `probe` has found. If it has no card type enabled, enables all of them, which lasts
-   * until it loses power.
+   * Polls a reader that `probe` has found. If the reader has no card type enabled, enables all types; the
+   * reader keeps that setting until it loses power.
    */
   async poll(context: ReaderContext): Promise<Closable> {
     const searchesCards = async (): Promise<boolean> =>

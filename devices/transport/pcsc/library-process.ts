@@ -12,7 +12,10 @@ const program = fileURLToPath(new URL("./pcsc-child.ts", import.meta.url));
 /** Long enough for the helper, pcscd and polkit to start on a small, busy computer. */
 export const pcscCallTimeoutMs = 20_000;
 
-/** Result of a call, or PC/SC's code of an error that concerns one reader or card. */
+/**
+ * The result of a PC/SC call, or the PC/SC error code if the call failed for a reason specific to one reader
+ * or card.
+ */
 export type CallResult<C extends keyof PcscCalls> =
   | { readonly value: ReturnType<PcscCalls[C]> }
   | { readonly code: number };

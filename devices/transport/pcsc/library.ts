@@ -145,7 +145,8 @@ export class PcscLibrary implements PcscCalls {
   }
 
   /**
-   * Runs `use` with a connection to a slot. A "direct" connection reaches the reader, with or without a card.
+   * Runs `use` with a connection to a reader's card slot. A "direct" connection talks to the reader itself,
+   * and works with or without a card.
    */
   #withConnection<T>(
     slot: string,

@@ -24,11 +24,14 @@ export interface PcscPlaces {
 }
 
 /**
- * Idle time before the listing helper is stopped. Longer than the polling intervals for a missing device and
- * of the console's page.
+ * Idle time before the helper process that lists readers is stopped. It is longer than the interval of the
+ * search for a missing device, and than the interval at which the console's page polls.
  */
 const listerIdleMs = 15_000;
-/** Longest wait for a change. It also bounds how long a helper outlives a killed daemon. */
+/**
+ * The longest time that one PC/SC call waits for a card slot to change. This also limits how long a helper
+ * process outlives a killed daemon.
+ */
 const waitMs = 1_000;
 
 const flags = { changed: 0x02, unknown: 0x04, unavailable: 0x08, present: 0x20, exclusive: 0x80 } as const;
@@ -66,8 +69,8 @@ class SlotLister {
   #cancelIdle = (): void => undefined;
   #listing: Promise<readonly Slot[]> | undefined;
   /**
-   * Caches the slots' channels until anything is plugged in or out, because asking for a channel blocks while
-   * its reader is busy with a card.
+   * Caches the PC/SC channel id of each card slot until a device is plugged in or unplugged. Asking for a
+   * channel id blocks while the reader is busy with a card.
    */
   #last: { readonly plugged: string; readonly slots: readonly Slot[] } | undefined;
 
@@ -122,8 +125,9 @@ class SlotLister {
 }
 
 /**
- * Tells a polkit denial from a stopped pcscd. pcscd hangs up on a denied user, which libpcsclite may report
- * as either, so test whether the socket accepts connections.
+ * Finds out whether polkit denied us access or pcscd is stopped. pcscd hangs up on a denied user, and
+ * libpcsclite may report that as either of the two faults. So this tests whether pcscd's socket accepts
+ * connections.
  */
 function diagnoseFault(fault: DeviceFault, socket: string): Promise<DeviceFault> | DeviceFault {
   if (fault.code !== "pcscd-stopped" && fault.code !== "pcscd-refuses") return fault;

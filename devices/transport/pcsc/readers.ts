@@ -24,8 +24,8 @@ export interface Slot {
 }
 
 /**
- * A reader whose `path` is its USB socket. A reader that is not on USB has pcscd's name as its path, and the
- * ids 0000:0000.
+ * A physical PC/SC reader. For a USB reader, `path` names the USB socket that it is plugged into. For any
+ * other reader, `path` is the name that pcscd gives it, and the vendor and product ids are 0000:0000.
  */
 export interface FoundPcscReader extends FoundPort {
   readonly slots: readonly string[];

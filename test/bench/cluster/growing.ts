@@ -1,5 +1,5 @@
-// Benchmarks growing a cluster from one box to three: the time from a new box's token until it has copied the
-// whole state, and an observer's memory.
+// Benchmarks growing a cluster from one box to three. Measures the time from issuing a new box's join token
+// until that box has copied the whole state, and the memory of an observer (a box that does not vote).
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
 import { type Figure, figureAtMost } from "../figure.ts";

@@ -1,6 +1,6 @@
-// Benchmarks contention on one account: a department's users release jobs at the same time through the
-// leading voter, while three boxes replicate the state and the ledger. The baseline is the same transactions
-// sent straight to the boxes' etcd. Both timings end when every box has copied them.
+// Benchmarks contention on one account. The users of one department release jobs at the same time through the
+// cluster's leader, while three boxes replicate the state and the ledger. The baseline sends the same
+// transactions straight to the boxes' etcd. Both timings end when every box has copied the transactions.
 import type { DecidedOutcome, StateStore, Transaction } from "../../../cluster/index.ts";
 import type { Health } from "../../../daemon/boxes/neighbours.ts";
 import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
@@ -108,7 +108,10 @@ async function waitForReplication({ peers, voters }: Member, ledger: StateStore)
       await systemClock.sleep(pollMs);
 }
 
-/** Waits until the outbox is empty, which means that every box has the rows in its ledger. */
+/**
+ * Waits until the outbox of new ledger rows is empty, which means that every box has copied those rows into
+ * its own ledger.
+ */
 async function waitForEmptyOutbox(ledger: StateStore): Promise<void> {
   while ((await ledger.range("/k/row/", { limit: 1 })).items.length > 0) await systemClock.sleep(pollMs);
 }

@@ -1,5 +1,5 @@
-// Benchmarks the booking of a journal: a box keeps taking money while it is cut off, and all of it is booked
-// after it reconnects.
+// Benchmarks catching up after a disconnection. A box that is cut off from the cluster keeps taking money and
+// notes it in its local journal. After the box reconnects, the whole journal is booked.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { money } from "../../../daemon/domain/money.ts";

@@ -38,8 +38,8 @@ export async function measureLocalJobTraffic(): Promise<Figure[]> {
     for (let n = 0; n < localJobs; n++) await print(site, `Ten megabytes ${n}`);
   });
   idle.push(await counted(waitQuietPeriod));
-  // Subtract the lower of the idle rates before and after the jobs, because only that much is certainly not
-  // caused by them.
+  // Idle traffic is measured before and after the jobs. Subtract the lower rate, because only that much
+  // traffic is certain not to come from the jobs.
   const always = Math.min(...idle.map(({ bytes, ms }) => bytes / ms)) * busy.ms;
   const each = (busy.bytes - always) / localJobs;
   const note = "at most; sent, set aside, released, charged; both ways, encrypted. Nothing of the document";

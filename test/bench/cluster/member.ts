@@ -17,8 +17,8 @@ export interface Member {
 }
 
 /**
- * Counter that gives each member its own IP address. With so many members on one address, a chosen port would
- * be taken before it is used.
+ * Counter that gives each simulated member its own IP address. If they all shared one address, the port
+ * chosen for one member could be taken by another before it is used.
  */
 let memberCount = 0;
 

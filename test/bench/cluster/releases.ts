@@ -1,5 +1,6 @@
-// Measures the time from a release to the first byte at the printer, for sequential releases at each of three
-// boxes of an idle cluster. The reservation is compared with one etcd transaction of one record.
+// Measures the time from releasing a job to the first byte at the printer. Jobs are released one at a time,
+// at each of the three boxes of an idle cluster. The time to reserve a job's cost is compared with an etcd
+// transaction that writes one record.
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";

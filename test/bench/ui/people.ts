@@ -1,4 +1,4 @@
-// Measures the list of a hundred thousand users: on the box, and in the browser.
+// Measures how fast a list of a hundred thousand users is queried on the box and shown in the browser.
 import type { Page } from "playwright-core";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";

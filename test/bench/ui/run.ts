@@ -1,5 +1,5 @@
-// `npm run bench:ui`: measures the web pages in Debian's Chromium against a real box, and prints each figure
-// beside its bound, as a table or with `-- --json`.
+// `npm run bench:ui`: measures the web pages in Debian's Chromium against a real box. Prints each result
+// beside its target or baseline, as a table or, with `-- --json`, as JSON.
 import { parseArgs } from "node:util";
 import type { Browser, Page } from "playwright-core";
 import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";

@@ -1,4 +1,5 @@
-// Tests comparing the ledger with the accounts, which is the only way to detect rows missing at its end.
+// Tests comparing the ledger with the account balances in the store. This is the only way to detect that the
+// ledger's last rows are missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findAccountMismatch } from "../../../daemon/books/agreement.ts";

@@ -1,5 +1,6 @@
-// Tests the keeper on the real store: wherever it is interrupted, each row reaches the ledger exactly once
-// and leaves the outbox only afterwards.
+// Tests the keeper, which moves new ledger rows from the store's outbox into the ledger. Wherever the keeper
+// is interrupted, each row reaches the ledger exactly once, and leaves the outbox only after that. Uses the
+// real store.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,5 +1,5 @@
-// Tests erasing personal text from the ledger. Rows with a salt are chained by a hash of that text, so it can
-// be deleted; older rows stay unchanged.
+// Tests erasing personal text from the ledger. For a row that has a salt, the hash chain covers only a hash
+// of the personal text, so the text itself can be deleted. Older rows have no salt and stay unchanged.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

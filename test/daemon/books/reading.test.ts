@@ -1,4 +1,4 @@
-// Tests queries that run in the ledger's worker thread, while the keeper goes on writing.
+// Tests queries that run in the ledger's worker thread while new rows are still being written to the ledger.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
-// Tests that reports preserve history: a change of department splits a month, and a refund counts where its
-// charge did.
+// Tests that reports preserve history. If a user changes department, that month's usage is split between the
+// two departments. A refund is attributed in the same way as the charge that it refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/books.ts";

@@ -24,8 +24,8 @@ function createRandom(seed: number): (max: number) => number {
 }
 
 /**
- * Generates a job with its charge. Some jobs lack facts, as older rows do, some were never printed, and some
- * are refunded later.
+ * Generates the ledger rows of a job and its charge. Some jobs lack the details for reports, as in older
+ * ledgers; some were never printed; and some are refunded later.
  */
 function rowsOf(chance: (max: number) => number, n: number): Row[] {
   const at = startTime + chance(400 * dayMs);

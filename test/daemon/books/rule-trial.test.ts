@@ -1,5 +1,5 @@
-// Tests trying a print rule on the ledger: which recent prints it would have changed, and how much that would
-// have saved.
+// Tests simulating a print rule against past jobs in the ledger: which recent prints the rule would have
+// changed, and how much it would have saved.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/books.ts";

@@ -1,5 +1,5 @@
-// Tests the ordering of outbox rows after their store was copied: each account's rows must reach the ledger
-// in sequence.
+// Tests ledger rows that were still waiting in the store's outbox when the store was copied. Each account's
+// rows must still reach the ledger in order.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -12,7 +12,8 @@ test("rows whose ids, times and places say nothing of their order reach the ledg
   fc.assert(
     fc.property(shuffled, fc.boolean(), (places, isJournal) => {
       const { rows } = new Ledger().fill(50);
-      // Make each row the first of its own transaction. Rows from a journal carry times from the outage.
+      // Make each ledger row the first of its own transaction. Rows from a disconnected box's journal carry
+      // timestamps from the time of the outage.
       const waiting = rows.map((row, i) => ({ ...row, index: 0, at: isJournal ? (places[i] ?? 0) : row.at }));
       const mixed = waiting.toSorted(
         (a, b) => (places[waiting.indexOf(a)] ?? 0) - (places[waiting.indexOf(b)] ?? 0),

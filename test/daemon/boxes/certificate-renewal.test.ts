@@ -1,5 +1,5 @@
-// Tests renewing a box's certificate over the years: in time by a voter, by the box itself if it is the only
-// one, and without ever losing it.
+// Tests renewing a box's certificate over the years. A voter renews it before it expires, a box that is alone
+// renews its own, and the box is never left without a certificate.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

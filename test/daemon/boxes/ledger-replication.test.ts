@@ -61,7 +61,8 @@ async function startReplica(
   const data = await mkdtemp(join(tmpdir(), "quoin-books-"));
   const books = openBooks(join(data, "books.sqlite"));
   const { store } = place;
-  // A cluster's founder already has every row that has left the outbox (`daemon/boxes/role-transition.ts`).
+  // The box that founds a cluster already has, in its ledger, every row that has left the store's outbox
+  // (`daemon/boxes/role-transition.ts`).
   if (node === "voter") books.file.append([], { incarnation, revision: 0 });
   const copy = followProjection({ store, projection: store.projection });
   const scope = node === "voter" ? "all" : "shared";

@@ -39,8 +39,8 @@ const ca = await makeCa("test", tools);
 type Items = ReadonlyMap<string, string>;
 
 /**
- * All keys but the head record of the standalone box, on which Ann has three euros, two of them already in
- * the ledger.
+ * The store contents of the standalone box, except for the head record. In this state Ann has three euros,
+ * two of which are already recorded in the ledger.
  */
 let items: Items;
 let alone: string;
@@ -64,8 +64,8 @@ after(() => {
 });
 
 /**
- * In-memory stand-ins for etcd that pass the same conformance suite (`test/cluster/conformance/`). Each
- * exists as long as its directory is intact.
+ * In-memory stand-ins for etcd, which pass the same conformance suite as etcd (`test/cluster/conformance/`).
+ * Each stand-in keeps its data as long as its etcd directory is intact.
  */
 const etcds = new Map<string, ModelStore>();
 const memberOf = (data: string): string => join(data, "etcd/member");
@@ -134,8 +134,9 @@ function membershipChangesAt(
 
 let copies = 0;
 /**
- * Runs `act` with a crash, and with a single disk error, at each of its writes. `holds` checks what the next
- * start finds, and a further start must find the same.
+ * Runs `act` repeatedly, injecting a crash or a single disk error at each of its writes in turn. After each
+ * run, `holds` checks the state that the box finds when it restarts. A second restart must find the same
+ * state.
  */
 async function interruptAtEachWrite(
   prepare: (data: string) => Promise<void>,

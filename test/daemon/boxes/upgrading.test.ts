@@ -1,5 +1,5 @@
-// Tests upgrades: new features start ten minutes after the last box is upgraded, and a box that learns of
-// this too late exits.
+// Tests upgrading a cluster. New features are switched on ten minutes after the last box is upgraded. A box
+// that learns of the switch too late exits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RevisionChanges } from "../../../cluster/index.ts";

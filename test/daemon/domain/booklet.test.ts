@@ -15,8 +15,8 @@ import {
 const facts = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "any" });
 
 /**
- * Reads a folded booklet: inwards through each sheet's front right and back left, then outwards through the
- * other halves.
+ * Returns the pages in the order in which one reads the folded booklet. First, from the outermost sheet
+ * inwards, each sheet's front right and back left. Then, outwards, the other halves.
  */
 function readFolded(order: readonly number[]): number[] {
   const inwards: number[] = [];

@@ -1,5 +1,5 @@
-// Tests when the clock is trusted enough to close a period, after the clock steps that dead batteries, people
-// and time servers cause.
+// Tests when the box trusts its clock enough to close an accounting period, after the clock has jumped
+// because of a dead battery, a person or a time server.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

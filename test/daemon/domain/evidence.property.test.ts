@@ -1,5 +1,5 @@
-// Tests that the charge never exceeds the printed sides, for every counting behaviour and every point at
-// which a job stops.
+// Tests that a user is never charged for more sides than were printed, however the printer counts pages and
+// wherever the job stops.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

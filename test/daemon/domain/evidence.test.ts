@@ -1,4 +1,5 @@
-// Table-driven tests of how evidence is judged. A missing count is not a count of zero.
+// Table-driven tests of how a printer's report on a job (the "evidence") is judged. A report without a page
+// count does not mean that zero pages were printed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

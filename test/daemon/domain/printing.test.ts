@@ -1,4 +1,4 @@
-// Tests which of a ticket's features a printer lacks, and their substitutes.
+// Tests which of a job's requested print options a printer lacks, and what is used instead.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../daemon/domain/defined.ts";

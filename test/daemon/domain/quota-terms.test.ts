@@ -1,4 +1,5 @@
-// Tests which quota terms apply immediately after a change that otherwise waits for the next period.
+// Tests changing a quota. A change normally waits for the next quota period; these tests check which parts of
+// it apply immediately.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { immediateTerms, type Quota } from "../../../daemon/domain/quota.ts";

@@ -62,7 +62,10 @@ function plan(
   return way;
 }
 
-/** Returns the copies built into the document, and the copies left to the printer or to repeated jobs. */
+/**
+ * Returns two numbers: the copies that the box builds into the document, and the copies made by the printer
+ * or by sending the job repeatedly.
+ */
 const copiesIn = ({ making, told }: PrintPlan): number[] => [making?.copies ?? 1, told.copies];
 
 test("the box makes the copies of a raster, unless the printer announces them for that format", () => {

@@ -27,8 +27,8 @@ const compare = (counted: CountedPages, rows: readonly JobRow[]) =>
 const pagesOf = (...given: Parameters<typeof compare>) => compare(...given).map(({ pages }) => pages);
 
 /**
- * Sample jobs: ten sides on five sheets; three two-sided copies of three pages; four A3; three A3, two-sided;
- * five single pages sent two-sided.
+ * Five sample jobs: (1) ten sides on five sheets; (2) three copies of a three-page document, two-sided; (3)
+ * four A3 pages; (4) three A3 pages, two-sided; (5) five single pages, sent as two-sided.
  */
 const jobs = [
   [10, { sheets: 5 }],

@@ -23,7 +23,8 @@ test("net and VAT are what was paid, the VAT is the nearest there is, and a mont
       const receipts = paid.map(([amount, permille]) => vatIn(money(amount), permille));
       for (const [i, { net, amount, permille }] of receipts.entries()) {
         assert.equal(net + amount, paid[i]?.[0]);
-        // Twice the rounding error, scaled by 1000 + rate. The error must be at most half a ten-thousandth.
+        // Computes the rounding error times 2 × (1000 + rate), which avoids fractions. The error must be at
+        // most half of the smallest money unit (0.0001).
         const beside =
           2n * (BigInt(amount) * BigInt(1000 + permille) - BigInt(net + amount) * BigInt(permille));
         assert.ok(beside <= BigInt(1000 + permille) && beside > -BigInt(1000 + permille));

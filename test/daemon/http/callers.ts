@@ -1,4 +1,5 @@
-// States who may call each route, independently of the routes' own entries.
+// The expected permissions for each route. They are written down separately from the route definitions, so
+// that tests can compare the two.
 import type { RouteName } from "../../../daemon/contract.ts";
 
 /**

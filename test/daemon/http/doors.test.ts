@@ -47,7 +47,7 @@ test("every route answers exactly those the matrix names", async () => {
     t: async () => it.web,
     s: async () => it.socket,
   };
-  // Ignore "end-run", which a directory import started by an allowed request sends later on its own.
+  // Ignore "end-run" commands. A directory import that an allowed request started sends one later, by itself.
   const proposed = (): number => it.box.proposals.filter(({ name }) => name !== "end-run").length;
   const opened = new Map<string, Endpoint>();
   for (const [route, allowed] of Object.entries(matrix)) {

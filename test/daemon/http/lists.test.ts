@@ -1,4 +1,5 @@
-// Tests that all lists paginate, sort and search alike, and refuse a cursor from another list.
+// Tests that all of the API's list endpoints paginate, sort and search alike, and that each refuses a cursor
+// issued by another.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, startFurnishedApi } from "./api-fixture.ts";

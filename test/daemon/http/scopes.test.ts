@@ -1,4 +1,5 @@
-// Tests that, for an operator with a scope, users, jobs and money outside it appear not to exist.
+// Tests operators who are limited to a scope, such as one site. To them, the users, jobs and money outside
+// that scope appear not to exist.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";

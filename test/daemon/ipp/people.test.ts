@@ -1,4 +1,5 @@
-// Tests identifying a job's sender, who may see and change the job, and the state reported while it is held.
+// Tests how the sender of an IPP job is identified, who may see and change the job, and which job state is
+// reported while the job is held.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {

@@ -49,7 +49,10 @@ async function startServer(context: { after(end: () => Promise<void>): void }) {
   };
 }
 
-/** `peers` is the best score of any other server (test/bench/ipptool.ts). */
+/**
+ * `peers` is the highest number of the suite's tests that any other IPP server passes
+ * (test/bench/ipptool.ts).
+ */
 for (const { suite, version, peers } of [
   { suite: "ipp-1.1", version: "1.1", peers: 40 },
   { suite: "ipp-2.0", version: "2.0", peers: 43 },

@@ -1,5 +1,5 @@
-// Tests clients without IPP over real connections: CUPS's LPD client, BSD's file order, Windows without a
-// length, and a raw port.
+// Tests print clients that do not use IPP, over real connections: CUPS's LPD client, an LPD client that sends
+// its files in BSD's order, a Windows LPD client that gives no file length, and a client of a raw TCP port.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";

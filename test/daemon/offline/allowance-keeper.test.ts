@@ -1,5 +1,5 @@
-// Tests that an allowance is granted to the box where a user is, returned when they leave, and fetched by the
-// next box that they use.
+// Tests allowances: credit lent to a box so that it can still charge a user while cut off. The box where the
+// user is gets one, returns it when the user leaves, and the next box that the user visits fetches it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../daemon/domain/money.ts";

@@ -1,4 +1,5 @@
-// An in-memory executor for tests of `daemon/offline/`, with each box's replica of its keys.
+// An in-memory command executor for tests of `daemon/offline/`. Each test box has its own replica of the
+// executor's key-value state.
 import { createExecutor, type RevisionChanges } from "../../../cluster/index.ts";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
 import { type BoxId, type CommandId, userAccount } from "../../../daemon/domain/ids.ts";
@@ -130,7 +131,10 @@ export class Cluster {
     return { keys: new Map(this.durable.keys), revision: this.durable.revision };
   }
 
-  /** Restores saved keys as a new incarnation of the state. */
+  /**
+   * Restores the store's keys and values from a saved copy, as restoring a backup does. The state gets a new
+   * incarnation id.
+   */
   restore({ keys: saved, revision }: DurableKeys): void {
     const meta = JSON.parse(saved.get(keys.meta)?.value as string) as { incarnation: string };
     this.durable = { keys: new Map(saved), revision: revision + 1 };
@@ -143,7 +147,10 @@ export class Cluster {
   }
 }
 
-/** A box's replica of the keys. While `holds` is true, changes are queued instead of applied. */
+/**
+ * A box's replica of the store's keys and values. While `holds` is true, changes are queued instead of
+ * applied.
+ */
 export class TestCopy implements Copy {
   readonly own: DurableKeys;
   holds = false;

@@ -1,5 +1,6 @@
-// Tests thirty users printing at once on a department quota of a hundred pages. It is never exceeded, at one
-// box, at three or with links cut, and is used up exactly once the links are back and all have retried.
+// Tests thirty users printing at once against a department quota of a hundred pages. The quota is never
+// exceeded, whether they print at one box, at three, or at boxes that are cut off. Once all boxes are
+// reconnected and all users have retried, exactly a hundred pages have been printed.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { JobId, UserId } from "../../../daemon/domain/ids.ts";

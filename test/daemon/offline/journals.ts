@@ -1,4 +1,4 @@
-// Journals for tests, stored in a real directory, whose facts are plain numbers.
+// Helpers that create test journals in a real directory. Each journal entry holds a plain number.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ export const newDirectory = (t: TestContext): string => {
   return directory;
 };
 
-/** Journal state that sums the facts of all entries. */
+/** A journal's state for tests: the sum of the numbers in all its entries. */
 export class Total {
   total: number;
   constructor(saved: unknown = 0) {

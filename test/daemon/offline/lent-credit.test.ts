@@ -1,5 +1,5 @@
-// Tests transfers and pay-outs of credit that boxes hold as allowances: linked boxes return it, and a cut-off
-// box keeps it.
+// Tests transferring or paying out a user's credit while part of it is lent to boxes for offline use.
+// Connected boxes return their part; a cut-off box keeps its part.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../daemon/domain/ids.ts";

@@ -39,8 +39,9 @@ export { amelie, asAmelie, operator } from "../state/school.ts";
 export { Cluster, creditAccount } from "./cluster.ts";
 
 /**
- * State of a box's link. cut: commands fail as unavailable. mute: they are executed but fail as ambiguous.
- * lost: they are not executed and fail as ambiguous. deaf: they are executed and never answered.
+ * State of a box's connection to the command executor. With "cut", commands fail as unavailable. With "mute",
+ * they are executed but fail with an unknown outcome. With "lost", they are not executed and fail with an
+ * unknown outcome. With "deaf", they are executed and never answered.
  */
 type Link = "up" | "cut" | "mute" | "lost" | "deaf";
 
@@ -221,7 +222,10 @@ export class OfflineBox {
     return found && (JSON.parse(found.value) as Allowance);
   }
 
-  /** Simulates Amélie at this box's terminal, and waits until the box has requested an allowance for her. */
+  /**
+   * Simulates Amélie being at this box's terminal, and waits until the box has asked to borrow some of her
+   * credit for offline use (an allowance).
+   */
   async showPresence(): Promise<void> {
     const asks = (): number =>
       this.cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;

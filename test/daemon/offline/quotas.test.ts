@@ -1,5 +1,5 @@
-// Tests quotas with cut-off boxes: each spends the pages lent to it, the others spend the rest, and the total
-// never exceeds the quota.
+// Tests page quotas while boxes are cut off. A cut-off box spends only the pages that were lent to it, the
+// connected boxes spend the rest, and the total never exceeds the quota.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type JobId, refundCommandId, type UserId } from "../../../daemon/domain/ids.ts";
@@ -39,8 +39,8 @@ function quotaAccountOf(cluster: Cluster): QuotaAccount | undefined {
 }
 
 /**
- * Waits in real time for a response between linked boxes, however slow the disk is. Then advances the clock,
- * in case a cut-off box must time out.
+ * Waits for a response. First waits in real time, so that connected boxes can answer however slow the disk
+ * is. Then advances the manual clock, so that a cut-off box's request can time out.
  */
 async function waitForAnswer<T>(place: OfflineBox, answer: Promise<T>): Promise<T> {
   let isThere = false;

@@ -1,5 +1,5 @@
-// Tests a till whose box is cut off: receipt numbers continue without a gap, and are booked as they were
-// issued.
+// Tests a till whose box is cut off from the cluster. Receipt numbers continue without a gap, and the
+// receipts are later booked exactly as they were issued.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
@@ -97,7 +97,10 @@ const receiptsOf = (cluster: Cluster): string[] =>
 const differencesOf = (cluster: Cluster): number[] =>
   linesOf(cluster).flatMap(({ act, forms }) => (act === "difference" ? (forms?.cash ?? 0) / euro : []));
 
-/** Returns the drawer's cash according to the state, and according to the sum of the till's lines. */
+/**
+ * Returns the cash in the till's drawer twice: as stored in the state, and as the sum of the till's recorded
+ * transactions.
+ */
 function cashOf(cluster: Cluster): number[] {
   const { held } = JSON.parse(cluster.durable.keys.get(keys.tillState(till))?.value ?? "") as TillState;
   return [held.cash / euro, linesOf(cluster).reduce((sum, { forms }) => sum + (forms?.cash ?? 0), 0) / euro];
@@ -171,7 +174,8 @@ for (const isUsedMeanwhile of [true, false])
     await cluster.must(payment(3));
     await place.heal();
     assert.deepEqual(receiptsOf(cluster).sort(), ["desk-1", "desk-2", "desk-B2"]);
-    // The second cashier's count lacked the 11.00 that the first had taken in; that difference is reversed.
+    // The second cashier found 11.00 less in the drawer than expected, because the first cashier's session at
+    // the cut-off box was not booked yet. Once that session is booked, the difference is reversed.
     assert.deepEqual(differencesOf(cluster), isUsedMeanwhile ? [-11, -1, 11] : [-1]);
     assert.deepEqual(cashOf(cluster), [7, 7]);
     await cluster.must(count(7, 7));

@@ -38,8 +38,8 @@ export const unreadable: Refusal = { refused: "document-unreadable" };
 export const printerOffFault = new Fault("printer-failed", "no answer", { retry: "later" });
 
 /**
- * Creates the fixture. `deliveries` and `inspections` are the results of successive deliveries and
- * inspections; the last delivery result repeats.
+ * Creates the fixture. `deliveries` lists the results of successive attempts to send a job to the printer;
+ * its last result repeats. `inspections` lists the results of successive document inspections.
  */
 export function createArrivalsFixture(
   mode: "direct" | "tracked" | "pull",
@@ -119,7 +119,7 @@ export function createArrivalsFixture(
     heldByClient: false,
     document: { format: "application/pdf", bytes: 1, hash: "00" },
   };
-  /** Advances the clock by `ms`, running a round every five seconds. */
+  /** Advances the clock by `ms`, and processes the waiting jobs once every five seconds. */
   const runFor = async (arrivals: Arrivals, ms: number): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 5 * second) {
       clock.advance(5 * second);

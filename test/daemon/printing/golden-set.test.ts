@@ -1,5 +1,6 @@
-// Golden tests from file to quote, through the same code as a terminal: each document's sides, colour, sizes
-// and sheets for each set of options. The expected values were worked out independently of the code.
+// Golden tests from a document file to its price quote, using the same code as a terminal. For each document
+// and set of print options, they check the sides, colour, sizes and sheets. The expected values were worked
+// out independently of the code.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { asBooklet, packFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";

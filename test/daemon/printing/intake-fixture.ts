@@ -1,5 +1,5 @@
-// Shared helpers of the intake tests: an intake over a real spool with a manual clock, and simulated slow
-// clients.
+// Shared helpers for the tests of the intake, which receives jobs from clients. They provide an intake with a
+// real spool and a manual clock, and simulated slow clients.
 import { readdir } from "node:fs/promises";
 import type { TestContext } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";

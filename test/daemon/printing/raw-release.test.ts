@@ -1,4 +1,5 @@
-// Tests a release from card to ledger at a printer on a raw TCP port: the charge follows the printer's count.
+// Tests a whole release, from the card tap to the ledger, at a printer on a raw TCP port. The user is charged
+// for the pages that the printer counted.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";

@@ -92,8 +92,8 @@ const nothingSent: Evidence = { source: "quote", final: "aborted", sent: false }
 const printerOffFault = new Fault("printer-failed", "no answer", { retry: "later" });
 
 /**
- * Sets up a spool that signals when it starts clearing a delivery record and finishes only when the test
- * allows. The next delivery waits in the printer's queue.
+ * Sets up a spool that pauses while it removes the record of a finished delivery: it signals when it starts,
+ * and finishes only when the test allows. Meanwhile the next job waits in the printer's queue.
  */
 function setUpPausedCleanup(
   accounting: Accounting,

@@ -1,5 +1,5 @@
-// Tests the wait before each request: it lasts until the box has caught up, and a part that is stuck delays
-// only the first requests.
+// Tests that each request waits until the box has caught up with recent changes. If a component of the box is
+// stuck, only the first requests are delayed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createCatchUp, maxCatchUpMs } from "../../../daemon/runtime/catch-up.ts";

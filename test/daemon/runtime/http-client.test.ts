@@ -82,7 +82,8 @@ test("a real proxy tunnels TLS, forwards plain HTTP, and its refusal is named", 
 }, async (t) => {
   const { port, authority } = await listenWithTls(t, "api.example");
   const plainPort = await listen(t, createServer(echoHost));
-  // Chain to a proxy that maps every name to loopback, because tinyproxy could not resolve the test names.
+  // Forward to a second proxy that maps every host name to loopback, because tinyproxy cannot resolve the
+  // test names.
   const internet = await startProxy();
   t.after(() => internet.close());
   const upstreams = [

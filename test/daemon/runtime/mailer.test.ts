@@ -155,8 +155,8 @@ test("one mail server after the other is tried, each with its own TLS and accoun
   const counts = (): number[] => [first, second, third].map(({ mails }) => mails.length);
   await sent();
   assert.deepEqual(counts(), [1, 0, 0]);
-  // The first server accepts the mail but its reply is lost. The second must get the identical mail, so that
-  // mail clients show it once.
+  // The first mail server accepts the mail, but its reply is lost. The second server must then get an
+  // identical mail, so that mail clients show only one.
   first.dropsAnswers = true;
   await sent();
   assert.deepEqual(counts(), [2, 1, 0]);

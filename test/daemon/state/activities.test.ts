@@ -1,5 +1,5 @@
-// Tests searching activities, among a user's own few or a site's five thousand: the last used comes first,
-// and only permitted ones can be charged.
+// Tests searching the activities that prints can be charged to, among a user's own few or a site's five
+// thousand. The most recently used comes first, and a user can charge only permitted activities.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";

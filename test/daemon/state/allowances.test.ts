@@ -1,5 +1,5 @@
-// Tests that allowances are granted to the box where a user is, recalled, and freed when their box is
-// removed.
+// Tests allowances: credit lent to a box so that it can still charge a user while cut off. An allowance is
+// granted to the box where the user is, can be recalled, and is freed when that box is removed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -223,7 +223,7 @@ test("in its next life a box begins at nothing: what an earlier one left is the 
   assert.equal(grant(world), 10_000);
   assert.deepEqual([allowance(world)?.epoch, account(world).allowances], [2, 10_000]);
   const chain = new JournalBuilder(world, otherBox);
-  chain.giveBack(10_000); // an entry of the first epoch
+  chain.giveBack(10_000); // a journal entry written in the first epoch
   chain.epoch = 2;
   chain.giveBack(4_000);
   chain.drain();

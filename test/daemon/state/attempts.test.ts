@@ -1,4 +1,4 @@
-// Tests that each refusal and each stop writes one row, with the missing amount.
+// Tests that each refused or stopped print writes one ledger row, which includes how much credit was missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { AttemptRow } from "../../../daemon/domain/ledger.ts";

@@ -1,4 +1,5 @@
-// States what an observer needs for each command, independently of the commands' own entries.
+// The authority that an observer box needs to send each command. It is written down separately from the
+// command definitions, so that tests can compare the two.
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import type {
   BoxId,
@@ -43,7 +44,7 @@ const paid = { user: amelie, amount: money(10_000) };
 
 type AllowedBy = "the box" | "the person" | "an administrator" | "nobody there";
 
-/** A sample of every command, with the proof that an observer needs for it. */
+/** A sample of every command, with the authority that an observer box needs in order to send it. */
 export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCommands[N]["input"]] } = {
   "init-box": ["nobody there", { box: otherBox, boxName: "b", incarnation: "i", currency: "EUR" }],
   "add-join-token": ["nobody there", { hash: "h" }],

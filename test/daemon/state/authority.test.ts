@@ -1,5 +1,5 @@
-// Tests what an observer, which might be stolen, may command: on its own, only with a user's browser session,
-// or never.
+// Tests which commands an observer box may send, given that it might be stolen. Each command is allowed on
+// the box's own authority, only with a user's browser session, or never.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type BoxId, type CommandId, type UserId, userAccount } from "../../../daemon/domain/ids.ts";

@@ -84,7 +84,7 @@ test("who takes another's place removes it in the same moment, and what it then 
   world.must({ name: "add-join-token", by, hash: "r", replaces: box });
   world.must(joinCommand({ hash: "r", box: "box-3" as BoxId, boxName: "hall" }));
   assert.match(JSON.stringify(world.get("/q/box/box-1")), /"removed"/);
-  // The world sends its commands as box-1, which was removed.
+  // The test fixture sends its commands as box-1, which has been removed from the cluster.
   assert.deepEqual(world.execute({ name: "add-join-token", by, hash: "more" }), { refused: "box-removed" });
   assert.deepEqual(world.execute({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
 });

@@ -1,5 +1,5 @@
-// Tests that rows name only an activity that was checked, and that a release needs a new confirmation if a
-// rule changed what was shown.
+// Tests that a ledger row names an activity only if the sender may use that activity or a print rule chose
+// it. Also tests that the user must confirm a release again if a print rule has changed what they were shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";

@@ -1,5 +1,5 @@
-// Tests sign-in codes, whose minimum length grows with the number of users: new ones need spare digits, and
-// ones that became too short are reported.
+// Tests sign-in codes, whose minimum length grows with the number of users. A new code must be longer than
+// that minimum, and existing codes that have become too short are reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";

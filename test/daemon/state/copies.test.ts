@@ -1,5 +1,5 @@
-// Tests booking copier counts: they are charged like prints, only once, never beyond the credit limit, and to
-// nobody if the user is unknown.
+// Tests charging for the pages that a copier counted. They are charged like prints, only once, and never
+// beyond the credit limit. If the user is unknown, nobody is charged.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CopierReview, CopierService } from "../../../daemon/domain/copier.ts";

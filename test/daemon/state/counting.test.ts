@@ -1,4 +1,5 @@
-// Tests a printer's learned counting behaviour: which jobs it flags for review, and when it is discarded.
+// Tests what the box has learned about how a printer counts pages: which jobs this causes to be flagged for
+// review, and when the box discards what it learned.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// Tests booking a reconnected box's journal: every entry once, in order and as the box decided it, without
-// refusals.
+// Tests booking the journal that a box wrote while it was cut off. Every journal entry is booked once, in
+// order, and with the outcome that the box decided. None is refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
@@ -38,8 +38,8 @@ const allowance = (world: World): Allowance =>
   world.get(keys.allowance(cutOffBox, creditAccount)) as Allowance;
 
 /**
- * Sets up Amélie with five euros, and a box about to be cut off with an allowance of `amount` and a job of
- * three pages.
+ * Sets up Amélie with five euros, and a box that is about to be cut off. The box has a three-page job, and
+ * has borrowed `amount` of her credit for offline use.
  */
 function setUpCutOffBox(amount = 10_000): { world: World; chain: JournalBuilder } {
   const world = createSchool();

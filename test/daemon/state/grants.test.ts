@@ -1,5 +1,5 @@
-// Tests granted credit: it is spent before own money, expires on its date, is refunded to its source, and is
-// renewed each period.
+// Tests credit that is granted to a user. It is spent before the user's own money, expires on its date, and
+// is renewed each period. A refund goes back to the kind of credit that paid for the print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ownMoney } from "../../../daemon/domain/account.ts";
@@ -76,7 +76,10 @@ const refund = (world: World, reservation: ReservationId, amount: number): void 
     reason: "streaks",
   });
 
-/** Asserts that the user's legs add up to the balance, and the rows' grants to the granted credit. */
+/**
+ * Asserts that the user's amounts in the ledger rows add up to the user's balance, and that the granted
+ * amounts in those rows add up to the user's granted credit.
+ */
 function checkBooks(world: World): void {
   assert.deepEqual(world.breaches(), []);
   const legs = world.rows

@@ -1,5 +1,5 @@
-// Tests the report facts in a job's row: they reflect the time when the job ended, and exist only from
-// feature level 2 on.
+// Tests the details for reports that a job's ledger row carries. They reflect the moment when the job ended,
+// and are written only from feature level 2 on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DocumentFacts } from "../../../daemon/domain/document.ts";

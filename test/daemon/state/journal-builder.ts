@@ -48,7 +48,8 @@ export class JournalBuilder {
   }
 
   /**
-   * Builds the box's reservation for a job, priced from the current state and taken from the box's allowance.
+   * Builds the credit reservation that the cut-off box makes for a job. The price comes from the current
+   * state, and the money from the credit lent to the box (its allowance).
    */
   reserve(job: string, more: { readonly allowance?: boolean; readonly owed?: Money } = {}): Reservation {
     const command = {
@@ -62,7 +63,8 @@ export class JournalBuilder {
     const account = keys.account(userAccount(amelie));
     const view = new View((key) => {
       const found = this.#world.records.get(key) ?? { value: undefined, revision: 0 };
-      // Treat the account as unlimited: the cut-off box knows only its own allowance, which is enough here.
+      // Treat the user's account as unlimited. A cut-off box knows only the credit lent to it, and in these
+      // tests that credit always suffices.
       return key === account && found.value ? { ...found, value: { ...found.value, limited: false } } : found;
     }, stamp);
     const decided = decide(command, view, stamp);

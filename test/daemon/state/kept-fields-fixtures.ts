@@ -51,7 +51,10 @@ export const runNow = (world: World): number =>
   (world.get(keys.run(directory)) as SourceRun | undefined)?.run ?? 0;
 export const counts = { read: 1, added: 1, changed: 0, left: 1, refused: 0 };
 
-/** Returns the id of the last record under a prefix. Records keyed by a secret are created only once. */
+/**
+ * Returns the id of the last record under a store key prefix. Records whose store key is a secret are created
+ * only once.
+ */
 export const last = (world: World, prefix: string): string =>
   [...world.records.keys()].findLast((key) => key.startsWith(prefix))?.slice(prefix.length) ?? "";
 export const open = (world: World): ReservationId =>

@@ -1,5 +1,5 @@
-// Tests that unknown fields written by a newer box survive every command that this version applies to their
-// record.
+// Tests that fields added to a stored record by a newer version of Quoin survive every command that this
+// version applies to the record.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
-// Tests messages to users: written together with their event, according to the preferences, limited in
-// number, and deleted once confirmed.
+// Tests messages to users. A message is stored together with the event that it reports, follows the user's
+// preferences, and is deleted once confirmed. The number of messages is limited.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { storeLimits } from "../../../cluster/store.ts";
@@ -201,7 +201,8 @@ test("mails that no box can send yet fit into their record, whatever the documen
     });
   const orders = (world.get(keys.mailOrders) ?? []) as readonly MailOrder[];
   const titles = orders.map((order) => ("message" in order ? (order.message.title ?? "") : ""));
-  // An encrypted title takes four characters per three bytes, plus 44 for its overhead and field.
+  // An encrypted title takes four characters for every three bytes, plus 44 characters for the encryption
+  // overhead and the field that holds it.
   const sealed = titles.reduce(
     (sum, title) => sum - title.length + 44 + (4 * Buffer.byteLength(title)) / 3,
     JSON.stringify(orders).length,

@@ -77,8 +77,8 @@ export interface SettledPrint {
 }
 
 /**
- * Predicts the settlement. The printer's count is trusted, but a count of 0 only if the job was aborted or
- * canceled. A completed job without a count is charged in full.
+ * Predicts what a print is finally charged. The printer's page count is trusted, except that a count of 0 is
+ * trusted only if the job was aborted or canceled. A completed job without a count is charged in full.
  */
 export function settle(release: Release, { sent, impressions: count, final }: Evidence): SettledPrint {
   const { paper, sides, wish: options, list, price } = release;

@@ -27,7 +27,10 @@ import { box, type World } from "./world.ts";
 
 type MoneyAct = Command<"top-up"> | Command<"adjust">;
 
-/** No A3, because how a printer counts it is a question of evidence, not of price (evidence.ts). */
+/**
+ * Generates no A3 pages. How a printer counts them is a matter of interpreting its page count (evidence.ts),
+ * not of pricing.
+ */
 const page: fc.Arbitrary<Page> = fc.record({
   color: fc.boolean(),
   size: fc.constantFrom("a4", "other", "a5"),
@@ -104,7 +107,10 @@ class Scenario {
     this.#moves.push({ command, person, answer });
   }
 
-  /** Repeats an earlier movement. A refused command left no record, so it is decided again. */
+  /**
+   * Sends an earlier top-up or adjustment again. If it was refused the first time, it left no record, and so
+   * is decided afresh.
+   */
   moveAgain(which: number, otherwise: boolean): void {
     const move = pick(this.#moves, which);
     if (!move) return;
@@ -173,7 +179,7 @@ class Scenario {
     this.#releases.push({ id: answer.id, release });
   }
 
-  /** Releases with exactly enough credit, or one ten-thousandth too little. */
+  /** Releases a job when the user has exactly enough credit, or 0.0001 too little. */
   releaseToThePenny(which: number, options: SampleOrder, missing: number): void {
     const paper = pick(this.#papers, which)?.paper;
     if (!paper) return;

@@ -182,8 +182,8 @@ test("a scope that is emptied is everywhere", () => {
 test("a person whose login is a program's name has no role of theirs", () => {
   const world = createSchool();
   addStaff(world, "api", ["cashier"]);
-  // The API token's commands use the name "api". A user of that name is stopped by the listener instead
-  // (`hasPermission`).
+  // Commands sent with the API token use the operator name "api". A user whose login is "api" is therefore
+  // stopped not here but by the HTTP listener (`hasPermission`).
   assert.equal(refusal(world, topUp("api")), "done");
 });
 

@@ -1,5 +1,5 @@
-// Tests print room orders: the quote is reserved on acceptance, and charged once, never more, when the order
-// is printed.
+// Tests print room orders. The quoted price is reserved when the order is accepted. When the order is
+// printed, the user is charged once, and never more than the quote.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, OrderId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";

@@ -1,5 +1,6 @@
-// Tests driver files on tied, raw and other queues: when the original is passed through, its price, what a
-// conversion loses, and overruns.
+// Tests files that a printer driver has already prepared, sent to a queue tied to that driver, to a raw queue
+// and to other queues. Covers when the file is passed through unchanged, its price, which options a
+// conversion loses, and files that print more pages than were counted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -116,8 +117,8 @@ function reserve(
 }
 
 /**
- * Returns how the job would print (its plan as an original, or the options lost in conversion), and its
- * price.
+ * Returns the job's price and how it would print: the print plan if the original file is passed through, or
+ * else the options that its conversion would lose.
  */
 function wayOf(world: World, job: Job, release?: Release): unknown {
   const reserved = reserve(world, job, release);

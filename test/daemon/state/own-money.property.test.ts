@@ -1,5 +1,5 @@
-// Property test with random actions on a few users' money. By the test's own sums, no user gets out more than
-// was paid in for them, and no grant pays off a debt.
+// Property test with random actions on a few users' money. It keeps its own totals to check that no user gets
+// out more than was paid in for them, and that granted credit never pays off a debt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addDays, dateAt } from "../../../daemon/domain/calendar.ts";

@@ -1,5 +1,5 @@
-// Tests that every kind of charge can be refunded by amount or by pages, and that quotas, rows and reports
-// agree afterwards.
+// Tests that every kind of charge can be refunded by amount or by pages, and that quotas, ledger rows and
+// reports agree afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BooksFile } from "../../../daemon/books/books.ts";
@@ -45,8 +45,8 @@ function withQuotas(): World {
 }
 
 /**
- * Returns the usage of Amélie's page and colour quotas, the physics department's money quota, and P-1's sheet
- * quota.
+ * Returns the usage of four quotas: Amélie's page quota, her colour quota, the physics department's money
+ * quota, and the sheet quota of the activity P-1.
  */
 const quotaUsage = (world: World): number[] =>
   [person, physics, project].flatMap((owner) =>

@@ -1,5 +1,5 @@
-// Tests the decisions on payments: online payments are credited once and can be reversed into a debt; also
-// refund requests, pay-outs and transfers.
+// Tests the commands for payments. An online payment is credited once, and reversing it can leave a debt.
+// Also covers refund requests, pay-outs and transfers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Account } from "../../../daemon/domain/account.ts";

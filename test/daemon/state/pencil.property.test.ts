@@ -1,5 +1,5 @@
-// Property test that compares prices, the three quotas and both kinds of credit with an independent model
-// written from the manual.
+// Property test that compares the product with an independent model written from the manual. It compares
+// prices, the quotas of user, department and activity, and both own and granted credit.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -156,7 +156,8 @@ class SchoolOffice {
   }
 
   /**
-   * Prints a document. `printedPages` is where the printer stops, which is defined only for a single copy.
+   * Prints a document. The printer stops after `printedPages` pages; stopping early is supported only for a
+   * single copy.
    */
   print(document: readonly PageKind[], options: PrintOptions, printedPages: number): void {
     const { world, notebook } = this;

@@ -298,7 +298,9 @@ export class Bursary {
     return this.world.execute({ name: "close-user", by, user, jobs: [], reason });
   }
 
-  /** Sets an allowance aside for the box and returns its amount. */
+  /**
+   * Lends part of the user's credit to the box for offline use (an allowance), and returns the amount lent.
+   */
   lend(user: UserId): number {
     return this.world.must({
       name: "grant-allowance",
@@ -309,7 +311,7 @@ export class Bursary {
     }).granted;
   }
 
-  /** Books one fact of the box's journal. */
+  /** Books one event from the journal that the box wrote while it was cut off. */
   drain(fact: JournalFact): void {
     this.journal.drain([this.journal.write(fact)]);
   }

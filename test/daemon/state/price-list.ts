@@ -17,7 +17,7 @@ export interface SampleOrder {
 }
 
 export interface Side extends Page {
-  /** Position among a copy's sides. */
+  /** Position of this printed side within one copy of the document. */
   readonly place: number;
 }
 
@@ -43,8 +43,8 @@ export function costOf(sides: readonly Side[], list: PriceList): number {
 }
 
 /**
- * Prices a partial print of `count` sides: the first sides for a single copy, and the cheapest for several
- * copies, whose order is unknown.
+ * Prices a print that stopped after `count` sides. With a single copy, the first sides are charged. With
+ * several copies the printing order is unknown, so the cheapest sides are charged.
  */
 export function costOfPartialPrint(
   sides: readonly Side[],

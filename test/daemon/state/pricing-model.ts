@@ -180,7 +180,10 @@ export class AccountModel {
     return { own: rest, free: taken, counted };
   }
 
-  /** Returns each amount to its source and removes the print from the quotas. */
+  /**
+   * Refunds a print: returns each amount to the credit that it was taken from (own or granted), and stops
+   * counting the print against the quotas.
+   */
   refund(paid: PaidPrint): void {
     paid.refunded = true;
     this.own += paid.own;

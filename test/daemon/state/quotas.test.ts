@@ -1,5 +1,5 @@
-// Tests quotas: three are debited atomically, restart each month, can be changed and reset, and are named in
-// the refusal when exhausted.
+// Tests quotas. The quotas of user, department and activity are debited atomically. They restart each month
+// and can be changed or reset. When one is used up, the refusal names it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type JobId, type ReservationId, refundCommandId, type UserId } from "../../../daemon/domain/ids.ts";

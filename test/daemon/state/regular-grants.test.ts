@@ -1,5 +1,5 @@
-// Tests that a recurring grant follows the user, and that changing the group or plan never grants the same
-// days twice.
+// Tests that a recurring grant of credit follows its user. Changing the user's group or the grant's schedule
+// must never grant credit twice for the same days.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Span, spans } from "../../../daemon/domain/calendar.ts";

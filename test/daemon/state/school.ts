@@ -130,7 +130,7 @@ export const printedEvidence = (
   ...defined({ impressions }),
 });
 
-/** Has the world's box accept the job. */
+/** Makes the box of the test state (`world`) accept the job. */
 export const acceptTestJob = (world: World, job = jobOf("j1", buildDocumentFacts(3))): World => {
   world.must({ name: "accept-job", by: byBox, job });
   return world;

@@ -1,5 +1,5 @@
-// Tests a job with a second copy of its document at another box: its record, and the charges if both boxes
-// print it (`test/models/hand-over.ts`).
+// Tests a job whose document has a backup copy at another box. Checks the job's record, and the charges if
+// both boxes print the job (`test/models/hand-over.ts`).
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Account } from "../../../daemon/domain/account.ts";
@@ -29,7 +29,10 @@ const balance = (world: World): number => (world.get(keys.account(userAccount(am
 const charges = (world: World): number =>
   world.rows.filter((row) => isMoneyRow(row) && row.kind === "charge").length;
 
-/** Sets up a job of three pages at a box that will be cut off, with its copy at the other box. */
+/**
+ * Sets up a three-page job at a box that will be cut off. The other box holds a backup copy of the job's
+ * document.
+ */
 function setUpCopiedJob(mode: "pull" | "direct" = "pull"): { world: World; chain: JournalBuilder } {
   const world = createSchool(undefined, mode);
   world.must({

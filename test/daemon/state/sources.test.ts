@@ -1,5 +1,5 @@
-// Tests users from directories: they are recognised again, kept apart from namesakes, and keep their money
-// when they leave.
+// Tests users imported from directories. They are recognised at the next import, are kept apart from other
+// users with the same name, and keep their money when they leave.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Account } from "../../../daemon/domain/account.ts";

@@ -1,5 +1,6 @@
-// Tests boxes of two versions in one cluster: new features wait for the last box, older code then stops
-// deciding, and a switched-off box can be skipped.
+// Tests a cluster whose boxes run two software versions. New features wait until the last box is upgraded.
+// After that, a box with older software no longer executes commands. A switched-off box can be left out of
+// the wait.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boxOutOfUseMs, getUpgradeStatus } from "../../../daemon/domain/box.ts";
@@ -53,7 +54,7 @@ test("the level rises with the last box, and never falls", () => {
     assert.deepEqual(raise(world), { level: first });
   }
   assert.deepEqual(lateIn(world), [attic]);
-  // A box that was downgraded blocks the new level again.
+  // A box that was downgraded blocks the new feature level again.
   reportStart(world, library, first);
   reportStart(world, attic, next);
   assert.deepEqual([raise(world), lateIn(world)], [{ level: first }, [library]]);
@@ -122,7 +123,8 @@ test("after 30 days of silence an upgrade goes on without a box; back, it is wai
   world.from = box;
   assert.deepEqual([passOver(), lateIn(world)], [{ done: true }, []]);
 
-  // The box returns before the level was raised, so the others wait for it.
+  // The box comes back before the cluster's feature level was raised, so the other boxes wait for its
+  // upgrade.
   reportStart(world, attic, first);
   assert.deepEqual([raise(world), lateIn(world)], [{ level: first }, [attic]]);
 

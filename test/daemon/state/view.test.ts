@@ -1,4 +1,4 @@
-// Tests the order of the rows that the nested parts of one command write.
+// Tests the order of the ledger rows that one command writes when it consists of nested sub-commands.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OutboxRow } from "../../../daemon/state/keys.ts";

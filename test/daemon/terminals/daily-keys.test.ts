@@ -1,5 +1,5 @@
-// Tests users' habitual key sequences on every screen of a terminal: they must print what they usually print,
-// or nothing.
+// Tests the key sequences that users type out of habit, on every screen of a terminal. A sequence must print
+// either what it usually prints, or nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
@@ -87,7 +87,7 @@ class Visitor extends TerminalSimulation {
     return this;
   }
 
-  /** The printer accepts the pending release, or refuses it with `problem`. */
+  /** Ends the pending release: the printer accepts the job, or refuses it with `problem`. */
   ends(problem?: ReturnType<typeof refuse>): this {
     const release = this.open.findLast(({ name }) => name === "release");
     assert.ok(release?.name === "release");

@@ -1,5 +1,5 @@
-// Tests an unattended terminal whose printer has stopped: the owner may have left, so the next key may come
-// from another user.
+// Tests an unattended terminal whose printer has stopped. The job's owner may have left, so the next key
+// press may come from another user.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";

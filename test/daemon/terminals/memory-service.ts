@@ -69,7 +69,7 @@ export class MemoryService implements TerminalService {
   readonly #cards = new Map<string, UserId>();
   readonly #codes = new Map<string, UserId>();
   readonly #locked = new Map<JobId, NewJob>();
-  /** Jobs whose PIN was entered, each with a check that the unlock is still valid. */
+  /** Jobs whose PIN was entered. Each has a function that says whether the job is still unlocked. */
   readonly #open = new Map<JobId, () => boolean>();
   readonly #only = new Map<JobId, readonly string[]>();
   readonly #followers = new Map<() => void, UserId>();

@@ -1,5 +1,5 @@
-// Tests messages that a terminal shows before the job list: reading, confirming (also for the portal) and
-// postponing them.
+// Tests the messages that a terminal shows a user before their list of jobs: reading, postponing and
+// confirming them. Confirming a message at the terminal also confirms it in the portal.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";

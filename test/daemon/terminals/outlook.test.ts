@@ -1,5 +1,5 @@
-// Tests a terminal's warnings before a user confirms (stopped printer, missing features, alternatives),
-// prints of a user who has left, and typing a login.
+// Tests three things at a terminal: the warnings before a user confirms a print (stopped printer, missing
+// features, other printers), the prints of a user who has walked away, and typing a login.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";

@@ -1,5 +1,5 @@
-// Property test of a terminal: its invariants hold for any keys and cards, and for late, bad or missing
-// answers. A failure prints the seed.
+// Property test of a terminal. Its invariants must hold for any key presses and cards, and when the box
+// answers late, wrongly or not at all. A failure prints the seed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -100,8 +100,8 @@ const act: fc.Arbitrary<Act> = fc.oneof(
 );
 
 /**
- * The longest time until a terminal is idle again: a stopped printer or an unanswered request, followed by
- * the message about it.
+ * The longest time until a terminal is idle again: the wait for a stopped printer or for an unanswered
+ * request, plus the time for which the resulting message is shown.
  */
 const longestMs = Math.max(stopGiveUpMs, requestTimeoutMs + inactivityMs + countdownMs) + messageMs;
 

@@ -56,8 +56,8 @@ const lockJob = (job: Job): Job => ({
 });
 
 /**
- * Returns a user's jobs: more than fit on one screen, including one with an unproven sender, a locked one,
- * and another user's job, as a faulty service might return.
+ * Returns more jobs for a user than fit on one screen. They include a job whose sender is not authenticated,
+ * a locked job, and a job of another user, which a faulty service might return.
  */
 export const jobsOf = (owner: string): Job[] => [
   ...Array.from({ length: 10 }, (_, index) => buildJob(owner, index, index === 3 ? "named" : "proven")),

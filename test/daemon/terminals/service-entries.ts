@@ -34,7 +34,7 @@ export interface NewJob {
   readonly pages: string;
   readonly strength?: IdentityStrength;
   readonly ticket?: Partial<Ticket>;
-  /** The only printers that accept the job; a refusal names the first. */
+  /** The only printers that accept the job. A refusal at any other printer names the first of these. */
   readonly only?: readonly string[];
   readonly sentTwice?: true;
   /** Password of the document; `pages` describes it once it is unlocked. */

@@ -79,7 +79,8 @@ export class TerminalSimulation {
       this.open.push(effect);
     }
     if (effect.name === "release") this.#checkRelease(effect, before, input);
-    // Keys may arrive just as the countdown begins, so check the state underneath it.
+    // A key press may arrive just as the sign-out countdown begins, so check the state that the countdown
+    // interrupted.
     const { name } = before.state.name === "countdown" ? before.state.under : before.state;
     if (effect.name === "unlock") assert.equal(name, "secret", "tried only where it was asked for");
     if (effect.name === "confirm")
@@ -116,7 +117,8 @@ export class TerminalSimulation {
       assert.equal(yes?.person, person.id, "the card was shown again where its owner was asked");
       return;
     }
-    // Only Enter releases a job, except at a question about an already confirmed job, which a digit answers.
+    // Only the Enter key releases a job. The exception is a follow-up question about a job that is already
+    // confirmed, which the user answers with a digit.
     assert.ok(
       input.name === "key" && (input.key === "enter" || state.name === "question"),
       `released by ${input.name} in ${state.name}`,
@@ -281,7 +283,10 @@ export class TerminalSimulation {
   }
 }
 
-/** Tells whether the order belongs to a print run that was already under way before this step. */
+/**
+ * Tells whether the confirmed job belongs to a batch of jobs that was already printing before this simulation
+ * step.
+ */
 function wasConfirmedBefore(order: ConfirmedJob, places: readonly (State | PrintRun)[]): boolean {
   const runs = places.flatMap((place): PrintRun[] => {
     if ("left" in place) return [place];

@@ -1,5 +1,5 @@
-// Tests the terminal's runtime around the session logic: late, bad or missing answers, concurrent changes,
-// and its state after closing.
+// Tests the code that runs a terminal's session logic: late, bad or missing answers from the box, concurrent
+// changes, and the terminal's state after it is closed.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";

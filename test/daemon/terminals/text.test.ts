@@ -47,7 +47,8 @@ test("every page fits two lines of sixteen, and no word of ours is cut", () => {
       for (const line of pages.flat()) {
         assert.ok(cellWidth(line) <= padColumns, line);
         assert.doesNotMatch(line, /[{}\u00a0\u202f]|undefined/, line);
-        // A line about a pending price ends in an ellipsis without being truncated.
+        // A screen line that says a price is still being calculated ends in an ellipsis, although it is not
+        // truncated.
         if (line.endsWith("…"))
           assert.match(line, /prix|price|analyse|examining/, `cut: ${line} (${screen.state})`);
       }

@@ -1,4 +1,5 @@
-// Tests that both catalogues have the same keys, placeholders and plurals, and no untranslated text.
+// Tests that the French and English message catalogues have the same keys, placeholders and plurals, and no
+// untranslated text.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { en, type Key } from "../../../daemon/words/en.ts";

@@ -1,5 +1,5 @@
-// Tests that every refusal and fault has a status code for each protocol, and a sentence about its effect on
-// paper and money.
+// Tests that every refusal and fault has a status code for each protocol, and a sentence that says whether
+// anything was printed or charged.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";

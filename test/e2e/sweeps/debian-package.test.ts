@@ -30,7 +30,7 @@ const oldTitle = "old";
 const all = [...documents, oldDocument].toSorted();
 const titles = [...documents, oldTitle].toSorted();
 
-/** Settings of a second box on that server, whose cluster the service joins. */
+/** Settings of another box on the same server. It founds the cluster that the packaged service joins. */
 const firstSettings = "version: 1\nbox: { name: first }\ncluster: { listen: 127.0.0.1:9700 }\n";
 
 /** Script that runs in the copy after boot, and writes each result to its own file. */

@@ -96,7 +96,10 @@ const isOpened = (page: Page, address: string): Promise<boolean> =>
     },
   );
 
-/** Opens and yields each page that this one links to; of a list's records, only the first. */
+/**
+ * Opens and yields each page that the current page links to. Where a page lists many records of one kind,
+ * only the first record is opened.
+ */
 async function* openLinkedPages(page: Page): AsyncGenerator<string> {
   const first = new URL(page.url());
   const isOfFace = (path: string): boolean =>

@@ -1,6 +1,7 @@
-// Redirects queues with a seeded sample of every vendor's drivers. Each must print the same through the box
-// and be counted correctly, or be skipped with a reason. QUOIN_TEST_SEED picks another sample,
-// QUOIN_TEST_DRIVERS sets its size, and QUOIN_TEST_DRIVER_NAMES filters file names by regular expression.
+// Redirects CUPS queues through a box, using a seeded sample of every vendor's printer drivers. Each queue
+// must print the same as before and be counted correctly, or be skipped with a reason. QUOIN_TEST_SEED picks
+// another sample, QUOIN_TEST_DRIVERS sets its size, and QUOIN_TEST_DRIVER_NAMES filters file names by regular
+// expression.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
@@ -24,7 +25,8 @@ const only = new RegExp(process.env["QUOIN_TEST_DRIVER_NAMES"] ?? "");
 const jobMs = 180_000;
 
 /**
- * Picks from each vendor in turn, so that one with eight drivers is covered as well as one with a thousand.
+ * Picks printer drivers from each vendor in turn, so that a vendor with eight drivers is covered as well as a
+ * vendor with a thousand.
  */
 function draw(names: readonly string[]): readonly string[] {
   const chance = new Chance(seed);
@@ -60,7 +62,7 @@ function optionsOf(ppd: string): readonly string[] {
   return ["-n", "2", ...["Collate=True", ...chosen].flatMap((option) => ["-o", option])];
 }
 
-/** Matches lines that the box removes, or that differ from job to job. */
+/** Matches the lines of a print job that the box removes, or that differ from job to job. */
 const mayDiffer = /^@PJL (?:RDYMSG|DEFAULT|JOB |SET (?:DATE|TIME))|^%%CreationDate|20\d{10}/;
 
 /** Returns the lines that control how a job prints: its header, and the PostScript before its first page. */
@@ -112,8 +114,8 @@ async function faultOf(
     async () => (await fetchEndedJobs(box)).find((each) => each.queue === queue.name),
     jobMs,
   );
-  // In PCL, blank backs count too. Some Samsung drivers render both copies and also request two, with or
-  // without a box.
+  // In PCL, the blank backs of sheets are counted too. Some Samsung drivers put both copies into the file and
+  // also ask the printer for two copies; they do so with or without a box.
   const wanted = /\) HP-PCL XL|\x1b\*r/.test(before)
     ? [6, 8, ...(before.includes("@PJL SET COPIES=2") ? [12, 16] : [])]
     : [6];

@@ -18,7 +18,8 @@ test("boxes of two versions share a ledger; what is new begins with the last of 
   await using site = await Site.start({ boxes: 2, links: proxyLinks() });
   await site.formCluster(1);
   await site.sendWithRetries(0, "PUT", `printers/${printerName}`, { uri: site.printer.uri });
-  // Upgrade the observer first, so that the old version decides for the new one.
+  // Upgrade the observer first, so that a voter with the old version executes commands from a box with the
+  // new one.
   for (const i of [1, 0]) {
     await site.stop(i);
     await site.restart(i, next.program);

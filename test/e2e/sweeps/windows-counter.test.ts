@@ -71,7 +71,7 @@ test("the Windows script counts a long log, a cleared one, an overwritten one an
   assert.equal(await count(events(1, 1200, 0)), "OK  1200 documents counted");
   assert.equal(await count(events(1, 1201, 0)), "OK  1 documents counted");
 
-  // The log was cleared, and has already grown past the last record number sent.
+  // The Windows event log was cleared, and has since grown past the last record number that the script sent.
   assert.match(await count(events(1, 1210, 1300)), /cleared or overwritten.*\nOK {2}1210 documents/);
   assert.match(await count(events(1300, 5, 2600)), /cleared or overwritten.*\nOK {2}5 documents/);
 

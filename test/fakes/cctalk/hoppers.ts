@@ -7,8 +7,9 @@ import { ascii, nextEvent, type Peripheral, type Reply, threeBytes } from "./lin
 export interface HopperProfile {
   readonly productCode: string;
   /**
-   * The key that precedes the coin count in a payout command: the hopper's serial number, any eight bytes
-   * after header 160, or eight bytes that only its maker can compute.
+   * The key that must precede the coin count in a payout command. "serial" is the hopper's serial number.
+   * "any-eight" is any eight bytes, sent after command 160. "encrypted" is eight bytes that only the hopper's
+   * maker can compute.
    */
   readonly key: "serial" | "any-eight" | "encrypted";
   /** Reply to header 171; if undefined, the hopper does not answer that header. */

@@ -1,6 +1,6 @@
-// A ccTalk line with the devices on it. Shares no code with the product. Sources: Azkoyen "Modular X6 ccTalk"
-// protocol manual E 10210, section 3 (frames, ACK and NAK); Innovative Technology NV11 manual set GA963-2,
-// section 5 (frames with a CRC); the header table of ashaduri/qt-cctalk (BUSY).
+// Simulates a ccTalk serial bus with the devices on it. Shares no code with the product. Sources: Azkoyen
+// "Modular X6 ccTalk" protocol manual E 10210, section 3 (frames, ACK and NAK); Innovative Technology NV11
+// manual set GA963-2, section 5 (frames with a CRC); the header table of ashaduri/qt-cctalk (BUSY).
 
 /** A device's reply: the data bytes of an ACK, a refusal, or undefined for no reply. */
 export type Reply = readonly number[] | "nak" | "busy" | undefined;

@@ -114,8 +114,8 @@ function createOperation(request: Fields, { payments }: ProviderServer): Provide
 }
 
 /**
- * Reports an operation's status. An unused payment page stays P5 after its 15 minutes, until the nightly
- * purge makes it P1.
+ * Reports the status of a PayFiP payment operation. An unused payment page keeps returning the error code P5
+ * after its 15 minutes have run out, and returns P1 once the nightly purge has removed it.
  */
 function describeOperation(payment: ProviderPayment | undefined, isDebit: boolean): ProviderResponse {
   if (!payment || payment.end === "purged") return fault("P1", "IdOp incorrect.");

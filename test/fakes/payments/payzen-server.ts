@@ -24,8 +24,8 @@ type Json = Readonly<Record<string, unknown>>;
 
 export interface PayzenServer extends ProviderServer {
   /**
-   * Changes the detailed status of a paid link's debit, or lowers its amount, as the back office can before
-   * capture.
+   * Changes the debit transaction of a payment link that has been paid: sets its detailed status or lowers
+   * its amount. PayZen's back office can do both before capture.
    */
   changeDebit(payment: ProviderPayment, change: DebitChange): void;
   /** Notification of the REST API, a `V4/Payment` with the newest transaction. */
@@ -51,7 +51,10 @@ const debitStatuses: Readonly<Record<string, string>> = {
   pending: "WAITING_AUTHORISATION",
   refused: "REFUSED",
 };
-/** Link status by payment state. A link stays open when the payer leaves the page. */
+/**
+ * Maps the state of a payment to the status of its payment link. A link stays open when the payer leaves the
+ * page.
+ */
 const linkStatuses: Readonly<Record<string, string>> = {
   paid: "PAID",
   refused: "REFUSED",

@@ -75,8 +75,9 @@ export async function runRollingUpgrade({ boxes, mixedMs, say }: RollingOptions)
 }
 
 /**
- * Returns the upgrade order, with the leading voter in the middle. The old version then decides for the new
- * one first, and afterwards possibly the new for the old.
+ * Returns the order in which to upgrade the boxes, with the leading voter in the middle. At first, a leader
+ * on the old version then decides the commands of upgraded boxes. Later, an upgraded leader may decide the
+ * commands of old boxes.
  */
 async function planUpgradeOrder(site: Site): Promise<number[]> {
   const decides = (await site.findLeader()) ?? 0;

@@ -1,5 +1,5 @@
-// Checks what every box shows of an upgrade: the boxes still awaited, the new features once all are upgraded,
-// and that no downgrade is possible then. Each check returns its problems.
+// Checks what every box shows during a rolling upgrade: which boxes are not upgraded yet, the new features
+// once all are, and that a downgrade is then impossible. Each check returns the problems that it found.
 import { type Site, until } from "../site.ts";
 import { printerName } from "../workload.ts";
 import type { NextVersion } from "./next-version.ts";
@@ -7,7 +7,10 @@ import type { NextVersion } from "./next-version.ts";
 const setPrinterPlace = (site: Site, i: number, where: string) =>
   site.sendRequest(i, "PUT", `places/${printerName}`, { body: { place: where } });
 
-/** Checks that, while versions are mixed, new features are refused and the awaited boxes are shown. */
+/**
+ * Checks that, while versions are mixed, new features are refused and the boxes that still need the upgrade
+ * are listed.
+ */
 export async function checkMixedVersions(
   site: Site,
   upgraded: number,
@@ -32,7 +35,10 @@ export async function checkMixedVersions(
   return wrong;
 }
 
-/** Checks that the new command succeeds and that every box shows its field. */
+/**
+ * Checks that the command added by the next version succeeds, and that every box shows the field that it
+ * sets.
+ */
 export async function checkNewFeatures(site: Site): Promise<string[]> {
   const { fate, code } = await setPrinterPlace(site, 1, "by the stairs");
   if (fate !== "done") return [`a new command should be done once all can; it was ${fate} (${code})`];

@@ -138,8 +138,8 @@ export class VisitWorkload {
       };
       try {
         await printJob(ipp, this.#document, login, title);
-        // Record the job by title only, because its number can belong to another job at the box that prints
-        // it.
+        // Record the job by its title only, because at the box that prints it, the same job number can belong
+        // to another job.
         this.#history.submissions.push({ ...submission, fate: "done", endedAt: systemClock.monotonic() });
         return { title, from };
       } catch (error) {

@@ -264,7 +264,8 @@ export class SimClusterBox {
       outcome !== undefined && !isRefusal(outcome) ? (outcome as ReservationAnswer) : undefined;
     const isHere = reserved !== undefined && (await this.#waitForReservation(reserved.id));
     if (life === this.life) this.#deciding.delete(job.id);
-    // A reservation that this box does not see in time is left for recovery to void.
+    // If this box does not see the reservation in time, it does not print, and recovery voids the reservation
+    // later.
     if (!isHere) return reserved ? undefined : outcome;
     const { id, quote } = reserved;
     this.#running.add(id);
@@ -332,8 +333,8 @@ export class SimClusterBox {
       if (outcome === undefined) await clockOf(time, life).sleep(retryMs);
     }
     if (!life.alive) return;
-    // Keep the record after a refusal: if no box knows the job yet, recovery retries when it appears
-    // (`daemon/printing/jobs/release.ts`).
+    // After a refusal, keep the job in `sending`. If no box knows the job yet, recovery tries again once the
+    // job appears (`daemon/printing/jobs/release.ts`).
     if (!isRefusal(outcome)) this.#durable.sending.delete(job);
     if (out !== undefined && !isRefusal(outcome) && !(outcome as SettlementAnswer).heldAgain)
       this.#durable.ended.add(job);
@@ -341,8 +342,8 @@ export class SimClusterBox {
   }
 
   /**
-   * Ends this box's open reservations that no release is handling, using the printer's count if the document
-   * was sent.
+   * Ends this box's open reservations that no release in progress is handling. If the document was sent to
+   * the printer, the printer's page count decides the charge.
    */
   #recover(): void {
     for (const { value } of this.offline?.replica.scan("/q/reservation/") ?? []) {

@@ -107,7 +107,7 @@ export class SimCluster {
     this.#generation += 1;
   }
 
-  /** Returns the connection to the executor for one run of a box. */
+  /** Returns the box's connection to the executor, which lasts until the box crashes. */
   online(box: BoxId, link: Link, life: BoxLifetime): Online {
     const { lateMs = 90_000 } = this.#options;
     return (command, shown) =>

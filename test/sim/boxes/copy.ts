@@ -20,7 +20,7 @@ export class SimCopy {
     return new SimCopy({ keys: new Map(this.keys.keys), revision: this.keys.revision }, this.applied);
   }
 
-  /** Creates the reader for one run of the box. */
+  /** Creates the reader that the box uses from its start until its next crash. */
   reader(): SimReader {
     return new SimReader(this);
   }

@@ -108,7 +108,8 @@ export class ClusterSimulation {
       tell: "auto",
     } as const;
     say({ name: "set-queue", by, makeDefault: true, queue });
-    // Set up a cashier's session, with which the observer proves that it may take payments too.
+    // Create a browser session for a cashier. The observer box presents this session to prove that it may
+    // take payments too.
     const observer = this.#branches.at(-1) as SimClusterBox;
     say({ name: "claim-box", by, user: "u-desk" as UserId, login: desk, displayName: desk, password: "-" });
     say({ name: "open-session", by, user: "u-desk" as UserId, hash: desk, address: "", agent: "" });
@@ -152,8 +153,8 @@ export class ClusterSimulation {
 
   #pay(branch: SimClusterBox): void {
     const { wallets } = this.#town;
-    // Sometimes repeat a payment with the same id, possibly after a restart. Only at the same box, because
-    // two cut-off boxes cannot detect a repeat.
+    // Sometimes repeat a payment with the same id, possibly after a restart. The repeat goes to the same box,
+    // because two boxes that are cut off from each other cannot detect it.
     const before = this.#payments.filter(({ at }) => at === branch);
     const again = before.length > 0 && this.#chance.is(0.3) ? this.#chance.pick(before) : undefined;
     const payment = again ?? {

@@ -59,8 +59,8 @@ export class Wallets {
   prints(id: ReservationId, paper: Paper): void {
     const before = this.#paper.get(id);
     if (before?.at === paper.at) this.mistakes.push(`${id} was printed twice`);
-    // A copied disk reuses reservation ids, so both boxes may print under the same id. The copy is detected,
-    // and its sheets go uncharged.
+    // A box with a copied disk reuses the original box's reservation ids, so both may print under the same
+    // id. The copy is detected, and its sheets are not charged.
     if (before) this.#doubled.add(id);
     else this.#paper.set(id, paper);
   }
@@ -73,7 +73,10 @@ export class Wallets {
     return [...this.#paper.values()].reduce((sum, { sides }) => sum + sides, 0);
   }
 
-  /** Checks the invariants that always hold. If a disk was `copied`, its allowance may be spent twice. */
+  /**
+   * Checks the invariants that always hold. If a box's disk was `copied`, the credit set aside for that box
+   * may be spent twice.
+   */
   *checkInvariants(durable: DurableKeys, copied: boolean): Generator<string> {
     yield* this.mistakes;
     yield* findViolations(wholeOf(durable));

@@ -1,5 +1,5 @@
-// A box of the money simulation across restarts: the production journal, `daemon/offline/` and accounting on
-// a simulated disk and link.
+// A box in the money simulation, which persists across its own restarts. It runs the production journal,
+// `daemon/offline/` and accounting code on a simulated disk and network link.
 import { defaultConfig } from "../../../config/index.ts";
 import { type Accounting, BoxAccounting } from "../../../daemon/accounting.ts";
 import type { BoxId, UserId } from "../../../daemon/domain/ids.ts";
@@ -30,7 +30,7 @@ export interface BoxRun {
 export class SiteBox {
   readonly id: BoxId;
   readonly link: Link = { up: true };
-  /** The current run; undefined while the box is down. */
+  /** The state of the box since its last start; undefined while the box is down. */
   run: BoxRun | undefined;
   life: BoxLifetime = { alive: false };
   readonly #site: PaymentWorld;
@@ -51,7 +51,10 @@ export class SiteBox {
     this.id = id;
   }
 
-  /** Tells whether the box is running, has booked its journal and has the latest state. */
+  /**
+   * Tells whether the box is running, has had all of its journal entries booked in the ledger, and has the
+   * cluster's latest state.
+   */
   get isLinked(): boolean {
     const isCurrent = this.#copy.applied === this.#site.cluster.history.length;
     return (
@@ -171,7 +174,10 @@ export class SiteBox {
     return outcome;
   }
 
-  /** Tells the box that a user is present, so that it can request an allowance of credit and pages. */
+  /**
+   * Tells the box that a user is present, so that the box can ask the cluster to set aside some of that
+   * user's credit and quota pages for it.
+   */
   announcePresence(user: UserId): void {
     this.run?.offline.notePresence(user);
   }

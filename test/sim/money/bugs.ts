@@ -1,4 +1,5 @@
-// Planted bugs, at least one for each money rule. Each alters what one kind of command reads or writes.
+// Planted bugs, at least one for each rule that the money auditor checks. Each bug alters what one kind of
+// command reads or writes.
 import type { CommandName } from "../../../daemon/state/commands.ts";
 import type { DecideAll } from "../boxes/cluster.ts";
 import type { Rule } from "./audit/observations.ts";
@@ -15,7 +16,8 @@ const parse = (text: string | undefined): Fields | undefined =>
   text === undefined ? undefined : (JSON.parse(text) as Fields);
 
 /**
- * Builds a bug in which a command reads altered records under a prefix. Returning undefined hides a record.
+ * Builds a bug that alters the store records that a command reads under a key prefix. If the altering
+ * function returns undefined, the record is hidden.
  */
 const misreading =
   (name: CommandName, prefix: string, change: (record: Fields) => Fields | undefined): PlantedBug["plant"] =>
@@ -29,7 +31,7 @@ const misreading =
     return decide(command, command.name === name ? misread : read, stamp, past);
   };
 
-/** Builds a bug in which a command writes altered records under a prefix. */
+/** Builds a bug that alters the store records that a command writes under a key prefix. */
 const miswriting =
   (
     name: CommandName,

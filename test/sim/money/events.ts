@@ -1,8 +1,8 @@
-// Counts the events that occurred in the simulations, because a rule that is never exercised cannot be seen
-// to break.
+// Counts how often each kind of event occurred in the simulations. If an event never occurs, the rules about
+// it are not tested.
 import { type Booking, creditIn } from "./audit/observations.ts";
 
-/** Commands that count as an event once they have written a row. */
+/** Commands that count as an event once they have written a ledger row. */
 const commandEvents = {
   "grant-credit": "grant",
   "take-back-grant": "grant taken back",

@@ -12,11 +12,15 @@ const outbox = "/k/row/";
 export class SimLedger {
   readonly rows: Row[] = [];
   readonly #rowsByAct = new Map<string, { readonly row: Row; readonly revision: number }[]>();
-  /** The last decision that wrote each outbox key, which is the one that was committed. */
+  /**
+   * For each store key in the outbox of ledger rows, the last decision that wrote the key. That decision is
+   * the one that was committed.
+   */
   readonly #decisions = new Map<string, Omit<Booking, "rows">>();
 
   /**
-   * Wraps the executor's `decide` so that it can read this ledger, and records which command wrote which row.
+   * Wraps the executor's `decide` function so that commands can read this ledger. Also records which command
+   * wrote which ledger row.
    */
   attach(decide: DecideAll): DecideAll {
     const past = this.upTo(() => Number.POSITIVE_INFINITY);

@@ -1,5 +1,5 @@
-// Tests the money simulation: each planted bug is reported under its rule, and the auditor is independent of
-// the product.
+// Tests the money simulation: each planted bug is reported as a violation of the rule that it breaks, and the
+// auditor is independent of the product.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,10 @@ import { EventCounts } from "./events.ts";
 import { MoneySimulation } from "./simulation.ts";
 
 const maxSimulations = 100;
-/** Bugs that take several simulations to show, so that only sweeps search for them. */
+/**
+ * Bugs that take several simulations to show. Only the exhaustive test run (`npm run sweeps`) searches for
+ * them.
+ */
 const rareBugs: ReadonlySet<MoneyBug> = new Set<MoneyBug>([
   "a refund turns the grant that paid into own money",
   "a take-back has the rate of its own day",
@@ -58,7 +61,7 @@ test("a seed replays its life, row by row", async () => {
   assert.deepEqual(await rowsOfLife(), await rowsOfLife());
 });
 
-/** A sweep's thousand simulations take about ten minutes. */
+/** The thousand simulations of `npm run sweeps` take about ten minutes. */
 const timeout = 45 * 60_000;
 
 test("lives without a bug break no rule, and events that never happened are named", { timeout }, async () => {

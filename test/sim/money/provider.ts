@@ -14,7 +14,7 @@ export interface ProviderEvent {
   /** The payment's state at the time of the event. */
   readonly payment: ProviderPayment;
   readonly type: string;
-  /** Index of the payment's change, from 0. */
+  /** Which change of the payment this event reports, counted from 0. */
   readonly change: number;
   readonly at: number;
   wasAcknowledged: boolean;
@@ -35,7 +35,9 @@ export class SimProvider {
   readonly #world: World;
   readonly #api = new StripeApi();
   readonly #server: ProviderServer;
-  /** Payer and number of changes of each payment whose checkout page was opened. */
+  /**
+   * For each payment whose checkout page was opened: the payer, and how many times the payment has changed.
+   */
   readonly #histories = new Map<ProviderPayment, { readonly user: UserId; changes: number }>();
   #requests = 0;
 

@@ -27,7 +27,10 @@ export const euros = (amount: number) => money(Math.round(amount * 10_000));
 export interface Person {
   readonly id: UserId;
   readonly login: string;
-  /** The person only receives grants, so any own money that they have must have leaked from a grant. */
+  /**
+   * The person never pays in and only receives grants. If the product shows any of their credit as paid-in
+   * money, it must have leaked from a grant.
+   */
   readonly neverPays?: true;
 }
 

@@ -130,7 +130,8 @@ export class MoneySimulation {
     await this.#finish(() => Promise.all(site.boxes.map(clearJobs)));
     await this.#settle();
     if (!site.boxes.every(({ link }) => link.up)) return site.events.count("box cut off overnight");
-    // Skip far enough for the boxes to retry the requests that the provider did not answer.
+    // Advance the clock far enough for the boxes to retry the requests that the payment provider did not
+    // answer.
     site.time.skip(hourMs / 4);
     await this.#audit();
     site.isQuiet = true;

@@ -8,8 +8,8 @@ import { admin } from "./school.ts";
 import type { Site } from "./site.ts";
 
 /**
- * Processes notifications, ends visits, books due and expired grants, closes till periods, and prunes the
- * store.
+ * Processes payment notifications, closes users whose time has ended (such as visitors), books due and
+ * expired grants, closes the tills' finished periods, and prunes the store.
  */
 export async function runUpkeep(site: Site): Promise<void> {
   const { office, clock, ledger, boxes } = site;
@@ -33,7 +33,8 @@ export async function runUpkeep(site: Site): Promise<void> {
 }
 
 /**
- * Voids a box's reservations for which nothing was sent to a printer, and cancels the jobs still held there.
+ * Voids those of a box's reservations for which nothing was sent to a printer, and cancels the jobs still
+ * held at that box.
  */
 export async function clearJobs(box: SiteBox): Promise<void> {
   const jobs = () =>

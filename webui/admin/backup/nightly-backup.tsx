@@ -53,7 +53,10 @@ export function NightlyBackup() {
   );
 }
 
-/** Says whether a newly saved schedule still awaits its first backup, which starts a moment later. */
+/**
+ * Says whether a newly saved backup schedule has not had its first backup yet. That backup starts a moment
+ * after saving.
+ */
 const awaitsFirstBackup = (backup: NightlyBackupView | undefined): boolean =>
   backup?.plan !== undefined &&
   !backup.plan.paused &&

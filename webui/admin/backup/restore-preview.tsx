@@ -1,5 +1,5 @@
-// Preview of an uploaded backup: its contents, what restoring it would lose, and the confirmation by name and
-// password.
+// Preview of an uploaded backup: its contents, and what would be lost by restoring it. The administrator
+// confirms the restore with a name and a password.
 import { Alert, Button, Group, List, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useState } from "react";

@@ -48,7 +48,10 @@ export function BoxPanel({ cluster, chosen, restarts }: Props) {
   );
 }
 
-/** Returns the action if it is still possible: a bookmarked URL may name one that no longer is. */
+/**
+ * Returns the action if it is still possible. A bookmarked URL may name an action that can no longer be
+ * taken.
+ */
 function validateAction(
   act: BoxAction,
   box: ClusterBoxView | undefined,

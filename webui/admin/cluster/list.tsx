@@ -153,7 +153,7 @@ const buildMetricColumns = (words: Words): Column<ClusterBoxView>[] => {
 };
 
 /**
- * Formats when a box last responded; undefined if unknown. A reachable box shows "now", because its time
+ * Formats when a box last responded; undefined if unknown. A reachable box shows "now", because an exact time
  * would change on every refresh.
  */
 export const formatLastSeen = (

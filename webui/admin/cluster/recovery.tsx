@@ -68,7 +68,9 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
   );
 }
 
-/** Form that lets a halted box print again, giving up the entries that exist only in its journal. */
+/**
+ * Form that lets a halted box print again. Entries that exist only in that box's local journal are given up.
+ */
 export function ResumeForm({ box, back }: OwnBoxActionProps) {
   const { say } = useWords();
   const showToast = useToast();

@@ -1,5 +1,5 @@
-// Waits for a restarting box. If the box comes back in another role, everyone must sign in again and the page
-// reloads.
+// Waits for a restarting box. If the box comes back with another role in a cluster, everyone must sign in
+// again and the page reloads.
 import { useQuery } from "@tanstack/react-query";
 import { callApi, Problem } from "../../shared/api.ts";
 

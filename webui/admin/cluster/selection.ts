@@ -26,7 +26,10 @@ export interface BoxSelection {
   readonly show: (box: string) => void;
   /** Opens the form of an action on the selected box, or on the whole cluster if none is selected. */
   readonly read: (act: BoxAction) => void;
-  /** Goes back from an action to its box, or to the list if no box is selected. */
+  /**
+   * Goes back from an action's form to the selected box's details, or to the list of boxes if no box is
+   * selected.
+   */
   readonly back: () => void;
   readonly close: () => void;
   readonly addressOf: (box: string) => string;

@@ -6,7 +6,10 @@ import type { Words } from "../../shared/words.tsx";
 
 type BoxStatus = "reached" | "silent" | "unheard" | "removed" | "waiting" | "cut-off";
 
-/** Returns the status to display for a box. Only for this box itself can the page know that it is cut off. */
+/**
+ * Returns the status to display for a box. The status "cut off" is known only for the box that serves this
+ * page.
+ */
 export function boxStatusOf(box: ClusterBoxView, { cutOffSince }: ClusterView): BoxStatus {
   if (box.here && cutOffSince !== undefined) return "cut-off";
   if (box.state === "silent" && box.seenAt === undefined) return "unheard";

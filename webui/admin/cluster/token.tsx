@@ -1,5 +1,6 @@
-// Creates a token with which one box joins, optionally replacing another. It explains the step, shows the
-// token once with a countdown, then names the box that used it.
+// Form that creates a token with which one box joins the cluster, optionally replacing another box. It first
+// explains the step, then shows the token once with a countdown, and finally names the box that used the
+// token.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCircleCheck, IconHourglass, IconHourglassOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

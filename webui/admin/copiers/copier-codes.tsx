@@ -1,4 +1,5 @@
-// A copier's user codes: exports the list to load into the copier, and imports its counters per code.
+// For a copier that manages its own user codes: exports the list of codes to load into the copier, and
+// imports the copier's page counters for each code.
 import { Alert, Button, FileButton, Group, NativeSelect, Stack, Text } from "@mantine/core";
 import { IconDownload, IconFileUpload } from "@tabler/icons-react";
 import { useRef, useState } from "react";

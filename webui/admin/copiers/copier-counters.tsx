@@ -1,5 +1,5 @@
-// Shows which features (colour, sizes, scans…) a copier's counters distinguish, the evidence for each, and
-// which are unknown.
+// Shows which features (colour, paper sizes, scans…) a copier's page counters can tell apart, how that is
+// known for each feature, and for which features it is unknown.
 import { Stack, Text } from "@mantine/core";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useWords } from "../../shared/words.tsx";

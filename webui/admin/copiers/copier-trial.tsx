@@ -1,5 +1,5 @@
-// Guided test of a copier: the operator makes black copies, a colour copy, a scan and an A3 copy and sees
-// what was counted, then tests the lock.
+// Guided test of a copier. The operator makes black copies, a colour copy, a scan and an A3 copy, and sees
+// what was counted. The last step tests that the copier can be locked.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCopy, IconLock } from "@tabler/icons-react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";

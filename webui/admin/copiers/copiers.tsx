@@ -73,7 +73,10 @@ const nameOf = ({ name, title = name }: CopierView): string => title;
 
 const tones = { locked: "ready", "own-codes": "ready", counted: "waiting", none: "unknown" } as const;
 
-/** Returns a copier's status badge. No response or an alarm takes precedence over the test result. */
+/**
+ * Returns a copier's status badge. If the copier does not respond or has an alarm, the badge shows that
+ * instead of the result of the guided test.
+ */
 function statusOf({ control, silentSince, alarm }: CopierView) {
   if (silentSince !== undefined) return { tone: "cutoff", key: "admin.copier.silent" } as const;
   return alarm

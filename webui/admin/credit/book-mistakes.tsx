@@ -1,4 +1,4 @@
-// Rows of the ledger that were written wrongly, and the button that appends their correcting entries.
+// Lists the ledger rows that were written wrongly, with a button that appends entries to correct them.
 import { Alert, Button, Group, Text } from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

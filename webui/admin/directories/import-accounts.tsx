@@ -100,7 +100,10 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
   );
 }
 
-/** Shows the list's total and the budgets before and after the import, which must differ by that total. */
+/**
+ * Shows the total of the imported list, and the sum of the budgets before and after the import. The two sums
+ * must differ by that total.
+ */
 function BudgetTotals({ credit }: Pick<AccountsPreview, "credit">) {
   const { say, money } = useWords();
   return (

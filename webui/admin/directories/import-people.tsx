@@ -201,7 +201,8 @@ function ColumnMapping({
 }
 
 /**
- * Asks which product the list comes from, and shows the credit totals to compare before and after the import.
+ * Asks which product the imported list comes from. Also shows the total credit in that list, and the total
+ * credit before and after the import, for comparison.
  */
 function CreditTotals(props: {
   readonly credit: NonNullable<ImportPreview["credit"]>;

@@ -1,4 +1,4 @@
-// Queries about the sources of users.
+// Queries about user sources: the directories and list files from which users are synced.
 import { queryOptions } from "@tanstack/react-query";
 import { callApi } from "../../shared/api.ts";
 

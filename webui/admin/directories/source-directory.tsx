@@ -60,7 +60,7 @@ interface Props {
   readonly password: string;
   readonly setPassword: (password: string) => void;
   readonly hasPassword: boolean;
-  /** Name of the saved source, whose stored password is used if none is typed. */
+  /** Name of the saved user source. Its stored password is used if the administrator types none. */
   readonly source: string | undefined;
   readonly domains: ReactNode;
 }

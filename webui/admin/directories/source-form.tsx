@@ -155,8 +155,8 @@ function PauseSwitch({
 }
 
 /**
- * Form for a list file that is uploaded here or placed in the box's folder by a program. The box rereads it
- * whenever it changes.
+ * Form for a file that lists users. The file is uploaded here, or a program places it in the box's folder.
+ * The box rereads the file whenever it changes.
  */
 function ListForm({ source, done }: Props) {
   const { say } = useWords();

@@ -1,5 +1,5 @@
-// The console's search field (Ctrl-K). It finds any record from a few letters, and runs typed commands after
-// a second Enter confirms them.
+// The console's search field (Ctrl-K). It finds users, printers, jobs and more from a few letters. It also
+// runs typed commands, once a second Enter confirms them.
 import { Combobox, type ComboboxStore, Kbd, TextInput, useCombobox, VisuallyHidden } from "@mantine/core";
 import { useHotkeys } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
@@ -78,8 +78,8 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   const [commandId, setCommandId] = useState<string>();
   const finding = useSearchResults(typed);
   const found = finding.groups.flatMap((group) => group.found);
-  // Look the command up in the latest results, because someone may change its job or user while the
-  // confirmation is shown.
+  // Look the pending command up in the latest search results, because someone may change the job or user
+  // concerned while the confirmation is shown.
   const pendingCommand = found.flatMap((result) =>
     "deed" in result && result.deed.id === commandId ? [result.deed] : [],
   )[0];

@@ -50,7 +50,8 @@ function parseTopUp(words: readonly string[]): ParsedCommand {
   const act = "top-up";
   const [first] = words;
   if (first === undefined) return { act, lacks: "who", typed: "" };
-  // Look for the amount from the second word on: the first names the user, and a login may be all digits.
+  // Look for the amount from the second word on. The first word names the user, and a login that is all
+  // digits would look like an amount.
   const amountIndex = words.findIndex((word, i) => i > 0 && readFactor(word) !== undefined);
   const last = words.at(-1) ?? "";
   if (amountIndex === -1)

@@ -62,7 +62,10 @@ const headingsQuery = (language: string) =>
     staleTime: Number.POSITIVE_INFINITY,
   });
 
-/** Fetches the lists to search, limited to those that the user may see. */
+/**
+ * Fetches the lists that the search covers, such as printers and queues, but only those that the user may
+ * see.
+ */
 function useLists(search: string) {
   const { language } = useWords();
   const may = usePermissions();

@@ -87,7 +87,7 @@ function MenuLink({ entry, isHere, chosen }: MenuLinkProps) {
   );
 }
 
-/** Count of jobs that an administrator has to assign. */
+/** Badge with the number of jobs that have no owner, which an administrator has to assign to users. */
 function UnclaimedBadge() {
   const { count } = useWords();
   const { data } = useQuery(statusQuery);

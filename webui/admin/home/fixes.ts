@@ -1,8 +1,8 @@
-// Lets the home page link each finding to the page where it is fixed.
+// Lets the home page link each problem that the box reports (a finding) to the page where it is fixed.
 import { createContext } from "react";
 import type { FixLink } from "../parts/console-page.ts";
 
 type FindFix = (code: string, subject?: string) => FixLink | undefined;
 
-/** The frame provides this, because only it knows the pages of every folder. */
+/** The console's layout provides this lookup, because only the layout knows all of the console's pages. */
 export const FindFixContext = createContext<FindFix>(() => undefined);

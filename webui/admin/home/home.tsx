@@ -177,7 +177,7 @@ function CurrentCounts({ status: { jobs, users } }: { readonly status: StatusVie
       n: jobs.unclaimed,
       word: say("admin.home.unclaimed", { n: jobs.unclaimed }),
     },
-    // The print room's line appears only when it has orders.
+    // Show the print room's count only when the print room has orders.
     ...(jobs.orders > 0
       ? ([
           {
@@ -234,8 +234,8 @@ function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
 }
 
 /**
- * Shows a finding with a link to the page that fixes it or the shell command that does, or else with the
- * box's advice.
+ * Shows a problem that the box reports, with a link to the page where it is fixed or a shell command that
+ * fixes it. If there is neither, shows the box's advice.
  */
 function Finding({
   finding: { level, code, subject, sentence, remedy, command },

@@ -12,8 +12,8 @@ import { roundUpAxisMax } from "./scale.ts";
 
 const height = 220;
 /**
- * Minimum heights of the axes when little was printed: ten pages and one currency unit. Half of each is a
- * round number too.
+ * Smallest maximum of each axis, used when little was printed: ten pages, and one currency unit. Half of each
+ * value is also a round number.
  */
 const minPages = 10;
 const minMoney = 10_000;

@@ -1,4 +1,4 @@
-// Queries about the day's figures and the box's findings.
+// Queries about the day's figures and about the problems that the box reports.
 import { queryOptions } from "@tanstack/react-query";
 import { callApi } from "../../shared/api.ts";
 import { slowPollMs } from "../parts/queries.ts";

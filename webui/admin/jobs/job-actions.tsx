@@ -22,7 +22,7 @@ import { DeleteJobsForm, undoWithinS } from "./job-delete.tsx";
 interface Props {
   readonly chosen: readonly JobView[];
   readonly done: () => void;
-  /** The jobs have no owner, so assigning is the only action offered. */
+  /** The selected jobs have no owner, so the only action offered is to assign them to a user. */
   readonly unclaimed?: boolean;
 }
 
@@ -109,8 +109,8 @@ export function JobActions({ chosen, done, unclaimed = false }: Props) {
 }
 
 /**
- * Runs a bulk action and offers an undo where possible: for a change of owner or queue, and for a few seconds
- * after a deletion, but never for a release.
+ * Runs a bulk action on jobs, and offers an undo where possible. A change of owner or queue can be undone,
+ * and so can a deletion for a few seconds. A release cannot.
  */
 export function useJobAction(jobs: readonly JobView[], done: () => void) {
   const words = useWords();

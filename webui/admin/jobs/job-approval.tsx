@@ -14,7 +14,8 @@ const approve = ({ id }: JobView) => callApi("PUT /api/v1/jobs/{job}/approval", 
 export function ApproveChargeButton({ job }: { readonly job: JobView }) {
   const { say } = useWords();
   const { mutate, error, isPending, isSuccess } = useAction(() => approve(job));
-  // Confirm at once, because the job is read from the ledger, which may lag a moment behind.
+  // Show the success message at once, without waiting for the job to update. The job is read from the ledger,
+  // which may lag a moment behind.
   if (isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
   if (job.review === undefined) return null;
   return (

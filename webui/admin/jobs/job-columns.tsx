@@ -34,7 +34,10 @@ export function buildJobColumns(
   return keys.map((key) => all[key]);
 }
 
-/** Column with the money that each job saved through one cause, or through all causes. */
+/**
+ * Table column with the money saved on each job, either through the one kind of saving that `by` names or
+ * through all kinds.
+ */
 export function buildSavingsColumn({ say, money }: Words, by: SavingFilter): Column<JobView> {
   const savingOf = ({ saved = {} }: JobView): number =>
     by === "any"

@@ -28,7 +28,10 @@ export function JobFieldsPage() {
   );
 }
 
-/** Derives a field's name in exported files from its title. The administrator can then type another. */
+/**
+ * Derives a custom field's name, which is used in exported files, from the field's title. The administrator
+ * can then type another name.
+ */
 const toFieldName = (title: string): string =>
   title
     .normalize("NFKD")

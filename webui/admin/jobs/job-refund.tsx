@@ -97,7 +97,8 @@ function RefundForm({
   );
   const ready = size.isValid && reason.trim() !== "";
   const countInputProps = { allowDecimal: false, allowNegative: false, disabled: isPending };
-  // Confirm at once, because the job is read from the ledger, which may lag a moment behind.
+  // Show the success message at once, without waiting for the job to update. The job is read from the ledger,
+  // which may lag a moment behind.
   if (data)
     return (
       <Text role="status">{`${say("admin.job.given-back")}: ${formatRefund(words, data.givenBack, data.pages)}`}</Text>

@@ -59,7 +59,7 @@ export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing"
       ? [...baseColumns, buildDeleteColumn(words, setJobToDelete)]
       : baseColumns;
   }, [words, addressOf, isOwned, which, mayChange]);
-  // Hide jobs whose deletion can still be undone: the undo toast represents them.
+  // Hide jobs whose deletion can still be undone; only the toast with the undo button mentions them.
   const jobs = data?.jobs.filter(({ deleting }) => !deleting);
   // A job that is no longer held drops out of the selection.
   const selectedJobs = jobs?.filter(({ id, held }) => held && selected.has(id)) ?? [];

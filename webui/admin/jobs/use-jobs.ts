@@ -1,4 +1,5 @@
-// Loads the jobs for a list. Up to 1,000 are loaded at once; if there are more, searching moves to the box.
+// Loads the jobs for a job list. Up to 1,000 are loaded at once. If there are more, the box does the
+// searching instead of the browser.
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";

@@ -1,5 +1,5 @@
-// Page of access rights: a row for each group, a column for each function, for all printers, a group of them,
-// or one.
+// Page of access rights, shown as a matrix with a row for each user group and a column for each printer
+// function. The matrix applies to all printers, to a printer group, or to one printer.
 import { Button, Group, Select, Skeleton, Table, Text, TextInput, UnstyledButton } from "@mantine/core";
 import { IconCheck, IconMinus, IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -78,7 +78,10 @@ export function RightsPage() {
 /** Prefix that marks a printer group in the select. No printer name starts with it. */
 const groupPrefix = "/";
 
-/** Matrix of groups and functions for all printers, a printer group, or one printer. */
+/**
+ * Matrix of user groups and printer functions. It applies to all printers, to a printer group, or to one
+ * printer.
+ */
 export function RightsTable(scope: PrinterSelection) {
   const { printer, printerGroup } = scope;
   const { say } = useWords();
@@ -181,7 +184,7 @@ export function RightsTable(scope: PrinterSelection) {
   );
 }
 
-/** Row for everybody who is in no other group of the matrix. */
+/** Name of the matrix row for all users who belong to none of the other rows' groups. */
 const everybody = "*";
 /**
  * Above `searchThreshold` rows a search field appears, and at most `maxRows` are drawn: a university has
@@ -193,11 +196,14 @@ const maxRows = 50;
 interface Row extends GroupRights {
   /** The group's display name. The "everybody else" row has none. */
   readonly title?: string;
-  /** The group has no ticks of its own, so its members get the rights of "everybody else". */
+  /** No right is set for this group, so its members get the rights of the "everybody else" row. */
   readonly follows?: true;
 }
 
-/** Orders the rows: groups with ticks, then "everybody else", then groups without ticks. */
+/**
+ * Orders the rows of the matrix: groups that have rights set, then "everybody else", then groups that have
+ * none set.
+ */
 function buildRows(rights: readonly GroupRights[], units: readonly UnitView[]): readonly Row[] {
   const titles = new Map(units.map((unit) => [foldForSearch(unit.name), unitTitle(unit)]));
   const ticked = rights.filter(({ group }) => group !== everybody);
@@ -212,7 +218,10 @@ function buildRows(rights: readonly GroupRights[], units: readonly UnitView[]): 
   ];
 }
 
-/** Combines the ticks of several printer groups: a single yes wins over any no. */
+/**
+ * Combines the values (yes, no or unset) that several printer groups give one right. A single yes wins over
+ * any no.
+ */
 const combineTicks = (ticks: readonly Tick[]): Tick =>
   ticks.includes(true) ? true : ticks.find((tick) => tick !== undefined);
 
@@ -250,7 +259,9 @@ function AddGroupForm({
 interface RightCellProps {
   readonly label: string;
   readonly tick: Tick;
-  /** The tick inherited from a wider scope, which applies if this cell has none of its own. */
+  /**
+   * The value (yes, no or unset) inherited from a wider set of printers. It applies if this cell is unset.
+   */
   readonly below: Tick;
   readonly change: (tick: boolean | null) => void;
 }

@@ -1,5 +1,5 @@
-// Saves changes to the rights matrix one at a time. A cell shows its new value at once, so two quick clicks
-// advance it twice.
+// Saves changes to the rights matrix one at a time. A cell shows its new value before the box responds, so
+// two quick clicks move it two steps through unset, yes and no.
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
@@ -11,7 +11,10 @@ import { callApi } from "../../shared/api.ts";
 export type GroupRights = ClientAnswer<Contract["GET /api/v1/rights"]>["rights"][number];
 export type PrinterFunction = keyof GroupRights["all"];
 
-/** The printers to which the ticks apply. With neither field set, they apply to all printers. */
+/**
+ * The printers to which the rights in the matrix apply. With neither field set, the rights apply to all
+ * printers.
+ */
 export interface PrinterSelection {
   readonly printer?: string;
   readonly printerGroup?: string;

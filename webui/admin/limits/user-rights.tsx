@@ -1,4 +1,5 @@
-// Lists the printer functions that a user may or may not use, each with the group that decides it.
+// Lists the printer functions that a user may or may not use, each with the user group from which that right
+// comes.
 import { Anchor, Group, Skeleton, Text } from "@mantine/core";
 import { IconCheck, IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

@@ -1,5 +1,6 @@
-// Confirms the box's new network address: a browser has loaded this page there, so the change is kept. The
-// token in the URL fragment authorises this, because no session exists at the new address yet.
+// Page that confirms the box's new network address. A browser that loads it at that address proves that the
+// address works, so the change is kept. No session exists at the new address yet, so a token in the URL
+// fragment authorises the confirmation.
 import { Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect } from "react";

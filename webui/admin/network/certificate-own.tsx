@@ -1,5 +1,5 @@
-// The box's self-issued certificate: offers its certificate authority for download, and a way to switch back
-// from an uploaded or ACME certificate.
+// Section for the box's self-issued certificate. It offers the box's CA certificate for download, and a way
+// to switch back to the self-issued certificate from an uploaded or ACME one.
 import { Alert, Anchor, Button, Group, Text } from "@mantine/core";
 import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
 import { useState } from "react";

@@ -171,7 +171,10 @@ function AppliedNotice({ page, isFixed }: { readonly page: string | undefined; r
   );
 }
 
-/** Offers the confirmation to an administrator who found the box at its new address without the link. */
+/**
+ * Lets an administrator confirm the new network address if they reached the box there without using the
+ * confirmation link.
+ */
 function UnconfirmedNotice({ token }: { readonly token: string }) {
   const { say } = useWords();
   return (

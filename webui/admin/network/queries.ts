@@ -2,7 +2,7 @@
 import { queryOptions } from "@tanstack/react-query";
 import { callApi } from "../../shared/api.ts";
 
-/** Refresh interval while a person compares two clocks. */
+/** Refresh interval for the box's time, for use while a person compares it with another clock. */
 const clockPollMs = 4_000;
 export const networkQuery = queryOptions({
   queryKey: ["network"],

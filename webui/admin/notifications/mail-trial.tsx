@@ -12,8 +12,8 @@ const refreshMs = 10_000;
 const maxShown = 10;
 
 /**
- * Sends a test mail through one server. It is not a form element because it is rendered inside the settings
- * form.
+ * Sends a test mail through one mail server. The component uses no <form> element, because it is rendered
+ * inside the settings form.
  */
 export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
   const { say, language } = useWords();

@@ -1,25 +1,25 @@
-// Drawer that shows a record beside its list. The URL names the open record, so the link can be shared and
-// survives a reload.
+// Drawer that shows one item, such as a printer or a queue, beside the list of all such items. The URL names
+// the open item, so the link can be shared and survives a reload.
 import { Drawer, Group } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import { useWords } from "../../shared/words.tsx";
 
 export interface AsideControls {
-  /** The record that is open. */
+  /** The item that is open in the drawer, as the URL names it. */
   readonly open: string | undefined;
-  /** The form for a new record is open. */
+  /** The drawer shows the form that adds a new item. */
   readonly adding: boolean;
   readonly show: (record: string) => void;
   readonly add: () => void;
   readonly close: () => void;
-  /** Returns the URL that opens a record. */
+  /** Returns the URL that opens an item in the drawer. */
   readonly addressOf: (record: string) => string;
 }
 
 /**
- * Reads from the URL which record is open or whether one is being added, and returns functions that change
- * this.
+ * Reads from the URL which item is open in the drawer, or whether a new one is being added. Also returns
+ * functions that change this.
  */
 export function useAside(): AsideControls {
   const [search, setSearch] = useSearchParams();
@@ -52,7 +52,7 @@ interface Props {
   readonly size?: number;
 }
 
-/** Drawer with a title, for a record or a form beside its list. */
+/** Drawer with a title, shown beside a list. It holds the details of one item of the list, or a form. */
 export function Aside({ title, opened, close, children, side = "right", size = 520 }: Props) {
   const { say } = useWords();
   return (

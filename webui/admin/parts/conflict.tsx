@@ -24,8 +24,8 @@ interface Props {
 }
 
 /**
- * Gives a form a `reload` function that refetches all data and remounts the form. Most forms use it to accept
- * the other person's values.
+ * Gives a form a `reload` function that refetches all data and remounts the form. Most forms call it after an
+ * edit conflict, to accept the values that the other person saved.
  */
 export function ReloadableForm({ children }: { readonly children: (reload: () => void) => ReactNode }) {
   const client = useQueryClient();

@@ -1,4 +1,4 @@
-// What a folder's `pages.tsx` declares about each of its pages.
+// Types for the description of a console page, which each folder gives in its `pages.tsx`.
 import type { ComponentType } from "react";
 import type { Key } from "../../../daemon/words/index.ts";
 import type { HelpAddress } from "../../help/chapters.ts";
@@ -7,7 +7,7 @@ import type { Permission } from "./permissions.tsx";
 type TitleKey = Extract<Key, `admin.page.${string}`>;
 export type MenuKey = Extract<Key, `menu.${string}`>;
 
-/** A page that shows one record of a list, such as a user. It is not in the menu. */
+/** A detail page for one item of a list, such as one user. It is not in the menu. */
 export interface RecordPage {
   /** The page's path. That of a record page ends in a parameter, as in `/admin/accounts/:login`. */
   readonly at: string;
@@ -22,28 +22,36 @@ export interface RecordPage {
 export interface ConsolePage extends RecordPage {
   /** The name by which the search finds the page. */
   readonly title: TitleKey;
-  /** The name of its menu entry or tab: the title, or a shorter one. */
+  /** The label of the page's menu entry or tab: the page's title, or a shorter text. */
   readonly label: TitleKey | MenuKey;
-  /** The findings of the box that an administrator fixes on this page. */
+  /** The problems that the box reports (findings) that an administrator fixes on this page. */
   readonly fixes: readonly PageFix[];
 }
 
-/** An entry of the menu. Several pages are shown as tabs. */
+/** An entry of the console's menu. If it has several pages, they are shown as tabs. */
 export interface MenuEntry {
   readonly key: TitleKey | MenuKey;
   readonly pages: readonly ConsolePage[];
 }
 
-/** The button that the home page shows beside a finding. */
+/**
+ * The button that the home page shows beside a reported problem. It leads to the page where the problem is
+ * fixed.
+ */
 export interface FixLink {
   readonly at: string;
   readonly label: Extract<Key, `admin.fix.${string}`>;
 }
 
 interface PageFix {
-  /** The codes of the findings, or a pattern for a family of them. */
+  /**
+   * The codes of the reported problems (findings) that this page fixes. A pattern matches a family of codes.
+   */
   readonly codes: readonly (string | RegExp)[];
   readonly label: FixLink["label"];
-  /** Builds the address from the finding's subject. Without it, the button leads to the page itself. */
+  /**
+   * Builds the button's URL from the subject of the problem, such as a user's login. If omitted, the button
+   * leads to the page itself.
+   */
   readonly at?: (subject: string) => string;
 }

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { sendFile } from "../../shared/send-file.ts";
 import { useWords } from "../../shared/words.tsx";
 
-/** Uploads a list as plain bytes, and returns the box's answer. */
+/** Uploads a file to import as plain bytes, and returns the box's response. */
 export const uploadList = (
   url: string,
   list: Blob,
@@ -23,7 +23,7 @@ interface Props {
   readonly drop?: string;
 }
 
-/** Area that takes a list: a dropped or chosen file, or pasted rows. */
+/** Area that accepts the data to import: a dropped or chosen file, or rows pasted from a spreadsheet. */
 export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", drop }: Props) {
   const { say } = useWords();
   const [isDraggingOver, setDraggingOver] = useState(false);

@@ -54,7 +54,10 @@ interface TitledProps {
   readonly hint: string;
 }
 
-/** Field for a new record's title, from which its name for URLs is derived. */
+/**
+ * Field for the title of a new item, such as a printer. The item's name, which is used in URLs, is derived
+ * from the title.
+ */
 export function TitledNameInput({ value: { name, title }, change, hint }: TitledProps) {
   const { say } = useWords();
   return (

@@ -1,4 +1,4 @@
-// Button that deletes the open record and offers an undo.
+// Button that deletes the item being shown, such as a queue, and offers an undo.
 import { Button } from "@mantine/core";
 import { useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";

@@ -1,5 +1,5 @@
-// Inputs for a user's units (site, department, groups, activities): pick an existing one by its title, or
-// type a new name.
+// Inputs for the organisational units that a user belongs to (site, department, groups, activities). The
+// administrator picks an existing unit by its title, or types a new name.
 import { Autocomplete, TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
@@ -7,8 +7,8 @@ import { useWords } from "../../shared/words.tsx";
 import { type UnitKind, unitsQuery, unitTitle } from "./unit-kinds.ts";
 
 /**
- * Converts between the names and the display titles of one kind of unit. User records hold the names, which
- * may be codes from a directory.
+ * Converts between the names and the display titles of one kind of organisational unit, such as departments.
+ * A user's profile stores the names, which may be codes from a directory.
  */
 export function useUnitNames(kind: UnitKind) {
   const { data } = useQuery(unitsQuery(kind));
@@ -45,7 +45,10 @@ interface UnitInputProps extends FieldState {
   readonly change: (unitName: string) => void;
 }
 
-/** Field for one of a user's units. It suggests existing units and notes when the typed one would be new. */
+/**
+ * Field for one organisational unit of a user, such as their department. It suggests existing units, and says
+ * so if the typed one would be new.
+ */
 export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
@@ -73,7 +76,10 @@ interface UnitsInputProps extends FieldState {
   readonly change: (words: string[]) => void;
 }
 
-/** Field for several of a user's units. For activities it also offers "all activities". */
+/**
+ * Field for several organisational units of a user, such as their groups. For activities it also offers "all
+ * activities".
+ */
 export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);

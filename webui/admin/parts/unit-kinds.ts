@@ -21,7 +21,7 @@ export const unitUrl = (kind: UnitKind, name: string): string =>
 /** Maximum units loaded for a list. Any others are found by searching. */
 const maxUnits = 1000;
 
-/** Query for all units of one kind. */
+/** Query for all organisational units of one kind, such as all departments. */
 export const unitsQuery = (kind: UnitKind) =>
   queryOptions({
     queryKey: ["units", kind],
@@ -29,7 +29,7 @@ export const unitsQuery = (kind: UnitKind) =>
       callApi(`GET /api/v1/${pathSegments[kind]}` as "GET /api/v1/groups", { query: { limit: maxUnits } }),
   });
 
-/** Query for one unit. */
+/** Query for one site, group, department or activity. */
 export const unitQuery = (kind: UnitKind, name: string) =>
   queryOptions({
     queryKey: ["unit", kind, name],
@@ -39,14 +39,14 @@ export const unitQuery = (kind: UnitKind, name: string) =>
       }),
   });
 
-/** Creates or changes a unit on the box. */
+/** Creates or changes a site, group, department or activity on the box. */
 export const saveUnit = (kind: UnitKind, name: string, body: Partial<UnitChange>) =>
   callApi(`PUT /api/v1/${pathSegments[kind]}/{name}` as "PUT /api/v1/sites/{name}", {
     params: { name },
     body,
   });
 
-/** Deletes a unit on the box. */
+/** Deletes a site, group, department or activity on the box. */
 export const deleteUnit = (kind: UnitKind, name: string) =>
   callApi(`DELETE /api/v1/${pathSegments[kind]}/{name}` as "DELETE /api/v1/groups/{name}", {
     params: { name },

@@ -1,4 +1,4 @@
-// Builds the URLs of records in the admin console.
+// Builds the URLs of individual users, printers, jobs and other items in the admin console.
 export const accountUrl = (login: string): string => `/admin/accounts/${encodeURIComponent(login)}`;
 /** Returns the URL that opens a printer's drawer over the printer list. */
 export const printerUrl = (name: string): string => `/admin/printers?open=${encodeURIComponent(name)}`;

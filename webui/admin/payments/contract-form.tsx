@@ -257,8 +257,8 @@ function RegistrationUrls({
 }
 
 /**
- * Buttons to test the connection and to delete the contract. Deleting loses its secrets for good, so it needs
- * the contract switched off first.
+ * Buttons to test the connection to the payment provider and to delete the contract. Deleting a contract
+ * loses its secrets for good, so the contract must be switched off first.
  */
 function ContractActions({
   contract: { name, offered, problem },

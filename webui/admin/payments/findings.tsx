@@ -16,7 +16,7 @@ import { Facts } from "../parts/facts.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
-/** Only the oldest findings are shown; newer ones appear as these are settled. */
+/** Only this many of the oldest unbooked payments are shown; newer ones appear as these are settled. */
 const maxShown = 20;
 
 const formatFindingAmount = (
@@ -121,8 +121,8 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   const [login, setLogin] = useState(finding.login ?? "");
   const [amount, setAmount] = useState(finding.amount);
   const [reason, setReason] = useState("");
-  // A reinstated payment has a fixed amount, the difference from the provider's total, and can be credited
-  // only to its payer.
+  // For a reinstated payment (one whose reversal was undone), the administrator cannot choose the amount: it
+  // is the difference from the provider's total. The credit can go only to the original payer.
   const isFixed = finding.kind === "reinstated";
   const credit = isCredit
     ? { login: login.trim(), ...(isFixed || amount === undefined ? {} : { amount }) }

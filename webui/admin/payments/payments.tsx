@@ -22,7 +22,10 @@ import { PaymentReversal } from "./reversal.tsx";
 import { StatementReconciliation } from "./statement.tsx";
 
 const pageSize = 1_000;
-/** Matches a payment id, Quoin's or a provider's. Names and amounts are shorter or contain spaces. */
+/**
+ * Matches a payment id, either Quoin's or a provider's. Other search texts, such as names and amounts, do not
+ * match because they are shorter or contain spaces.
+ */
 const referencePattern = /^[\w-]{16,255}$/;
 
 export const paymentTones: Readonly<Record<PaymentView["state"], Tone>> = {

@@ -119,8 +119,8 @@ const trimPerson = (person: Person): Person =>
   ) as never;
 
 /**
- * Returns only the fields that differ. Boxes on an older release know only the first few fields, so unchanged
- * ones must not be sent.
+ * Returns only the profile fields that differ. Unchanged fields must not be sent, because boxes on an older
+ * release know only the first few fields.
  */
 const findChangedFields = (mine: Person, theirs: Person): Partial<Person> =>
   Object.fromEntries(
@@ -130,8 +130,8 @@ const findChangedFields = (mine: Person, theirs: Person): Partial<Person> =>
 function PersonForm({ user, locked }: { readonly user: UserView; readonly locked: LockedFields }) {
   const { say } = useWords();
   const [person, setPerson] = useState(personOf(user));
-  // The user as this form last saw it. Other forms on the page also raise the version, so only a change to
-  // this form's fields counts as a conflict.
+  // The user as this form last saw them. Other forms on the page also raise the user's version number, so a
+  // newer version counts as an edit conflict only if this form's fields have changed.
   const [baseline, setBaseline] = useState(user);
   const theirs = personOf(user);
   const isChangedElsewhere = !isSamePerson(theirs, personOf(baseline));

@@ -94,7 +94,8 @@ function GuestSlip({
   readonly next: () => void;
 }) {
   const { say, money, when } = useWords();
-  // Prefer the address in this browser, which will work for the guest too, unless it is localhost.
+  // Give the guest the address that this browser uses, which will work for them too, unless that address is
+  // localhost.
   const address = window.location.hostname === "localhost" ? page : window.location.origin;
   return (
     <Stack>

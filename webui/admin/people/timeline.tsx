@@ -1,5 +1,5 @@
-// Timeline of a user's jobs and credit, newest first, each with its reason and remedy. It answers "why could
-// she not print?".
+// Timeline of a user's jobs and credit changes, newest first. Each event shows why it happened and how to fix
+// it. The timeline answers "why could she not print?".
 import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
@@ -145,7 +145,10 @@ function TimelineRow({ entry }: { readonly entry: TimelineEntry }) {
   );
 }
 
-/** Formats an entry's price and its change of credit, whichever it has. */
+/**
+ * Formats the price of a timeline event and the change that it made to the user's credit, omitting whichever
+ * is missing.
+ */
 function formatAmounts({ money }: Words, { price, amount }: TimelineEntry): string {
   const creditChange = amount === undefined ? undefined : amount > 0 ? `+${money(amount)}` : money(amount);
   return [price === undefined ? undefined : money(price), creditChange]
@@ -155,7 +158,10 @@ function formatAmounts({ money }: Words, { price, amount }: TimelineEntry): stri
 
 type Remedy = NonNullable<TimelineEntry["remedy"]>;
 
-/** The permission that each remedy needs. Without it the button is hidden. */
+/**
+ * The permission needed for each kind of fix that the timeline offers. Without the permission, the fix's
+ * button is hidden.
+ */
 const permissionFor: Readonly<Record<Remedy, Permission>> = {
   credit: "money.add",
   release: "jobs.release",
@@ -178,8 +184,9 @@ function settingUrlOf({ remedy, printer }: TimelineEntry): string | undefined {
 }
 
 /**
- * Button for an entry's remedy. Credit and quota scroll within this page, a deletion is undone at once, and
- * the others link to the job or the setting.
+ * Button that fixes the problem of a timeline event. For missing credit or quota, it scrolls to that section
+ * of this page. For a deleted job, it undoes the deletion at once. Otherwise it links to the job or to the
+ * setting concerned.
  */
 function Remedy({ entry }: { readonly entry: TimelineEntry }): ReactNode {
   const { say } = useWords();

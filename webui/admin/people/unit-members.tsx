@@ -1,5 +1,5 @@
-// Lists a unit's members. They are added one at a time and removed in bulk, and all bulk user actions are
-// available.
+// Lists the members of a site, group, department or activity. Members are added one at a time and removed in
+// bulk, and all bulk user actions are available.
 import { Button, Group } from "@mantine/core";
 import { IconUserMinus, IconUserPlus } from "@tabler/icons-react";
 import { useState } from "react";
@@ -43,7 +43,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
   );
 }
 
-/** Adds users to a unit or removes them, and offers an undo. */
+/** Adds users to a site, group, department or activity, or removes them from it, and offers an undo. */
 function useMembership({ kind, name, title }: UnitView, done: () => void) {
   const words = useWords();
   const showToast = useToast();

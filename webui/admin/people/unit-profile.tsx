@@ -1,5 +1,5 @@
-// Edits a unit's title, comment, manager and time zone. A unit can be closed, or deleted if it has no
-// members.
+// Edits the title, comment, manager and time zone of an organisational unit (site, group, department or
+// activity). A unit can be closed, or deleted if it has no members.
 import { Button, Group, MultiSelect, Stack, Switch, Text, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";

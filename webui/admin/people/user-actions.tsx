@@ -127,7 +127,10 @@ function useUserAction(users: readonly UserView[], done: () => void) {
   );
 }
 
-/** Builds the undo requests, one per previous value. Closing an account cannot be undone. */
+/**
+ * Builds the requests that undo a bulk action: one request for each distinct value that the users had before.
+ * Closing an account cannot be undone.
+ */
 function buildUndoRequests(
   users: readonly UserView[],
   action: UserAct,

@@ -1,5 +1,5 @@
-// Counts jobs that servers and computers print without the box, from a log that is uploaded here or sent by a
-// script.
+// Counts jobs that servers and computers print without going through the box. The jobs come from a print log
+// that is uploaded here or sent by a script.
 import { Button, Code, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import type { PrintLogAnswer } from "../../../daemon/features/print-servers/routes/print-servers.ts";
@@ -11,7 +11,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
-/** The CUPS setting to use. Debian leaves it empty, which turns the page log off. */
+/** The page log format to set in CUPS. Debian leaves this setting empty, which turns the page log off. */
 const pageLogFormat =
   "PageLogFormat %p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}";
 

@@ -97,7 +97,10 @@ export function PrinterSearch({ chosen, choose }: Props) {
   );
 }
 
-/** Looks for a printer at a typed address. It is not a form element because it may be rendered inside one. */
+/**
+ * Looks for a printer at a typed address. The component uses no <form> element, because it may be rendered
+ * inside another form.
+ */
 function AddressLookup({ found }: { readonly found: (printers: readonly FoundPrinter[]) => void }) {
   const { say } = useWords();
   const [address, setAddress] = useState("");

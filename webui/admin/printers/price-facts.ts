@@ -44,7 +44,9 @@ const listPriceLines = (
   [say("admin.price.vat"), `${formatPercent(language, vat)} %`],
 ];
 
-/** Pairs up every line of two price profiles, including the lines that are equal. */
+/**
+ * Pairs each price of one price profile with the same price of another, including the prices that are equal.
+ */
 export function comparePrices(words: Words, mine: PriceFacts, theirs: PriceFacts): ConflictField[] {
   const theirLines = new Map(listPriceLines(words, theirs));
   return listPriceLines(words, mine).map(([label, text]) => ({
@@ -55,8 +57,8 @@ export function comparePrices(words: Words, mine: PriceFacts, theirs: PriceFacts
 }
 
 /**
- * Returns only the changed prices. A scheduled change must leave the others at their future values, which the
- * form does not show.
+ * Returns only the prices that were changed. Scheduling a change must not overwrite the other prices' future
+ * values, which the form does not show.
  */
 export const findChangedPrices = (current: PriceFacts, previous: PriceFacts): Partial<PriceFacts> => ({
   ...findChangedFields(current, previous),

@@ -129,8 +129,9 @@ function PrinterStatus({ printer }: { readonly printer: PrinterView }) {
             say("admin.printer.can"),
             capabilities.length === 0 || reportsNoCapabilities(printer) ? undefined : capabilities.join(", "),
           ],
-          // Show only "never queried": `askedAt` is when this data first arrived, not the latest response,
-          // and the state already shows that a printer responds.
+          // Show this line only if the printer was never queried. The time in `askedAt` would mislead: it is
+          // when this data first arrived, not when the printer last responded. The printer's state already
+          // shows whether it responds.
           [
             say("admin.printer.asked"),
             askedAt === undefined && !reportsNoCapabilities(printer)

@@ -18,8 +18,8 @@ interface PrinterChoiceState {
 }
 
 /**
- * Lists all printers, the queue's own first. The selected one is the user's pick, else a ready printer of the
- * queue, else the first.
+ * Lists all printers, with those of the given queue first. The selected printer is the one that the user
+ * picked, else a ready printer of the queue, else the first in the list.
  */
 export function usePrinterChoice(queue: string | undefined): PrinterChoiceState {
   const { data: printers = [] } = useQuery(printersQuery);

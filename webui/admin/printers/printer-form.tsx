@@ -159,8 +159,8 @@ function PrinterNameField({
 }
 
 /**
- * Offers the network search for a new printer, and for an unreachable one: if DHCP gave it a new address, it
- * shows up as a printer that is not added yet.
+ * Offers a network search for printers, when adding a printer and when an existing one is unreachable. If
+ * DHCP gave the unreachable printer a new address, the search finds it as a printer that is not added yet.
  */
 function NearbyPrinters({
   printer,
@@ -181,8 +181,8 @@ function NearbyPrinters({
 }
 
 /**
- * Chooses the queue for a new printer, which is unusable without one: the default pull queue, or a new queue
- * of its own if there are no queues yet.
+ * Chooses the queue that a new printer joins, because a printer is unusable without one. This is the default
+ * pull queue or, if there are no queues yet, a new queue for this printer alone.
  */
 function useQueueToJoin() {
   const may = usePermissions()("queues.change");

@@ -21,8 +21,8 @@ export const usageRulesOf = (printer: PrinterView | undefined): UsageRules => ({
 });
 
 /**
- * Returns only the changed fields, because a cluster in the middle of an upgrade refuses requests that
- * contain these fields.
+ * Returns only the restrictions that were changed, because a cluster in the middle of an upgrade refuses any
+ * request that contains these fields.
  */
 export function findChangedUsageRules(
   printer: PrinterView | undefined,

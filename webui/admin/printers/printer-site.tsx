@@ -19,8 +19,8 @@ import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 const useSites = () => useQuery(unitsQuery("site")).data?.units ?? [];
 
 /**
- * State of the printer form's site field. A new printer defaults to the only site if there is just one,
- * because that site's operators see only its printers.
+ * State of the printer form's site field. If there is just one site, a new printer belongs to it by default,
+ * because a site's operators see only that site's printers.
  */
 export function useSite(printer: PrinterView | undefined) {
   const sites = useSites();

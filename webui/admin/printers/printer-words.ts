@@ -6,8 +6,8 @@ import { useWords, type Words } from "../../shared/words.tsx";
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
 
 /**
- * Returns a function that labels a printer's state. Pass the `uri` if known, so that printers that are only
- * counted get their own label.
+ * Returns a function that labels a printer's state. Pass the `uri` if known, so that a printer whose jobs the
+ * box only counts gets a label of its own.
  */
 export function usePrinterStateLabel(): (state: string, uri?: string) => string {
   const { say } = useWords();

@@ -1,5 +1,6 @@
-// Queue form fields that choose whether driver output is converted or passed through, with the risks of
-// passing it through; also the list of overruns.
+// Queue form fields that choose whether the box converts a printer driver's output or passes it through
+// unchanged, with the risks of passing it through. Also lists the passed-through jobs for which the printer
+// counted more pages than the box.
 import { Alert, Button, Group, MultiSelect, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -30,8 +31,8 @@ export const driverChoiceOf = (queue: QueueView | undefined): DriverChoice => ({
 });
 
 /**
- * Returns the fields to save, or none if the choice is unchanged, because saving a driver ties it to the
- * printers' current models.
+ * Returns the queue's driver fields to save, or none if the choice is unchanged. Saving them again would tie
+ * the driver to whatever models the printers are now.
  */
 export function driverFieldsOf(
   choice: DriverChoice,

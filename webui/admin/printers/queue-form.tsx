@@ -278,7 +278,10 @@ function ModeField({ mode, change, atCard }: ModeFieldProps) {
   );
 }
 
-/** Chooses what a card does (manual or automatic release) for users who have no preference of their own. */
+/**
+ * Chooses whether presenting a card releases jobs manually or automatically, for users who have no preference
+ * of their own.
+ */
 function ReleaseModeSelect({
   release,
   change,

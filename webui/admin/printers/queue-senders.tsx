@@ -15,8 +15,8 @@ interface Props {
 }
 
 /**
- * Fields for how reliably a sender must be identified, and for the trusted computers. "none" is offered only
- * if it is the current value.
+ * Fields for how reliably a sender must be identified, and for the trusted computers. The choice "none" (no
+ * identification) is offered only if it is the current value.
  */
 export function SenderFields({ least: minStrength, setLeast, trusted, setTrusted }: Props) {
   const { say } = useWords();

@@ -136,8 +136,8 @@ function ComplianceDocuments() {
 }
 
 /**
- * Warns about ledger rows from an earlier version whose clear-text names are covered by the ledger's
- * integrity proof.
+ * Warns about ledger rows that an earlier version wrote with people's names in clear text. Those names are
+ * covered by the ledger's integrity proof.
  */
 function ClearTextWarning({ clear: { rows, last = 0 } }: Pick<PrivacyView, "clear">) {
   const { say, language, count } = useWords();

@@ -7,7 +7,7 @@ import { reportUrl } from "./report-address.ts";
 type Row = ReportView["rows"][number];
 type Column = ReportView["columns"][number];
 
-/** Attributes that a job may lack. Filtering on "" finds the jobs without one. */
+/** Job attributes that may be missing. Filtering such an attribute on "" finds the jobs that lack it. */
 const optionalAttributes: ReadonlySet<string> = new Set([
   "department",
   "activity",
@@ -18,8 +18,8 @@ const optionalAttributes: ReadonlySet<string> = new Set([
 const filterNames = ["department", "printer", "activity", "group", "user"] as const;
 
 /**
- * Returns the URL of the list behind a figure, or undefined if no list matches it exactly. `query` holds the
- * report's filters.
+ * Returns the URL of the list of jobs, ledger entries or faults that make up a report figure, or undefined if
+ * no list matches the figure exactly. `query` holds the report's filters.
  */
 export function buildDrillDownUrl(
   { by, from, to, total }: Pick<ReportView, "by" | "from" | "to" | "total">,

@@ -259,7 +259,7 @@ function ReportTable({ report, query }: ReportTableProps) {
 
 interface DrillDownLinkProps {
   readonly address: string | undefined;
-  /** The link has the same target as its row's name, so the Tab key skips it. */
+  /** The link leads to the same page as the name at the start of its table row, so the Tab key skips it. */
   readonly isSame?: boolean;
   readonly children: string;
 }

@@ -315,8 +315,8 @@ function UserMatchingFields({ draft, put }: PartProps) {
 }
 
 /**
- * Buttons to test and remove the service. The browser never receives the secret, so undoing a removal
- * restores the service without it.
+ * Buttons to test and to remove the sign-on service. The browser never receives the service's secret, so
+ * undoing a removal restores the service without its secret.
  */
 function ServiceActions({
   service,

@@ -9,7 +9,10 @@ import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
 import { StepButtons } from "./first-run/step.tsx";
 
-/** Shows the key until an administrator confirms that it is written down; the box then deletes it. */
+/**
+ * Shows the disk's recovery key until an administrator confirms that it is written down. The box then deletes
+ * the key.
+ */
 export function RecoveryKey({
   text,
   done = () => undefined,

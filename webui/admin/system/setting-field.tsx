@@ -22,7 +22,8 @@ export function SettingField({ setting, typed, error, type }: Props) {
   const isFixed = source === "file" || source === "flag" || source === "cluster";
   const change = (text: string): void =>
     type(text === value ? undefined : text === "" && setting.default === "" ? null : text);
-  // Simple and everyday settings describe their format only in the error for an invalid value.
+  // A choice, a yes/no setting or a commonly used setting shows its expected format only in the error message
+  // for an invalid value.
   const isPlain = setting.kind === "choice" || setting.kind === "yes" || setting.usual !== undefined;
   const description = isPlain ? (
     what

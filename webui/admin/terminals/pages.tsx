@@ -5,7 +5,10 @@ import { terminalUrl } from "../parts/urls.ts";
 
 const TerminalsPage = lazySection(() => import("./terminals.tsx").then((file) => file.TerminalsPage));
 
-/** A device is named after its terminal: `hall/serial-line`. */
+/**
+ * Returns the URL of a device's terminal. A device's name begins with its terminal's name, as in
+ * `hall/serial-line`.
+ */
 const terminalOfDevice = (device: string): string => terminalUrl(device.split("/")[0] ?? "");
 
 export const terminalPages: readonly ConsolePage[] = [

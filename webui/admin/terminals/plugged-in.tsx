@@ -1,5 +1,5 @@
-// Lists plugged-in devices that no terminal uses, with their probable kind. One click assigns a device if
-// only one terminal fits; otherwise a form opens.
+// Lists plugged-in devices that no terminal uses, each with its probable kind. If only one terminal fits a
+// device, one click assigns the device to it; otherwise a form opens.
 import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconPlugConnected } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -79,8 +79,8 @@ interface DeviceOfferProps {
 
 function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
   const { say } = useWords();
-  // A device that no driver recognises may have been guessed wrongly, so the administrator can pick another
-  // driver.
+  // If no driver recognises the device, the suggested driver is only a guess, so the administrator can pick
+  // another.
   const [selectedDriver, setSelectedDriver] = useState(found.driver);
   const { could = [] } = found;
   const device = { ...found, ...could.find(({ driver }) => driver === selectedDriver) };

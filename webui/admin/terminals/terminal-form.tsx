@@ -82,8 +82,8 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
 }
 
 /**
- * Button that removes a terminal. The undo cannot restore its screens, because their pairing URLs were shown
- * only once.
+ * Button that removes a terminal. The undo cannot restore the screens that were paired with the terminal,
+ * because their pairing URLs were shown only once.
  */
 function RemoveTerminalButton({
   terminal: { name, printers, screens },

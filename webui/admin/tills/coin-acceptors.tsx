@@ -1,5 +1,5 @@
-// Lists the terminals' coin acceptors with their contents according to the ledger and any unclaimed money,
-// and offers the count form for emptying one.
+// Lists the terminals' coin acceptors. Each shows how much it contains according to the ledger, and any money
+// that nobody claimed. A form for counting the coins is offered for when an acceptor is emptied.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
@@ -65,7 +65,7 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
   );
 }
 
-/** Hides the expected sum until the money is counted. */
+/** Form for the amount counted in a coin acceptor. It hides the expected sum until the money is counted. */
 function CountForm({ till, close }: { readonly till: TillView; readonly close: () => void }) {
   const { say, money } = useWords();
   const [cash, setCash] = useState<number>();

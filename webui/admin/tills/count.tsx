@@ -84,7 +84,7 @@ export function TillCountDrawer({ till, opened, close }: Props) {
   );
 }
 
-/** Hides the expected sum until the cashier has counted. */
+/** Form for the amount counted in a till. It hides the expected sum until the cashier has counted. */
 function CountForm({ till }: Pick<Props, "till">) {
   const { say, money } = useWords();
   const float = till.open?.float ?? 0;

@@ -1,4 +1,5 @@
-// The cash desk page, built for serving a queue quickly: card or name, amount, Enter.
+// The cash desk page, built to serve a line of people quickly: the cashier reads a card or types a name,
+// types the amount, and presses Enter.
 import { Alert, Anchor, Button, Group, Select, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

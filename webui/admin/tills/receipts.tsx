@@ -1,4 +1,5 @@
-// Lists a till's latest receipts. Each can be printed, mailed, or reversed until the till is counted.
+// Lists a till's latest receipts. Each can be printed or mailed. Until the till's cash is counted, a receipt
+// can also be reversed.
 import { ActionIcon, Alert, Button, Group, Stack, Text, TextInput, Title, Tooltip } from "@mantine/core";
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

@@ -80,7 +80,10 @@ const addActionVerbs = (backup: Cli, run: RunCommand, language: Language): Cli =
       }),
     );
 
-/** Makes a folder's path absolute if the box is local and the folder is not a network share. */
+/**
+ * Makes a backup folder's path absolute if the command talks to a box on this machine. Paths of network
+ * shares are left unchanged.
+ */
 const resolveFolder = ({ local }: Context, folder: string): string =>
   local && !/^[/\\]{2}/.test(folder) ? resolve(folder) : folder;
 

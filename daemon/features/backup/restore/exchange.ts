@@ -1,6 +1,6 @@
-// Swaps a stopped box's data for a prepared backup, and swaps back if the box cannot start with it. A
-// progress file records the current step and every step is idempotent, so after a crash the next start ends
-// with either the old or the new data intact.
+// Swaps a stopped box's data for an unpacked backup, and swaps back if the box cannot start with it. A
+// progress file records the current step, and every step is safe to repeat. After a crash, the next start
+// therefore ends with either the old or the new data intact.
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -40,7 +40,10 @@ export type RestoreState =
   | { readonly is: "proving"; readonly asked: RestoreRequest }
   | { readonly is: "undone"; readonly why: string };
 
-/** One interrupted start could be a power cut. Three unfinished starts mean that the data is at fault. */
+/**
+ * Number of attempts to start with the restored data before the restore is undone. One interrupted start
+ * could be a power cut, but three mean that the data is at fault.
+ */
 const maxStarts = 3;
 
 /**
@@ -87,8 +90,8 @@ export const discardRestore = (data: string): Promise<void> =>
   rm(join(data, progressFileName), { force: true });
 
 /**
- * Completes a restore once the box is running. The old data is kept, except spooled documents, whose keys
- * belong to the replaced box.
+ * Completes a restore once the box is running. The old data is kept, except for its spooled documents, whose
+ * encryption keys belong to the box that was replaced.
  */
 export async function completeRestore(data: string): Promise<void> {
   const progress = await readProgress(data);

@@ -1,6 +1,6 @@
-// Prepares the state of a restored cluster: the restoring box runs alone and the others are marked as
-// awaited. Their allowances stay reserved until each returns with its journal or is declared dead, since what
-// they printed after the backup is unknown.
+// Prepares the state after a cluster's backup is restored. The restoring box runs alone, and the other boxes
+// are marked as not yet rejoined (`awaited`). What they printed after the backup is unknown. So the credit
+// set aside for each stays blocked until it returns with its offline journal or is declared dead.
 import type { BoxRecord } from "../../../domain/box.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId } from "../../../domain/ids.ts";
@@ -19,8 +19,8 @@ export interface RestoredBox {
 }
 
 /**
- * Rewrites the box records for a new incarnation of the state and returns this box's id. Returns undefined if
- * the backup is of a standalone box, whose identity this box then takes.
+ * Rewrites the records of the cluster's boxes for the restored state, and returns this box's id. Returns
+ * undefined for a backup of a standalone box; this box then takes over that box's identity.
  */
 export async function resetClusterMembership(
   store: RestoredStore,
@@ -48,7 +48,9 @@ export async function resetClusterMembership(
   return own;
 }
 
-/** Builds the record of an awaited box, with its earlier certificates revoked. */
+/**
+ * Builds the record of a box that has yet to rejoin after the restore. Its earlier certificates are revoked.
+ */
 function toAwaitedRecord(former: BoxRecord): BoxRecord {
   const { id, name, joinedAt, version } = former;
   return {
@@ -66,8 +68,8 @@ const allSerialsOf = ({ serials = [], revoked = [] }: BoxRecord): readonly strin
 ];
 
 /**
- * Pauses nightly backups after a restore. Restores are often rehearsals, and this box would delete the
- * production box's backups.
+ * Pauses nightly backups after a restore. A restore is often just a rehearsal on a spare box, and that box's
+ * nightly clean-up would delete the production box's backups.
  */
 export async function pauseNightlyBackups(store: RestoredStore): Promise<void> {
   for (const { key, value } of store.projection.scan(keys.nightlyBackup)) {

@@ -41,7 +41,7 @@ export interface PreparedBackup {
   /** Number of rows in the ledger, and the hash of the last. */
   readonly rows: number;
   readonly hash?: string;
-  /** The ids of the rows that were still in the outbox. */
+  /** The ids of the ledger rows that were still waiting in the store's outbox when the backup was made. */
   readonly outbox: ReadonlySet<string>;
   /** Time of the last row, ms since 1970. */
   readonly lastAt?: number;

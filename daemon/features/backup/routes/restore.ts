@@ -1,5 +1,5 @@
-// Restores from the console: a backup is uploaded and verified, its contents and the losses are shown, and it
-// is put in force.
+// API routes for restoring a backup from the console. The backup is uploaded and verified, the administrator
+// sees what it contains and what would be lost, and then it is applied.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { moneyOut, text, time } from "../../../http/schemas/shapes.ts";
@@ -29,8 +29,8 @@ const restoreView = z
     /** Sum of all users' credit. */
     credit: moneyOut,
     /**
-     * Ledger rows that the restore would lose. `goesOn` is true if this box's ledger continues the backup's;
-     * otherwise all its rows are lost.
+     * The ledger rows that the restore would lose. `goesOn` is true if this box's ledger is a continuation of
+     * the backup's ledger. Otherwise all rows of this box's ledger would be lost.
      */
     lost: z.object({
       rows: z.int(),

@@ -1,4 +1,5 @@
-// Commands `cluster invite`, `invited` and `uninvite`, which invite many boxes from one list.
+// Commands `cluster invite`, `invited` and `uninvite`, which invite many boxes at once from a list of their
+// names and places.
 import { readFile } from "node:fs/promises";
 import { type Cli, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/table.ts";

@@ -59,7 +59,7 @@ async function runWithRestart(
   context: ClusterContext,
   act: () => ReturnType<ClusterContext["cluster"]["leave"]>,
 ) {
-  const { startedAt } = context; // read first: the box stops just after the operation
+  const { startedAt } = context; // read before the operation, because the box stops right after it
   const refused = await act();
   return isRefusal(refused) ? refused : { startedAt };
 }

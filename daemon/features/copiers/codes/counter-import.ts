@@ -17,8 +17,8 @@ import { findCodeMaker } from "./registry.ts";
 const maxNamedCodes = 5;
 
 /**
- * Records what a counter file proves: the copier asks for user codes, so it needs no trial copies, and the
- * columns show what it counts.
+ * Records what an uploaded counter file proves about a copier. The copier evidently asks for user codes, so
+ * no trial copies are needed. The file's columns show which counters it has.
  */
 async function learnFromFile(
   { accounting, clock, box, log }: Core,

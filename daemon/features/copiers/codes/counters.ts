@@ -78,7 +78,7 @@ function computeCounts(columns: readonly Column[], valueAt: (place: number) => n
       const small = cell(kind, color, "small");
       const large = cell(kind, color, "large");
       if (small === undefined) return total;
-      // A total that counts large paper twice is replaced by its parts.
+      // If the total counts each large page twice, use the sum of the small and large pages instead.
       return total === undefined || total === small + 2 * (large ?? 0) ? small + (large ?? 0) : total;
     });
   const totalOf = (kind: Column["function"]): number | undefined => {

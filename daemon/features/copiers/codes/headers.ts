@@ -58,8 +58,8 @@ export function parseCounterHeader(head: string): CounterHeader | "other" | unde
   if (rest === "" || notCharged.test(rest)) return "other";
   const isOther = otherColumn.test(rest);
   /**
-   * Removes the words of the first matching kind and returns that kind. Words of a second kind remain, so an
-   * ambiguous header ends up unrecognised.
+   * Removes from the header the words of the first kind that matches (such as one colour mode), and returns
+   * that kind. Words of a second kind stay in the header, so an ambiguous header ends up unrecognised.
    */
   const take = <Kind extends string>(words: Readonly<Record<Kind, RegExp>>): Kind | undefined => {
     const kind = (Object.keys(words) as Kind[]).find((each) => rest.search(words[each]) >= 0);

@@ -41,7 +41,8 @@ export function applyCodeReading(
     JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort()),
     "base64url",
   );
-  // An all-zero file is not a repeat, because every counter reset produces the same one.
+  // A file whose counters are all zero is never treated as already imported, because every counter reset
+  // produces that same file.
   const isKnown =
     files.includes(file) && rows.some(({ counts }) => Object.values(counts).some((count) => count !== 0));
   if (isKnown && files.at(-1) !== file) return { record, outcome: "repeat" };
@@ -77,8 +78,9 @@ export function applyCodeReading(
 }
 
 /**
- * Returns the baseline for a user's new pages. A column that earlier imports lacked or did not recognise
- * starts at its current value; its pages may span years, so they are listed for review instead of charged.
+ * Returns the counter values from which a user's new pages are counted. A column that earlier imports lacked
+ * or did not recognise starts at its current value. The pages already in such a column may span years, so
+ * they are listed for review instead of charged.
  */
 function findBaseline(
   stored: Counts | undefined,

@@ -27,8 +27,8 @@ export interface CounterSource {
 }
 
 /**
- * One way in which a manufacturer's models arrange their counters. It matches a machine whose black or total
- * copy counter responds.
+ * One arrangement of SNMP counters used by a manufacturer's models. A machine has this layout if it answers
+ * for the layout's black or total copy counter.
  */
 export interface CounterLayout {
   /**
@@ -48,8 +48,8 @@ export interface CounterLayout {
    */
   readonly unchanged?: readonly CounterName[];
   /**
-   * Counts per large side on machines configured to count large paper twice. Assumed until an A3 trial
-   * measures them.
+   * How far one side of large paper advances the counters, on machines set to count large paper twice. These
+   * values are assumed until an A3 trial measures them.
    */
   readonly assumedSteps?: LargeSteps;
   locate(source: CounterSource): CounterOids | Promise<CounterOids>;

@@ -16,7 +16,7 @@ import { standardMaker } from "./standard.ts";
 import { toshiba } from "./toshiba.ts";
 import { fujifilm, xerox } from "./xerox.ts";
 
-/** Order matters: a manufacturer comes before those that reuse its layout. */
+/** Order matters: a manufacturer is listed before the manufacturers that reuse its counter layout. */
 export const copierMakers: readonly CopierMaker[] = [
   brother,
   canon,

@@ -3,8 +3,8 @@
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
 
 /**
- * Builds the OIDs of counters for every index that a component has on any model. Each machine responds at
- * only one index.
+ * Builds the OIDs of a machine component's counters. The component's index differs by model, so all known
+ * indexes are included; a given machine responds at only one.
  */
 const instances = (parts: readonly number[], ...counters: readonly number[]): readonly string[] =>
   parts.flatMap((part) =>

@@ -7,8 +7,8 @@ import { Fault } from "../../../runtime/faults.ts";
 import type { CounterSource } from "../makers/contract.ts";
 
 /**
- * Tables are fetched and cached in batches, so the next reading can continue a table that was too long for
- * one.
+ * SNMP tables are fetched and cached this many rows at a time. If a table is too long to fetch during one
+ * counter reading, the next reading continues it.
  */
 const rowsPerBatch = 35;
 const maxRows = 2_000;
@@ -96,8 +96,8 @@ async function walkTable(
     if (table.rows.size > maxRows)
       throw new Fault("printer-failed", "a table of counters without end", { retry: "later" });
     const rows = await line.rows(columns, rowsPerBatch, [...table.rows.keys()].at(-1));
-    // Only the first column has every row. A column with gaps runs ahead of it, so drop those rows and reread
-    // them in the next batch.
+    // Only the first column has a value in every row. A column with gaps therefore returns rows beyond the
+    // last row of the first column. Drop those rows; the next batch reads them again.
     const completeRows = [...rows]
       .filter(([, [first]]) => first !== undefined)
       .sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));

@@ -1,5 +1,5 @@
-// Records in the state which counters a copier turns out to have, so that every box shows them and books
-// scans accordingly.
+// Records in the replicated state which counters were detected on a copier, so that every box can show them
+// and book scans accordingly.
 import type { Accounting } from "../../../accounting.ts";
 import type { Copier, FoundCounters } from "../../../domain/copier.ts";
 import { defined } from "../../../domain/defined.ts";

@@ -82,7 +82,7 @@ export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): C
       .demandCommand(1, say(language, "cli.usage.verb")),
   );
 
-/** Streams the ledger one row a line, because it may be larger than memory. */
+/** Prints the ledger with one row per line. It is streamed, because the ledger may be larger than memory. */
 async function dump(context: Context): Promise<Output> {
   for await (const line of streamRows(context))
     await context.printSlowly(context.json ? line : formatRow(context, JSON.parse(line) as DumpedRow));
@@ -125,7 +125,7 @@ function verifyAndClose(books: StoppedBooks): Verdict {
   }
 }
 
-/** Converts the fault of a ledger too damaged to open into a failed verdict. */
+/** Converts the error thrown when a ledger is too damaged to open into a failed verification result. */
 function toDamagedVerdict(error: unknown): Verdict {
   if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
   throw error;

@@ -7,7 +7,7 @@ import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
 const mistake = z
   .object({
     kind: z.enum(mistakeKinds),
-    /** Id of the row. */
+    /** Id of the wrongly written ledger row. */
     row: z.string(),
     /** The row's sequence number in the ledger. */
     number: z.int(),

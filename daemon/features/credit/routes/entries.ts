@@ -42,7 +42,7 @@ export const entryRoutes = defineRoutes({
       to: nonNegativeInt.exactOptional(),
       least: nonNegativeInt.exactOptional(),
       most: nonNegativeInt.exactOptional(),
-      /** Value of `next` from the page before. */
+      /** For paging: the `next` value returned with the previous page of results. */
       before: nonNegativeInt.exactOptional(),
       limit: count(1000).default(100),
     }),

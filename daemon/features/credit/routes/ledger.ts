@@ -16,10 +16,10 @@ export const statementRow = z
     n: z.int(),
     by: z.string(),
     reason: z.string().exactOptional(),
-    /** The means of payment, if it is not the usual one for this kind of row. */
+    /** The means of payment, if it is not the usual one for this kind of ledger row. */
     means: z.enum(paymentMeans).exactOptional(),
     job: z.string().exactOptional(),
-    /** Title of the printed job, where the row pays for one. */
+    /** Title of the print job, if this ledger row is the charge for one. */
     title: z.string().exactOptional(),
     printer: z.string().exactOptional(),
     refunded: moneyOut.exactOptional(),

@@ -4,7 +4,7 @@ import { priceLine } from "../../../http/schemas/price-line.ts";
 import { moneyOut } from "../../../http/schemas/shapes.ts";
 
 export const jobMoney = z.object({
-  /** Lines of the charge. */
+  /** The itemised prices that make up the charge. */
   lines: z.array(priceLine).exactOptional(),
   /** Refunded part of the charge. */
   givenBack: moneyOut.exactOptional(),

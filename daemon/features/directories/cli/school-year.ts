@@ -1,5 +1,5 @@
-// Command `school-year`: starts a school year from one list, updating classes, leavers, credit and page
-// quotas.
+// Command `school-year`: starts a school year from one list of users, updating classes, people who leave,
+// credit and page quotas.
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";

@@ -194,7 +194,7 @@ async function preview({ client, language }: Context, name: string): Promise<Out
 
 const pollIntervalMs = 300;
 
-/** Polls until the source's run has ended, and reports its result. */
+/** Polls until the synchronisation of a user source has ended, and reports its result. */
 async function waitForRun(context: Context, source: SourceView): Promise<Output> {
   const { client, language, io } = context;
   for (;;) {

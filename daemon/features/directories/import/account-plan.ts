@@ -80,8 +80,8 @@ export function planAccounts({ accounts, refused }: AccountList, existing: Exist
 }
 
 /**
- * Turns an account's balance into a budget, unless a budget already exists: users may have printed against
- * that one.
+ * Turns a shared account's balance into a budget. An existing budget is not replaced, because users may
+ * already have spent part of it.
  */
 function budgetOf(
   { limited, credit }: SharedAccount,
@@ -169,8 +169,8 @@ const membershipsOf = (kind: AccountUnit, { department, activities = [] }: User)
   kind === "activity" ? activities : department === undefined ? [] : [department];
 
 /**
- * Returns why a user cannot be added to `name`, if there is a reason. `own` are the departments or activities
- * they have or are about to join.
+ * Returns the reason, if any, why a user cannot join the department or activity `name`. `own` lists the
+ * departments or activities that the user has or is about to join.
  */
 function findMembershipProblem(
   kind: AccountUnit,

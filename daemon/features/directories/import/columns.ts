@@ -119,8 +119,8 @@ const withWholeName = (fields: Fields): Fields =>
   fields.includes("firstName") ? fields : fields.map((field) => (field === "lastName" ? "name" : field));
 
 /**
- * Guesses the fields of a list without headers: the first column is the login, and the rest go by their
- * content. Credit is never guessed.
+ * Guesses the field of each column in a user list without headers. The first column is the login; the others
+ * are recognised by their content. A column is never guessed to hold credit.
  */
 function guessFields(rows: readonly SheetRow[]): Fields {
   const allMatch = (i: number, form: RegExp): boolean =>

@@ -1,6 +1,9 @@
 // Runs the steps of an import with bounded concurrency.
 
-/** Concurrent commands are committed in one batch; run sequentially, each would wait for the disk. */
+/**
+ * How many import steps run at once. Commands submitted together are committed in one batch, whereas
+ * sequential commands would each wait for the disk.
+ */
 const concurrency = 64;
 
 export async function forEachConcurrently<T>(

@@ -85,8 +85,8 @@ export const profileKeys = importFields.filter(
 );
 
 /**
- * How many imports can be undone. The records contain personal data, so only enough are kept to notice a
- * mistake.
+ * How many recent imports can be undone. The undo records contain personal data, so only a few are kept:
+ * enough to leave time to notice a mistake.
  */
 const maxUndoableImports = 5;
 

@@ -266,7 +266,10 @@ export class PeopleImporter {
     return { row, user: before.id, isNew: false, ...profile, ...pin, ...this.#planCardsAndCode(row, before) };
   }
 
-  /** Works out a row's new cards, and its code if that differs from the user's current one. */
+  /**
+   * Works out which cards in a spreadsheet row are new, and whether the row's print code differs from the
+   * user's current one.
+   */
   #planCardsAndCode({ cards, code }: PersonRow, owner?: User): Pick<PersonStep, "cards" | "code"> {
     const { accounting, secrets } = this.#deps;
     const has = (index: string): boolean => owner?.cards.includes(index) ?? false;
@@ -284,8 +287,8 @@ export class PeopleImporter {
   }
 
   /**
-   * Adds a row's user. Returns false if refused, as when the user was added some other way after the list was
-   * read.
+   * Adds the user described by a spreadsheet row. Returns false if that is refused, for example because the
+   * user was added some other way after the file was read.
    */
   async #add({ user, row }: PersonStep, by: Actor): Promise<boolean> {
     const { login, name, limited = true } = row;
@@ -317,7 +320,7 @@ export class PeopleImporter {
     return !isRefusal(await this.#deps.accounting.execute({ name: "change-user", by, user, change }));
   }
 
-  /** Assigns a row's cards and code, and returns the refusals. */
+  /** Gives a user the cards and print code from their spreadsheet row, and returns any refusals. */
   async #assignCardsAndCode(
     { user, row: { row, code: typed = "" }, cards, code }: PersonStep,
     by: Actor,
@@ -340,8 +343,8 @@ export class PeopleImporter {
   }
 
   /**
-   * Restores a user's code. Returns false if it was changed since, and undefined if the import never changed
-   * it.
+   * Restores a user's profile. Returns false if it was edited since, and undefined if the import never
+   * changed it.
    */
   async #restore({ user: id, before, after }: ProfileChange, by: Actor): Promise<boolean | undefined> {
     const user = this.#deps.accounting.query({ name: "user", id });
@@ -402,8 +405,8 @@ const recordOf = (steps: readonly PersonStep[]): ImportRecord => ({
 });
 
 /**
- * Filters a record to some of its users. Departments and activities are dropped, since they belong to no
- * single user.
+ * Reduces an import's undo record to the selected users. Departments and activities are dropped, since they
+ * belong to no single user.
  */
 function filterRecordByUser(record: ImportRecord, isSelected: (user: UserId) => boolean): ImportRecord {
   const filterSelected = <T extends { readonly user: UserId }>(all: readonly T[] = []): readonly T[] =>

@@ -9,7 +9,7 @@ import type { PersonRow } from "./plan.ts";
 
 export interface OpeningCreditDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
-  /** Says whether the ledger holds a row of this command. */
+  /** Says whether the command with this id has been booked in the ledger. */
   readonly isBooked: (id: CommandId) => boolean;
   /** Resolves once the ledger has caught up with all earlier commands. */
   readonly caughtUp: () => Promise<void>;
@@ -65,7 +65,10 @@ export class OpeningCredits {
     return id === undefined || credit === 0 ? undefined : { user, id, amount: credit };
   }
 
-  /** Books one credit. Returns false if it is refused, as a negative balance is for a limited user. */
+  /**
+   * Books one user's imported balance. Returns false if that is refused, for example a negative balance for a
+   * user with a credit limit.
+   */
   async give({ user, id, amount }: ImportedCredit, by: Actor, reason: string): Promise<boolean> {
     const outcome = await this.#deps.accounting.execute({
       name: "adjust",

@@ -23,15 +23,16 @@ const isRestrictedFlag = (cell = ""): boolean => /^[yn]$/i.test(cell);
 const isDecimal = (cell = ""): boolean => /^-?\d+[.,]\d{1,4}$/.test(cell);
 
 /**
- * Says whether a row has a balance followed by `Y` or `N` in PaperCut's positions, and so cannot be a header.
+ * Says whether a row has a balance followed by `Y` or `N` in the columns where PaperCut puts them. Such a row
+ * cannot be a header.
  */
 export const isPapercutRow = ({ cells }: SheetRow): boolean =>
   [1, 2].some((i) => /^$|\d/.test(cells[i] ?? "") && isRestrictedFlag(cells[i + 1]));
 
 /**
- * Returns the PaperCut column order of a list, or undefined if it is not one. Unless the operator said so
- * (`isNamed`), most rows must look like PaperCut's, since an integer after a login could also be a staff
- * number.
+ * Returns the column order if the file is a PaperCut user list, and undefined otherwise. Unless the operator
+ * named PaperCut as the source (`isNamed`), most rows must look like PaperCut's, because an integer after a
+ * login could also be a staff number.
  */
 export function detectPapercutColumns(
   rows: readonly SheetRow[],

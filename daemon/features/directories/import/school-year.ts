@@ -23,7 +23,7 @@ import { nextCreditCommandId, type OpeningCreditDeps } from "./opening-credit.ts
 import type { PersonRow } from "./plan.ts";
 
 export interface YearChoices extends ImportChoices {
-  /** The group that everyone in the list joins. Only its members can become leavers. */
+  /** The group that every imported user joins. Only members of this group can be marked as leaving. */
   readonly group: string;
   /** When the leavers' accounts end, in ms since 1970. If absent, nobody leaves. */
   readonly leaveAt?: number | undefined;
@@ -254,7 +254,7 @@ const includesGroup = (groups: readonly string[] = [], group: string): boolean =
   groups.some((each) => foldForSearch(each) === foldForSearch(group));
 
 /**
- * Says whether a user missing from the list becomes a leaver. Directory users follow their directory, and
- * users with a role stay.
+ * Says whether a user who is missing from the new year's list may be marked as leaving. Users from a
+ * directory leave only when the directory says so, and users with a role always stay.
  */
 const mayLeave = ({ roles = [], sources = [] }: User): boolean => roles.length === 0 && sources.length === 0;

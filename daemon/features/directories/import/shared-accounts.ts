@@ -34,7 +34,7 @@ export const accountFields = [
 ] as const;
 export type AccountField = (typeof accountFields)[number];
 
-/** Kinds of units that a shared account can become. */
+/** What an imported shared account can become in Quoin: an activity or a department. */
 export const accountUnits = ["activity", "department"] as const;
 export type AccountUnit = (typeof accountUnits)[number];
 
@@ -156,7 +156,8 @@ function parseAccountRow(
   if (cell("name") === "") return { row, why: "no-name", what: "" };
   if (isTotalLabel(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "")
     return { row, why: "total", what: "" };
-  // Reject a headerless list of names and amounts: in PaperCut's format the second column is a name.
+  // Reject a file without headers that has only names and amounts. It cannot be in PaperCut's format, whose
+  // second column is a name.
   if (
     table.width === undefined &&
     /^-?\d+([.,]\d+)?$/.test(cell("part")) &&

@@ -7,8 +7,8 @@ import type { UnitStep } from "./import-records.ts";
 type StateAccess = Pick<Accounting, "query" | "execute">;
 
 /**
- * Undoes one unit. Returns false if it must stay because it has since got members, prints or another budget,
- * and undefined if the import never reached it.
+ * Undoes the import of one department or activity. Returns false if it must stay, because it has since got
+ * members, prints or another budget. Returns undefined if the import stopped before reaching it.
  */
 export async function undoUnitStep(
   accounting: StateAccess,

@@ -1,4 +1,4 @@
-// Titles for the affiliations that a supann directory gives to people.
+// Display names for the affiliations (such as student or staff) that a SUPANN directory gives to people.
 import type { Source } from "../../../domain/source.ts";
 import { type Language, say } from "../../../words/index.ts";
 

@@ -15,14 +15,14 @@ import type { FoundPerson } from "./source-person.ts";
 type Mapping = Pick<DirectoryOptions, "attributes" | "preset" | "groupNames">;
 
 /**
- * Returns the names of an entry's groups, including their parent groups. `groupDns` are the groups that the
- * entry itself lists.
+ * Returns the names of the groups of an LDAP entry, including their parent groups. `groupDns` are the groups
+ * that the entry itself lists.
  */
 export type GroupLookup = (dn: string, login: string, groupDns: readonly string[]) => readonly string[];
 
 /**
- * Maps an entry to a user. Fields without a mapped attribute are left out, meaning that the source does not
- * provide them.
+ * Converts an LDAP entry to a user. A user field with no LDAP attribute mapped to it is left out, which means
+ * that the directory does not provide it.
  */
 export function personOfEntry(entry: Entry, options: Mapping, groupsOf: GroupLookup): FoundPerson {
   const values = (field: MappedField): readonly string[] =>
@@ -137,7 +137,7 @@ const meansDisabled = (attribute: string, value: string): boolean =>
     ? (Number(value) & accountDisabled) !== 0
     : !/^(0|false|no|non|active)?$/i.test(value);
 
-/** Ticks of 100 ns from 1601 to 1970, as Active Directory counts. */
+/** The time from 1601 to 1970 in ticks of 100 ns. Active Directory counts time in such ticks since 1601. */
 const ticksTo1970 = 116_444_736_000_000_000n;
 const ticksPerMs = 10_000n;
 

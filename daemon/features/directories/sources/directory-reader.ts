@@ -23,8 +23,8 @@ const entriesPerYield = 100;
 
 export type ReadPage = readonly CheckedPerson[];
 /**
- * The result of a read. `marker` lets the next read fetch only changes, and `titles` maps department codes to
- * names.
+ * The result of reading a directory. `marker` records the position reached, so that the next read can fetch
+ * only changes. `titles` maps department codes to names.
  */
 export type ReadEnd =
   | SourceProblem
@@ -119,8 +119,9 @@ async function positionOf(client: Client, { preset }: DirectoryOptions): Promise
 }
 
 /**
- * Builds the filter for entries changed since a marker. Returns undefined if everything must be read, as when
- * the marker is another domain controller's.
+ * Builds the LDAP filter for entries changed since the previous read, whose position is `since`. Returns
+ * undefined if everything must be read again, for example when the previous read used another domain
+ * controller.
  */
 function changedSince(since: string, { server, usn }: Position): Filter | undefined {
   if (usn === undefined)

@@ -23,9 +23,11 @@ export interface DirectoryConnection {
   close(): void;
 }
 
-/** A directory on the same campus answers within a second; one behind a VPN needs a few. */
+/**
+ * Connection timeout. A directory on the same campus answers within a second; one behind a VPN needs a few.
+ */
 const connectMs = 10_000;
-/** A page of a large search takes seconds on a busy server. */
+/** Response timeout. One page of a large search can take seconds on a busy server. */
 const responseTimeoutMs = 60_000;
 
 /**
@@ -214,8 +216,8 @@ const equalityFilters = (options: DirectoryOptions, query: PersonQuery): Filter[
       );
 
 /**
- * Checks a user's password by binding as them. "password-wrong" also covers an unknown user; any other
- * problem is the directory's and says nothing about the password.
+ * Checks a user's password by binding to the directory as that user. An unknown user also gives
+ * "password-wrong". Any other problem is a failure of the directory and says nothing about the password.
  */
 export async function checkDirectoryPassword(
   options: DirectoryOptions,

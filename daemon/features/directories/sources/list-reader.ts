@@ -43,7 +43,8 @@ export async function* readList(
   const rows = await readSheetInWorker(document ?? createReadStream(path), clock);
   if (typeof rows === "string") return { problem: `list-${rows}`, marker };
   const list = parseUserList(rows, { currency, fields: options.columns?.map((field) => field || undefined) });
-  // Refuse guessed columns, because an operator has to review those, as in a one-time import.
+  // Refuse a file whose column meanings had to be guessed. An operator must review such guesses first, as in
+  // a one-time import.
   const isGuessed = options.columns === undefined && list.columns.every(({ head }) => head === "");
   if (isGuessed || !list.columns.some(({ field }) => field === "login"))
     return { problem: "list-no-login", marker };
@@ -74,8 +75,8 @@ export async function fileMarker(folder: string, file: string): Promise<string |
 }
 
 /**
- * Validates a row. A bad amount or yes/no cell is dropped but the user is kept, or they would be treated as
- * having left.
+ * Validates one row of a list file. An invalid amount or yes/no cell is dropped, but the user is kept: a user
+ * missing from the result would be treated as having left.
  */
 function checkRow(list: ImportedList, row: SheetRow, currency: string): CheckedPerson {
   const refused = validateRowShape(list, row);

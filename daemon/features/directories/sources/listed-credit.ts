@@ -1,12 +1,12 @@
-// Measures the credit in the list of a source, for the approval rule.
+// Computes how much credit a user source's list file would give, to decide whether that needs approval.
 import type { SourceName } from "../../../domain/ids.ts";
 import { type ActSize, sumMoney } from "../../../http/approvals/act-size.ts";
 import type { DirectoriesContext } from "../service.ts";
 import type { ListOptions } from "./list-options.ts";
 
 /**
- * Measures the new credit in a source's list, for the approval rule. Returns undefined if there is none, so
- * nightly repeats need no approval.
+ * Computes how much new credit a user source's list file would give, to decide whether that needs approval.
+ * Returns undefined if there is none, so reading the same list every night needs no approval.
  */
 export async function measureListedCredit(
   { sources }: DirectoriesContext,

@@ -26,8 +26,9 @@ export function binaryId(attribute: string, id: string): Buffer | string {
 }
 
 /**
- * Derives a user id from a source and its `personId`, so that it is the same on every box and if the user
- * returns. `returnedAt` yields a fresh id for a user whose account was removed.
+ * Derives a Quoin user id from a source and the user's `personId` in it. The result is the same on every box,
+ * and stays the same if the user leaves and returns. Pass `returnedAt` to get a new id for a user whose
+ * account was removed.
  */
 export const deriveUserId = (source: SourceName, personId: string, returnedAt?: number): UserId => {
   const hash = createHash("sha256")

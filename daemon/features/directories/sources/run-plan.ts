@@ -11,13 +11,16 @@ export interface KnownPerson {
   readonly login: string;
   readonly name: string;
   readonly digest: string;
-  /** True if the user has left or is closed, so the stored digest no longer applies. */
+  /**
+   * True if the user has left or their account is closed. The stored hash of their data then no longer
+   * applies.
+   */
   readonly isGone: boolean;
   /** True if the user has left but is not closed yet, because a job of theirs was printing. */
   readonly isLeaving: boolean;
 }
 
-/** A user to add or update, with the digest that lets the next run detect changes. */
+/** A user to add or update, with a hash of their data that lets the next synchronisation detect changes. */
 export interface ChangedPerson {
   readonly person: FoundPerson;
   readonly digest: string;
@@ -93,8 +96,9 @@ const minLeaverLimit = 50;
 const leaverLimitShare = 0.1;
 
 /**
- * Says whether so many users are leaving that an administrator must confirm. The last seven days count too,
- * since 49 leavers an hour signal a broken directory as much as 5,000 at once.
+ * Says whether so many users are leaving that an administrator must confirm it. Users who left in the last
+ * seven days count too, because a broken directory may lose users gradually (49 an hour) as well as all at
+ * once (5,000).
  */
 export function hasTooManyLeavers(leavers: number, people: number, before: SourceRun["left"] = []): boolean {
   const recentLeavers = before.reduce((sum, { people: left }) => sum + left, 0);
@@ -106,8 +110,8 @@ export function hasTooManyLeavers(leavers: number, people: number, before: Sourc
 }
 
 /**
- * While leavers await confirmation, holds back new users with the same logins: moving a directory tree makes
- * everyone look both gone and new.
+ * Leaves out new users who have the same login as a leaving user whose departure is not confirmed yet. This
+ * matters when a directory tree is moved, which makes every user look both gone and new.
  */
 export function withoutReplacements(
   changed: readonly ChangedPerson[],

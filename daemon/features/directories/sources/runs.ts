@@ -37,9 +37,12 @@ export interface SourceRunsDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "unseal">;
   readonly pins: Pick<ImportedPins, "add">;
-  /** Says whether the ledger holds a row of this command. */
+  /** Says whether the command with this id has been booked in the ledger. */
   readonly isBooked: (id: CommandId) => boolean;
-  /** The site's language, used for statement texts and for the titles of coded groups. */
+  /**
+   * The site's language. It is used for texts on account statements, and for the titles of groups that a
+   * directory identifies by codes.
+   */
   readonly language: () => Language;
   readonly box: BoxId;
   readonly clock: Clock;
@@ -64,7 +67,7 @@ export interface RunPreview {
   readonly asks: boolean;
 }
 
-/** Progress of a run at this box. */
+/** Progress of a synchronisation that is running on this box. */
 export interface RunProgress {
   readonly read: number;
   readonly done: number;
@@ -79,7 +82,10 @@ interface RunRequest {
   readonly leavers?: number;
 }
 
-/** Concurrent commands are committed in one batch; more than this would delay job releases. */
+/**
+ * How many users are written at once. Concurrent commands are committed in one batch, and a larger batch
+ * would delay the release of print jobs.
+ */
 const concurrency = 16;
 /** Users scanned before yielding to the event loop (about 10 ms). */
 const usersPerYield = 1_000;
@@ -161,8 +167,8 @@ export class SourceRuns {
   }
 
   /**
-   * Returns the opening credits that a list would give to users who have had none from this source, without
-   * booking them. `document` replaces the list's file.
+   * Returns the opening balances that a list file would give, without booking them. Users who already got one
+   * from this source are left out. If `document` is given, it is read instead of the stored file.
    */
   async dueCredits(
     source: SourceName,
@@ -335,8 +341,8 @@ export class SourceRuns {
   }
 
   /**
-   * Collects the users previously imported from a source, by their id there, and the units that it assigned
-   * them to.
+   * Collects the users previously imported from a source, keyed by their id in that source. Also collects the
+   * groups, departments and activities that the source put them in.
    */
   async #loadKnownUsers(source: SourceName): Promise<Pick<RunComparison, "known" | "units">> {
     const { accounting, clock } = this.#deps;
@@ -366,8 +372,8 @@ export class SourceRuns {
   }
 
   /**
-   * Hashes everything a source provides about a user. Cards and codes go in as their HMAC indexes, so the
-   * digest reveals no numbers.
+   * Hashes everything that a source provides about a user. Cards and codes are included only as HMACs, so the
+   * hash cannot reveal their numbers.
    */
   #digest({ login, fields, cards, code, pin, credit }: FoundPerson): string {
     const { secrets } = this.#deps;
@@ -472,7 +478,10 @@ export class SourceRuns {
     return !isRefusal(left) && left.leavingSince !== undefined;
   }
 
-  /** Closes the leavers who have no job printing. Their remaining credit is kept and listed. */
+  /**
+   * Closes the accounts of users who left, unless a job of theirs is printing. Their remaining credit is kept
+   * and listed.
+   */
   async #closeLeavers(by: Actor, leavers: readonly KnownPerson[]): Promise<void> {
     const { accounting } = this.#deps;
     await forEachConcurrently(leavers, async ({ user: id }) => {

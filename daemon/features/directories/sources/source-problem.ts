@@ -25,7 +25,7 @@ const directoryProblems = [
   "time-limit",
   "refused",
 ] as const;
-/** Problems of a list. */
+/** Problems that a list file of users can have. */
 const listProblems = [
   "file-missing",
   "list-empty",
@@ -35,7 +35,7 @@ const listProblems = [
   "list-too-large",
   "list-no-login",
 ] as const;
-/** Problems of a run as a whole: it found no users, or it was interrupted. */
+/** Problems of a whole synchronisation run: it found no users, or it was interrupted. */
 const runProblems = ["nobody-found", "broken-off"] as const;
 
 export const sourceProblems = [...directoryProblems, ...listProblems, ...runProblems] as const;

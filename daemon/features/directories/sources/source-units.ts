@@ -20,8 +20,8 @@ export class SourceUnits {
   }
 
   /**
-   * Closes the units that are now empty and reopens those with members. A unit closed by an administrator has
-   * no source and stays closed.
+   * Closes the groups, departments and activities that are now empty, and reopens those that have members
+   * again. One that an administrator closed is not linked to a source, so it stays closed.
    */
   async update(
     accounting: Pick<Accounting, "query" | "execute">,

@@ -1,4 +1,4 @@
-// Parses a list of scopes or topics.
+// Parses a command-line list of API key scopes or webhook topics.
 
 import { type Context, UsageError } from "../../../cli/context.ts";
 import { splitList } from "../../../cli/input.ts";

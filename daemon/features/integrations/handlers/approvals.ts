@@ -24,7 +24,7 @@ export const approvalHandlers: Handlers<typeof approvalRoutes> = {
   "PUT /api/v1/approvals": {
     measure: ({ accounting }, { body: { amount, people } }) => {
       const next = { ...(amount > 0 ? { amount } : {}), ...(people > 0 ? { people } : {}) };
-      // A looser rule always needs an approval.
+      // Relaxing the approval rule always needs a second administrator's approval.
       return isLooserApprovalRule(accounting.query({ name: "approval-rule" }), next)
         ? { kind: "rule", people: 0, rule: next }
         : undefined;

@@ -34,7 +34,7 @@ const pollIntervalMs = 2_000;
  * ids.
  */
 const deliveriesPerCheckpoint = 10;
-/** Progress is also saved after this many rows, even if they produced no event. */
+/** Delivery progress is also saved after this many ledger rows, even if they produced no webhook event. */
 const rowsPerCheckpoint = 1_000;
 
 /** Says whether a receiver accepted a delivery with a 2xx status. */

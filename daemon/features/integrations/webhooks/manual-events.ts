@@ -19,7 +19,8 @@ export function rebuildEvent(
 ): { readonly id: string; readonly body: string } | Refusal {
   const delivery = last.find((each) => each.id === id);
   const [row] = delivery ? books.rowsAfter(delivery.row - 1) : [];
-  // Check the id, because after a restore a different row may have this sequence number.
+  // Compare the event id, because after a backup is restored a different ledger row may have this sequence
+  // number.
   const event = row && webhookEventId(hook, row.id) === id ? toWebhookEvent(row) : undefined;
   return event
     ? { id, body: formatWebhookBody(event) }

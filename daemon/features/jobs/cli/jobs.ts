@@ -321,7 +321,10 @@ function formatJobList(
   ];
 }
 
-/** Formats a job's price or charge, including that of a job that a tracked queue only records. */
+/**
+ * Formats a job's price, or the amount charged for it. This also covers jobs on a tracked queue, which are
+ * only recorded.
+ */
 function formatPrice(context: Context, job: JobView): string {
   const amount = job.price ?? job.charged;
   return amount === undefined ? "" : context.money(amount);

@@ -17,7 +17,10 @@ export interface CloudsParts extends CloudClientParts {
   readonly addressOf: (kind: CloudKind) => string | undefined;
 }
 
-/** A sign-in in progress. It is encrypted into a ticket so that any box can complete it. */
+/**
+ * A sign-in to a cloud service that is still in progress. It is encrypted into a token (the ticket), so that
+ * any box can complete the sign-in.
+ */
 interface PendingSignIn {
   readonly user: UserId;
   readonly kind: CloudKind;
@@ -35,7 +38,7 @@ export class Clouds {
     this.#storages = { nextcloud: createNextcloudStorage(client) };
   }
 
-  /** Clouds of the site, with the user's permission for each. */
+  /** Lists the site's cloud storage services, each with the access that this user has granted to it. */
   of(
     user: UserId,
   ): readonly { readonly kind: CloudKind; readonly address: string; readonly access?: CloudAccess }[] {
@@ -85,7 +88,8 @@ export class Clouds {
   }
 
   /**
-   * Revokes access. The stored access is removed even if the cloud cannot be reached; a refusal then says so.
+   * Revokes the box's access to a user's cloud storage. The stored credentials are removed even if the cloud
+   * cannot be reached; in that case a refusal reports it.
    */
   async end(user: UserId, kind: CloudKind, by: Actor): Promise<Refusal | undefined> {
     const revocation = await this.#withAccess(user, kind, (storage, access) => storage.end(access));

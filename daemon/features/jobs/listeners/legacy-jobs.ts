@@ -1,6 +1,7 @@
-// Accepts jobs over LPD and the raw port, with the same service and limits as IPP; the sender is known only
-// by an unverified name. The spool needs the owner up front, so a document that arrives before its LPD
-// control file waits in an encrypted temporary file.
+// Accepts jobs over LPD and the raw port, with the same service and limits as IPP. The sender is known only
+// by an unverified name. The spool must know a job's owner before storing it, and LPD gives the owner in a
+// control file. A document that arrives before its control file therefore waits in an encrypted temporary
+// file.
 import { type DocumentFormat, maxTicketCopies } from "../../../domain/document.ts";
 import type { JobId } from "../../../domain/ids.ts";
 import type { JobSource } from "../../../domain/job.ts";
@@ -24,7 +25,10 @@ import type { Random } from "../../../runtime/random.ts";
 
 export interface LegacyJobsParts {
   readonly service: Pick<PrintService, "query" | "present" | "reads" | "submit" | "notifyRefusal" | "list">;
-  /** Directory where encrypted, unlinked documents wait for their control file. */
+  /**
+   * Directory for the temporary files of documents that wait for their LPD control file. The files are
+   * encrypted, and unlinked while still open.
+   */
   readonly directory: string;
   readonly maxDocumentBytes: number;
   readonly keepFreeBytes: number;
@@ -37,7 +41,10 @@ export interface LegacyJobs extends LpdService {
   submitBare(document: AsyncIterable<Uint8Array>, address: string): Promise<boolean>;
 }
 
-/** RFC 1179 §7: names have 31 characters, titles 99 or 131. CUPS cuts them there, others do not. */
+/**
+ * Maximum length of a name or title from LPD. RFC 1179 §7 allows 31 characters for names and 99 or 131 for
+ * titles. CUPS truncates to those lengths, but other clients do not.
+ */
 const maxNameLength = 131;
 /** Maximum number of jobs in an `lpq` listing, which has no paging. */
 const maxListedJobs = 100;

@@ -33,8 +33,8 @@ export function progressOf(running: RunningRelease): Progress {
 export function createOperatorService(parts: OperatorServiceParts): OperatorService {
   const { forget, accounting, releases, pools, delivery, monitor, log } = parts;
   /**
-   * Says whether a released job can return to being held: it still waits for its printer, or a printer with a
-   * trusted counter reports no pages yet. Stopping any other job would end it.
+   * Says whether a released job can go back to being held. It can if it is still waiting for its printer, or
+   * if the printer's trusted counter shows that no page was printed yet. Stopping any other job would end it.
    */
   const maySuspend = (
     { reservation: { printer } }: RunningRelease,

@@ -1,5 +1,5 @@
-// The print service behind IPP. It uses the intake while a job is arriving, and accounting once the job is
-// recorded.
+// The print service behind IPP. Jobs that are still arriving are handled by the intake module; jobs already
+// recorded are handled by the accounting module.
 import type { Accounting } from "../../../accounting.ts";
 import type { DocumentFormat } from "../../../domain/document.ts";
 import type { BoxId, JobId, QueueName } from "../../../domain/ids.ts";
@@ -50,8 +50,8 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
 }
 
 /**
- * Limits on hashing job PINs. Anybody can send such jobs and a hash takes 0.2 s, so they get only one of the
- * two hashing slots; otherwise a flood would block sign-ins.
+ * Limits on hashing job PINs. Anybody can send a job with a PIN, and a hash takes 0.2 s. Job PINs therefore
+ * get only one of the two hashing slots, so that a flood of such jobs cannot block sign-ins.
  */
 const pinHashLimits = { mostRunning: 1, mostWaiting: 32, patienceMs: 0 };
 
@@ -111,8 +111,8 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   };
 
   /**
-   * Cancels a job and its further documents, which the client sees as one job. The last goes first, so that
-   * it cannot start printing when an earlier one is cancelled.
+   * Cancels a job together with the jobs made from its further documents, since the client sees them all as
+   * one job. The last is cancelled first, so that it cannot start printing when an earlier one is cancelled.
    */
   const cancelWhole = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
     for (const further of intake.furtherDocuments(id).toReversed())
@@ -123,7 +123,10 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   const cancelHeldJob = (id: JobId, by: Actor): Promise<{ done: true } | Refusal> =>
     accounting.execute({ name: "cancel-job", job: id, reason: canceledBySender, by });
 
-  /** A stopped release that printed nothing leaves the job held, so cancel it as the sender asked. */
+  /**
+   * A job that is stopped before any page is printed goes back to being held. In that case cancel it, as the
+   * sender asked.
+   */
   const endIfHeldAgain = async (
     done: Promise<{ heldAgain: boolean }>,
     id: JobId,

@@ -49,7 +49,10 @@ export const jobView = z
     printer: z.string().exactOptional(),
     /** Account or project named by the client. */
     activity: z.string().exactOptional(),
-    /** For an ended job, an activity code that the client sent but that matched no activity to charge. */
+    /**
+     * For an ended job: the activity code that the print client sent, if it matched no activity that could be
+     * charged.
+     */
     namedActivity: z.string().exactOptional(),
     fields: jobFieldValues
       .exactOptional()
@@ -96,8 +99,8 @@ export const jobView = z
 export type JobView = z.output<typeof jobView>;
 
 /**
- * A printer on which a held job could be printed. Lists start with the cheapest that prints it now and
- * unchanged, and end with those that cannot print it.
+ * A printer on which a held job could be printed. In a list of these, the first is the cheapest printer that
+ * can print the job now and unchanged. Printers that cannot print the job come last.
  */
 export const jobPlace = z.object({
   printer: z.string(),
@@ -114,8 +117,8 @@ export const jobPlace = z.object({
   /** The activity to which a print rule charges the job. */
   ruledActivity: z.string().exactOptional(),
   /**
-   * A token for the combined effect of the print rules at this printer, to send with the release. If it is
-   * absent, send `none`.
+   * A token that stands for what the print rules do to the job at this printer. Send it with the release
+   * request; if it is absent, send `none`.
    */
   effect: z.string().exactOptional(),
   /** True if the owner may override a rule that prints the job in black. */
@@ -176,7 +179,7 @@ export const jobRoutes = defineRoutes({
       activity: attributeFilter,
       format: attributeFilter,
       source: attributeFilter,
-      /** Only ended jobs that saved something, by this cause or by any. */
+      /** Only ended jobs on which money was saved, either by the given cause or by any cause. */
       saved: z.enum(savingFilters).exactOptional(),
       ...listQuery(["number", "title", "user", "state", "queue", "since"], "since"),
     }),
@@ -212,8 +215,8 @@ export const jobRoutes = defineRoutes({
     body: z.strictObject({
       amount: z.int().min(0).exactOptional(),
       /**
-       * Pages to refund; their price is refunded unless `amount` is given. If omitted, they are in proportion
-       * to the amount.
+       * Number of pages to refund. Their price is refunded, unless `amount` is given. If omitted, the number
+       * of pages is proportional to the amount refunded.
        */
       pages: z.int().min(0).max(1_000_000).exactOptional(),
       /** How many of the refunded pages are in colour. If omitted, the same proportion as in the job. */

@@ -89,7 +89,8 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
     .demandCommand(1, say(language, "cli.usage.verb"));
 
 /**
- * Shows an owner's quotas: their own in the JSON output, and every quota that applies to them in the table.
+ * Shows the quotas of a user, group, department or activity. The JSON output has only the quotas set on that
+ * owner; the table has every quota that applies to it.
  */
 async function showQuotas(context: Context, owner: string): Promise<Output> {
   const params = parseQuotaOwner(context, owner);

@@ -33,7 +33,9 @@ export const quotaLine = z
     limit: z.int(),
     used: z.int(),
     left: z.int(),
-    /** Parts of the quota set aside for boxes, to use while they are cut off. */
+    /**
+     * Parts of the quota reserved for individual boxes, which can use them while cut off from the cluster.
+     */
     aside: z.array(
       z.object({
         box: z.string(),

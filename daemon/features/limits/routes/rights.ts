@@ -46,8 +46,8 @@ export const rightRoutes = defineRoutes({
           function: z.enum(printerFunctions),
           allowed: z.boolean(),
           /**
-           * The group whose right decided; `*` stands for users in no other group. Absent if no right
-           * applies.
+           * The user group whose access right decided the result. `*` stands for users in no other group.
+           * Absent if no right applies.
            */
           group: z.string().exactOptional(),
         }),

@@ -1,6 +1,6 @@
-// The box's own certificate authority, created once and trusted by devices that install it. It reissues the
-// box's certificate whenever the box's names change. It has no name constraints, because a new name would
-// then require a new authority.
+// The box's own certificate authority. It is created once, and devices trust the box by installing it. It
+// issues a new server certificate whenever the box's host names change. The authority has no X.509 name
+// constraints, because each new host name would then require a new authority.
 import { createPrivateKey, webcrypto, X509Certificate } from "node:crypto";
 import type { BoxId } from "../../../domain/ids.ts";
 import { dayMs } from "../../../domain/time-units.ts";
@@ -72,7 +72,7 @@ export async function makeAuthority(
     notBefore: dateOf(firstReleaseAt - 5 * 365 * dayMs),
     notAfter: dateOf(now + authorityValidityMs),
     extensions: [
-      // The authority signs certificates only, never another authority.
+      // The authority may sign only end certificates, never another authority.
       new x509.BasicConstraintsExtension(true, 0, true),
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign, true),
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
@@ -132,8 +132,8 @@ export const renewalTimeOf = ({ facts: { from, until } }: CertificateBundle): nu
   Math.round(from + ((until - from) * 2) / 3);
 
 /**
- * Says whether a certificate needs renewing. One that is not yet valid does too, because the clock must have
- * been changed.
+ * Says whether a certificate needs renewing. A certificate that is not valid yet also does, because the clock
+ * must have been changed since it was issued.
  */
 export const isRenewalDue = (bundle: CertificateBundle, now: number): boolean =>
   now < bundle.facts.from || now >= renewalTimeOf(bundle);

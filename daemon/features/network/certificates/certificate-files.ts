@@ -7,7 +7,10 @@ import { replaceFile } from "../../../runtime/files.ts";
 import type { AcmeProblem, AcmeSettings } from "./acme.ts";
 import { type CertificateBundle, formatCertificateBundle, parseCertificateBundle } from "./bundle.ts";
 
-/** own: signed by the box. uploaded: imported. acme: ordered at a server. */
+/**
+ * Where a certificate comes from. "own": signed by the box's own authority. "uploaded": imported by an
+ * administrator. "acme": ordered from an ACME server.
+ */
 export const certificateSources = ["own", "uploaded", "acme"] as const;
 export type CertificateSource = (typeof certificateSources)[number];
 
@@ -21,8 +24,8 @@ export interface AcmeAccount {
 }
 
 /**
- * Where the active certificate comes from. `acme` is set as soon as ACME is configured, but `source` changes
- * only when its certificate arrives.
+ * Records where the active certificate comes from. `acme` is set as soon as ACME is configured, but `source`
+ * changes only once the ordered certificate has arrived.
  */
 export interface CertificateChoice {
   readonly source: CertificateSource;

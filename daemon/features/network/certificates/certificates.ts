@@ -74,7 +74,10 @@ export class Certificates {
     });
   }
 
-  /** Throws Fault data-damaged where the box's own authority cannot be read. */
+  /**
+   * Loads the box's certificates. Throws a data-damaged Fault if the box's own certificate authority cannot
+   * be read.
+   */
   static async open(parts: CertificatesParts): Promise<Certificates> {
     const certificates = new Certificates(parts);
     if (parts.tls) await certificates.#load();
@@ -182,7 +185,7 @@ export class Certificates {
 
   /** Checks the certificates now instead of waiting for the timer. */
   async checkNow(): Promise<void> {
-    // the first call may only have joined a check that started before the change
+    // check a second time: the first call may only have waited for a check that started before the change
     await this.#checkTask?.runNow();
     await this.#checkTask?.runNow();
   }
@@ -259,8 +262,9 @@ export class Certificates {
     const { names, clock, log } = this.#parts;
     const boxNames = namesOfBox(names(), this.#local);
     const certifiedNames = new Set(this.#own?.facts.names);
-    // Reissue if a name or address is missing, or if a DNS name is no longer ours. A stale IP address may
-    // stay, since it can come back.
+    // Reissue the certificate if it lacks one of the box's names or addresses, or if it has a DNS name that
+    // the box no longer uses. An IP address that the box no longer has may stay, since the box may get it
+    // back.
     const isMissing = [...boxNames.dns, ...boxNames.ip].some((name) => !certifiedNames.has(name));
     const hasStaleName = [...certifiedNames].some(
       (name) => /[a-z]/.test(name) && !name.includes(":") && !boxNames.dns.includes(name),

@@ -30,7 +30,10 @@ export const isDnsName = (name: string): boolean =>
 export const localNameOfBox = (box: BoxId): string =>
   `quoin-${box.replaceAll("-", "").slice(-4).toLowerCase()}`;
 
-/** Lists the DNS names and IP addresses of this box. `local`: its name on the network, without ".local". */
+/**
+ * Lists the DNS names and IP addresses of this box. `local` is the box's name on the local network, without
+ * ".local".
+ */
 export function namesOfBox(configured: readonly string[], local: string): CertificateNames {
   const host = hostname().toLowerCase();
   const dns = [

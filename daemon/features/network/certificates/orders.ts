@@ -16,7 +16,7 @@ export interface AcmeOrdersParts {
   readonly log: Log;
   /** The configured ACME account, or undefined if ACME is not in use. */
   readonly account: () => AcmeAccount | undefined;
-  /** Last ordered certificate. */
+  /** Returns the certificate most recently obtained through ACME, if any. */
   readonly ordered: () => CertificateBundle | undefined;
   readonly http: HttpClient;
   readonly failed: (account: AcmeAccount) => Promise<void>;
@@ -83,7 +83,7 @@ export class AcmeOrders {
     this.#step = "directory";
     try {
       const bundle = await this.#requestBundle(chosen);
-      // Another certificate was chosen during the order.
+      // Stop if the certificate settings were changed while the order was running.
       if (account() !== chosen) return;
       const { settings, accountKey } = chosen;
       await arrived(bundle, { settings, accountKey, failures: 0, triedAt: clock.now() });
@@ -99,7 +99,7 @@ export class AcmeOrders {
     }
   }
 
-  /** Throws AcmeFailure. */
+  /** Requests a certificate from the ACME server. Throws AcmeFailure if that fails. */
   async #requestBundle({ settings, accountKey }: AcmeAccount): Promise<CertificateBundle> {
     const { chain, key } = await orderCertificate(settings, {
       accountKey,

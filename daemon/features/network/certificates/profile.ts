@@ -70,14 +70,14 @@ ${base64}
   };
 }
 
-/** Writes the profile that installs the box's authority alone. */
+/** Builds the Apple configuration profile that installs only the box's certificate authority. */
 export const buildAuthorityProfile = (authority: Authority): string =>
   buildProfile([authorityPayload(authority)]);
 
 /**
- * Builds the profile for an AirPrint printer at an HTTP or HTTPS URL. `hex` is 64 digits that identify this
- * printer on this device. `authority` is included for managed devices, which never prompt the user to trust
- * it.
+ * Builds the Apple configuration profile for an AirPrint printer at an HTTP or HTTPS URL. `hex` is 64 hex
+ * digits that identify this printer on this device. The box's certificate authority (`authority`) is included
+ * for managed devices, which never ask the user whether to trust it.
  */
 export function buildPrinterProfile(
   name: string,

@@ -25,7 +25,7 @@ const networkView = z
     nameServers: z.array(z.string()),
     timeServers: z.array(z.string()),
     proxy: z.string().exactOptional(),
-    /** Certificates of the setting `network.authority`. */
+    /** The certificate authorities configured in the setting `network.authority`. */
     authorities: z.array(z.object({ name: z.string(), until: time })).exactOptional(),
     syslog: z.string().exactOptional(),
     /** Name by which people reach the boxes. */

@@ -6,7 +6,10 @@ import { done, time } from "../../../http/schemas/shapes.ts";
 
 const event = z.enum(noticeEvents);
 const notice = z.enum(["none", "info", "confirm"]);
-/** The user's preference for each event. `mail` is true if they also get a mail. */
+/**
+ * The user's notification preference for each kind of event. `mail` is true if the user is also notified by
+ * mail.
+ */
 const events = z.array(z.object({ event, notice, usual: notice, own: z.boolean(), mail: z.boolean() }));
 /** `mailTo` is the address that mails would go to; absent if the user has none or the box sends no mail. */
 const notices = z.object({ events, mailTo: z.string().exactOptional() });

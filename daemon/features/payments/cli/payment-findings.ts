@@ -1,4 +1,5 @@
-// The `payment` commands for cases that need an administrator: findings and manual reversals.
+// The `payment` subcommands for cases that need an administrator: reviewing problem payments (findings) and
+// reversing payments by hand.
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";

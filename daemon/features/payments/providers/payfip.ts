@@ -22,8 +22,8 @@ const service =
 const decimals = 2;
 
 /**
- * SOAP fault codes that really mean a state: P5 while the payer has not finished, P1 once the nightly purge
- * has removed an unpaid operation.
+ * SOAP fault codes that stand for a payment state rather than an error. P5: the payer has not finished. P1:
+ * PayFiP's nightly purge has removed the unpaid operation.
  */
 const statesByFaultCode: Readonly<Record<string, PaymentReport["state"]>> = { P5: "open", P1: "expired" };
 /** PayFiP's result codes: P and R are for cards, V and Z for direct debits. */

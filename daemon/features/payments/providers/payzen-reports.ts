@@ -81,9 +81,9 @@ function commonFields(
 }
 
 /**
- * Combines an order's transactions (one per attempt, split payment or refund) into a report whose amount is
- * the sum of the paid debits. State "open" means nothing is paid; the payment link tells whether it still can
- * be. Returns undefined if there are no transactions.
+ * Combines an order's transactions (one per attempt, split payment or refund) into one report, whose amount
+ * is the sum of the paid debits. The state "open" means that nothing has been paid; only the payment link can
+ * tell whether the order can still be paid. Returns undefined if there are no transactions.
  */
 export function readTransactions(orderId: string, listed: readonly JsonObject[]): PaymentReport | undefined {
   if (listed.length === 0) return undefined;

@@ -86,8 +86,9 @@ const linkStates = {
 } as const;
 
 /**
- * Fetches the state of a payment link. If PayZen refuses or no longer knows the link, it counts as open and
- * expires by the box's own clock; the transactions have already shown that nothing was paid.
+ * Fetches the state of a payment link, once the order's transactions have shown that nothing was paid. If
+ * PayZen refuses the request or no longer knows the link, the link counts as open until it expires by the
+ * box's own clock.
  */
 async function fetchLinkState(
   tools: ProviderTools,

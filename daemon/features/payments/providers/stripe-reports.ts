@@ -65,7 +65,10 @@ function reportOf(
   };
 }
 
-/** Maps the payment intent's status to our state, for a session that is complete but unpaid. */
+/**
+ * Maps the status of Stripe's payment intent to Quoin's payment state. Used for a Checkout Session that is
+ * complete but unpaid.
+ */
 const debitStates: Readonly<Record<string, PaymentReport["state"]>> = {
   processing: "pending",
   requires_action: "pending",
@@ -100,13 +103,16 @@ export const readSession = (session: JsonObject): PaymentReport =>
     stateOfSession(session),
   );
 
-/** Report of a charge that has been refunded or disputed, and so was paid. */
+/**
+ * Builds the payment report for a Stripe charge that was refunded or disputed. Such a charge must have been
+ * paid first.
+ */
 export const readCharge = (charge: JsonObject, payment: string): PaymentReport =>
   reportOf(charge, charge["amount"], payment, "paid");
 
 /**
- * Whether a refund with each status counts: it does as soon as it is requested, unless it fails or is
- * cancelled.
+ * For each Stripe refund status, whether the money counts as refunded. It does as soon as the refund is
+ * requested, unless the refund fails or is cancelled.
  */
 const refundCounts = {
   pending: true,
@@ -126,8 +132,8 @@ function refundedAmountOf({ refunds, amount_refunded: total }: JsonObject, decim
 }
 
 /**
- * Whether a dispute with each status takes money back. `warning_…` statuses are inquiries, which do not;
- * "if-listed" means only if the dispute lists a withdrawal.
+ * For each Stripe dispute status, whether the dispute takes money back. The `warning_…` statuses are only
+ * inquiries and take nothing. "if-listed" means that money is taken only if the dispute lists a withdrawal.
  */
 const disputeWithdraws = {
   warning_needs_response: "no",
@@ -143,8 +149,9 @@ const disputeWithdraws = {
 } as const;
 
 /**
- * Returns how much a dispute has taken back. A partly won dispute has status `lost` and lists what was
- * returned; that list may be in the account's currency, so only its ratio is used.
+ * Returns how much of a payment a dispute has taken back. A partly won dispute has the status `lost`, and
+ * lists the amounts withdrawn and returned. Those may be in the Stripe account's currency rather than the
+ * payment's, so only their ratio is used.
  */
 function withdrawnBy(dispute: JsonObject, currency: string): number {
   const withdraws = lookUpProviderValue("dispute.status", dispute["status"], disputeWithdraws);

@@ -34,7 +34,7 @@ const toleranceMs = 5 * 60_000;
 /** How long a session stays open. Stripe allows between 30 minutes and 24 hours. */
 const openMs = 2 * 60 * 60_000;
 
-/** Events that the endpoint has to send. */
+/** The event types that the Stripe webhook endpoint must be configured to send. */
 const neededEvents: readonly string[] = [
   "checkout.session.completed",
   "checkout.session.async_payment_succeeded",
@@ -124,8 +124,8 @@ function createSession(
 }
 
 /**
- * Adds the refunded and disputed amount to a report. A charge only flags that it was ever disputed, so the
- * disputes are fetched.
+ * Adds the refunded and disputed amount to a payment report. A Stripe charge only says whether it was ever
+ * disputed, so the disputes are fetched separately.
  */
 async function withReversed(
   tools: ProviderTools,
@@ -143,8 +143,8 @@ async function withReversed(
 }
 
 /**
- * Finds our payment id in the charge's metadata, or through its session if someone removed it in the
- * dashboard.
+ * Finds our payment id in a Stripe charge's metadata. If someone removed it there in Stripe's dashboard, it
+ * is looked up through the charge's Checkout Session.
  */
 async function findPaymentId(
   tools: ProviderTools,
@@ -180,7 +180,10 @@ async function fetchSubject(
   return payment === "" ? undefined : withReversed(tools, credentials, readCharge(charge, payment), charge);
 }
 
-/** Finds a payment by our id in its metadata: older rows of the ledger do not hold the session's id. */
+/**
+ * Searches Stripe for the payment that has our id in its metadata. This is needed because older ledger rows
+ * do not store the Checkout Session's id.
+ */
 async function searchPayment(
   tools: ProviderTools,
   credentials: ProviderCredentials,

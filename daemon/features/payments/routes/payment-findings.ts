@@ -1,4 +1,4 @@
-// Handlers that list and settle payment findings: online payments that need an administrator's decision.
+// API routes that list and settle payment findings: online payments that need an administrator's decision.
 import { z } from "zod";
 import { paymentFindingKinds } from "../../../domain/payment-finding.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -57,7 +57,10 @@ export const paymentFindingRoutes = defineRoutes({
     params: z.object({ finding: z.string().regex(/^\w{1,64}\.[a-z]{1,32}$/) }),
     body: z.strictObject({
       login: login.exactOptional(),
-      /** Amount to credit. It is required if the finding has no amount, and may not exceed it otherwise. */
+      /**
+       * Amount to credit. It is required if the finding has no amount. If the finding has one, this may not
+       * be higher.
+       */
       amount: amount.exactOptional(),
       reason: text,
     }),

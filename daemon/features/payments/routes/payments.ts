@@ -1,4 +1,4 @@
-// Payments on the web with their state, and the comparison with a provider's statement.
+// API routes that list online payments with their state, and compare them with a provider's statement.
 import { z } from "zod";
 import { differenceKinds, paymentStates } from "../../../domain/payment.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -60,9 +60,9 @@ const comparison = z.object({
   /** Sum of the statement's lines, less their refunds. */
   total: moneyOut,
   differences: z.array(differenceView),
-  /** Rows that could not be parsed. Their payments appear in `differences`. */
+  /** Rows of the statement file that could not be parsed. Their payments appear in `differences`. */
   refused: z.array(refusedRow),
-  /** Number of rows that name no payment of this site. */
+  /** Number of rows in the statement file that name no payment of this site. */
   others: z.int(),
   inCents: z.boolean(),
 });
@@ -84,7 +84,7 @@ export const paymentRoutes = defineRoutes({
       state: z.enum(paymentStates).exactOptional(),
       /** Only the payment with this id: ours, or the provider's. */
       search: paymentName.exactOptional(),
-      /** The `next` of the page before. */
+      /** For paging: the `next` value returned with the previous page of results. */
       after: paymentName.exactOptional(),
       limit: count(1_000).default(200),
     }),

@@ -1,4 +1,4 @@
-// Options for a person's profile fields, derived from their table.
+// Command-line options for a person's profile fields, generated from the table that defines those fields.
 import type { Argv } from "yargs";
 import { splitList } from "../../../cli/input.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -10,7 +10,7 @@ import {
 } from "../../../domain/person-fields.ts";
 import { type Language, say } from "../../../words/index.ts";
 
-/** Adds one option for each field to a command. */
+/** Adds one command-line option for each profile field to a command. */
 export function addFieldOptions<T>(command: Argv<T>, language: Language): Argv<T> {
   for (const { kind, flag } of Object.values(personFields)) {
     const describe = say(language, `cli.option.${flag}`);
@@ -22,7 +22,7 @@ export function addFieldOptions<T>(command: Argv<T>, language: Language): Argv<T
   return command;
 }
 
-/** Reads the fields whose options were given. */
+/** Collects the profile fields that were given as command-line options. */
 export function readFieldOptions(args: object): PersonProfile {
   const values = mapFields(personFieldNames, (name) => {
     const { kind, flag } = personFields[name];

@@ -1,4 +1,4 @@
-// Commands `group`, `department`, `activity` and `site`: the four have the same verbs.
+// Commands `group`, `department`, `activity` and `site`, which all have the same subcommands.
 
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { withWords } from "../../../cli/parsing.ts";

@@ -280,8 +280,8 @@ interface TypedRoles {
 }
 
 /**
- * Parses `--roles`, and the `--sites` and `--departments` that limit them. Giving either list replaces the
- * whole scope.
+ * Parses `--roles`, and the `--sites` and `--departments` to which those roles are limited. Giving either of
+ * these two options replaces both existing limits.
  */
 function parseRoles({ language }: Context, { roles: typed, sites, departments }: TypedRoles) {
   const requested = typed === undefined ? undefined : splitList(typed);

@@ -175,7 +175,10 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
   },
 };
 
-/** Returns the unit by which a query filters a list. Refuses more than one. */
+/**
+ * Returns the site, group, department or activity by which a query filters its results. Refuses a query that
+ * names more than one.
+ */
 export function parseUnitFilter(
   query: Partial<Record<UnitKind, string>>,
 ): { readonly unit?: { kind: UnitKind; name: string } } | Refusal {

@@ -1,4 +1,4 @@
-// Schemas of a person's profile fields, derived from their table.
+// API schemas for a person's profile fields, generated from the table that defines those fields.
 import { z } from "zod";
 import {
   mapFields,

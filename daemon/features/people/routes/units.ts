@@ -8,7 +8,7 @@ import { done, groupName, text, typedLogin, version } from "../../../http/schema
 export const unitView = z
   .object({
     kind: z.enum(unitKinds),
-    /** The name by which users and prices refer to the unit. */
+    /** The name by which users and prices refer to this site, group, department or activity. */
     name: z.string(),
     /** Display title, if it differs from the name. */
     title: z.string().exactOptional(),
@@ -22,7 +22,10 @@ export const unitView = z
     boxes: z.array(z.string()).exactOptional(),
     closed: z.boolean(),
     members: z.int(),
-    /** 0 if the unit has no record of its own and exists only as a name on users. */
+    /**
+     * 0 if this site, group, department or activity has no stored record of its own, and exists only because
+     * users refer to it by name.
+     */
     version,
   })
   .meta({ id: "Unit" });
@@ -52,8 +55,8 @@ const siteChange = change.extend({
 export type UnitChange = z.output<typeof siteChange>;
 
 /**
- * A unit's name in a path. `groupParams` is stricter, because lists and prices use commas and equals signs as
- * separators.
+ * The name of a site, group, department or activity in a URL path. Groups use the stricter `groupParams`,
+ * because commas and equals signs are separators in lists of groups and in group prices.
  */
 const params = z.object({ name: text });
 const groupParams = z.object({ name: groupName });

@@ -33,8 +33,9 @@ export function withPools({ client }: Context, box: BoxQueues): BoxPools {
 }
 
 /**
- * Returns a pool's pass-through settings: raw if all members are raw; otherwise one member's driver, for the
- * printers of all members that use it.
+ * Works out how a printer pool passes jobs on unconverted. The pool is raw if all its member queues are raw.
+ * Otherwise it takes one member's driver, which then applies to the printers of all members that use that
+ * driver.
  */
 function passThroughSettingsOf(
   members: readonly QueueView[],

@@ -364,7 +364,7 @@ const describeKeepReason = (language: Language, reason: KeepReason, name: string
     ? say(language, "print-server.why.driver", { name: quoteForShell(name) })
     : say(language, `print-server.why.${reason}`);
 
-/** Reasons for not redirecting a queue that a retry would not remove. */
+/** The reasons for not redirecting a queue that are permanent, so that retrying would not help. */
 const permanentReasons: readonly (KeepReason | undefined)[] = [
   "cable",
   "password",

@@ -22,7 +22,7 @@ export const printerLabel = (
 /** Names the mode of a queue. */
 export const modeLabel = (language: Language, mode: QueueView["mode"]): string =>
   say(language, `mode.${mode}`);
-/** Names the minimum identity strength that a queue requires of senders. */
+/** Returns the label for how reliably a queue requires a job's sender to be identified. */
 export const minStrengthLabel = (language: Language, minStrength: QueueView["least"]): string =>
   say(language, `least.${minStrength}`);
 

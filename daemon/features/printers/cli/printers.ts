@@ -168,7 +168,7 @@ async function askSecrets(context: Context, options: SecretOptions) {
   const [code, account] = lines.slice(snmpQuestions.length);
   return defined({
     snmp: user === undefined ? undefined : { user, authentication, password, encryption },
-    // An empty line keeps the code that the printer has.
+    // If the user enters an empty accounting code, the printer keeps its current one.
     accounting: make && { make, ...defined({ payers }), ...(code ? { code, account: account ?? "" } : {}) },
   });
 }
@@ -237,7 +237,7 @@ function formatPrinterDetails(context: Context, printer: PrinterView): string[] 
   ]);
 }
 
-/** A line for each supply and each tray. */
+/** Formats one line of output for each of a printer's supplies (such as toner) and each paper tray. */
 const formatSupplyAndPaperLevels = (
   language: Language,
   { supplies, paperLevels = [] }: PrinterView,

@@ -9,7 +9,10 @@ import type { PrinterScript } from "./shell-script.ts";
 const quotePowershell = (text: string): string =>
   `'${text.replaceAll(/['‘’‚‛]/g, "$&$&").replaceAll(/[\r\n]+/g, " ")}'`;
 
-/** Windows PowerShell reads a file without this mark in the computer's old code page. */
+/**
+ * The byte-order mark. Without it, Windows PowerShell reads the script in the computer's legacy code page
+ * instead of UTF-8.
+ */
 const byteOrderMark = "\uFEFF";
 
 interface WindowsScript extends PrinterScript {

@@ -15,21 +15,28 @@ export interface PrinterScript {
   readonly uri: string;
   readonly sentences: ScriptSentences;
   /**
-   * Default sides of the queue. CUPS 2.4.2 takes the other defaults from the queue itself, but not this one.
+   * Whether the queue prints one- or two-sided by default. CUPS 2.4.2 reads the other defaults from the box's
+   * queue, but not this one.
    */
   readonly sides?: Sides;
 }
 
 const quoteShell = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-/** CUPS takes no spaces, slashes or number signs in a name, and at most 127 characters. */
+/**
+ * Converts a name to a valid CUPS printer name: no spaces, slashes or number signs, and at most 127
+ * characters.
+ */
 export const toCupsName = (name: string): string =>
   `quoin-${name
     .normalize("NFKD")
     .replaceAll(/[^\w-]+/g, "-")
     .replaceAll(/^-+|-+$/g, "")}`.slice(0, 127);
 
-/** CUPS builds the printer's options in the background, so the script waits up to 20 seconds for them. */
+/**
+ * Builds the script lines that set the duplex default. CUPS builds the printer's options in the background,
+ * so the script waits up to 20 seconds for them.
+ */
 const setDuplex = (sides: Sides = "one-sided"): string =>
   sides === "one-sided"
     ? ""

@@ -7,7 +7,8 @@ const mappedPrefix = 96;
 const mappedNetworkBits = ipv6ToBits("::ffff:0:0");
 
 /**
- * Says whether an address, or a network like 10.0.0.0/8, can be one organisation's. It has to be well-formed.
+ * Says whether an IP address, or a network such as 10.0.0.0/8, is small enough to belong to one organisation.
+ * The input must be well-formed.
  */
 export function isOneSite(network: string): boolean {
   const [address = "", length] = network.split("/", 2);

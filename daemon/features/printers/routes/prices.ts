@@ -8,7 +8,10 @@ const buildSizeFactorsSchema = (size: z.ZodExactOptional<z.ZodInt>) =>
   z
     .object({ a3: size, a4: size, a5: size, letter: size, other: size })
     .meta(note("permille of the price of A4", "pour mille du prix de l'A4"));
-/** A size's factor cannot be 0. Free pages must be set as a price of 0, which is visible in price lists. */
+/**
+ * The price factor of a paper size cannot be 0. To make pages free, set the price itself to 0, which is
+ * visible in price lists.
+ */
 const sizesIn = buildSizeFactorsSchema(z.int().min(1).max(100_000).exactOptional());
 const sizesOut = buildSizeFactorsSchema(z.int().min(0).exactOptional());
 /** Price factors by user group. A group with 0 pays nothing. */
@@ -76,9 +79,9 @@ export const priceRoutes = defineRoutes({
       sizes: sizesIn.default({}),
       /** Price of each side of a two-sided sheet, in permille of the one-sided price. */
       duplex: z.int().min(1).max(1_000).exactOptional(),
-      /** Per sheet of paper. */
+      /** Price per sheet of paper. */
       sheet: amount.exactOptional(),
-      /** Per copy that is stapled, punched or both. */
+      /** Price per copy that is stapled, punched or both. */
       finishing: amount.exactOptional(),
       /**
        * Prices per copy by kind of finish; replaces all stored ones. Staples, holes and booklets that are not

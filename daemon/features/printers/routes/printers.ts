@@ -73,8 +73,8 @@ export const printerView = z
     /** The printer's terminals require the user's PIN or password in addition to the card. */
     pinNeeded: z.literal(true).exactOptional(),
     /**
-     * Jobs sent to this printer carry an accounting code: the printer's own code or, with `payers`, that of
-     * the paying user.
+     * Jobs sent to this printer carry an accounting code. It is the printer's own code or, if `payers` is
+     * set, the code of the user who pays.
      */
     accounting: z
       .object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() })
@@ -252,7 +252,10 @@ export const printerRoutes = defineRoutes({
     params: printer,
     answer: z.object({
       counted: z.boolean(),
-      /** Days with unexplained pages, newest first. `amount` is the least that the pages would have cost. */
+      /**
+       * The days on which the printer counted pages that no job explains, newest first. `amount` is the least
+       * that those pages would have cost.
+       */
       days: z.array(z.object({ day: z.string(), pages: z.int(), amount: moneyOut })),
     }),
   },

@@ -1,4 +1,4 @@
-// A person's timeline.
+// Handler for a user's timeline: their jobs and money movements in time order.
 
 import { withCurrentOrFormerUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";

@@ -36,7 +36,10 @@ export const reportQuery = {
    * absent, all are listed.
    */
   limit: z.coerce.number().int().min(1).max(1_000_000).exactOptional(),
-  /** The last ledger row to include. Every box that has this row returns an identical report. */
+  /**
+   * The number of the last ledger row to include. Every box whose ledger has reached that row returns an
+   * identical report.
+   */
   upTo: z.coerce.number().int().min(1).max(Number.MAX_SAFE_INTEGER).exactOptional(),
 };
 

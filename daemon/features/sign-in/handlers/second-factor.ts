@@ -8,8 +8,8 @@ import type { SignInContext } from "../service.ts";
 import { endSessions } from "../sessions.ts";
 
 /**
- * A user who sets up their first second factor has no existing code to prove their identity with, so they
- * must re-authenticate.
+ * Says whether the user has no second factor yet. Such a user has no code with which to prove their identity,
+ * so they must re-authenticate before setting one up.
  */
 const hasNoSecondFactor = ({ secondFactors }: SignInContext, { me }: { readonly me: User }): boolean =>
   !secondFactors.isOn(me.id);
@@ -55,7 +55,8 @@ export const secondFactorHandlers: Handlers<typeof secondFactorRoutes, SignInCon
     handle: (context, { params, me, by }) => {
       const user = context.accounting.query({ name: "user-by-name", typed: params.login });
       if (!user) return refuse("no-such-thing", { kind: "user", name: params.login });
-      // Administrators must use the route that requires a code to remove their own second factor.
+      // Administrators cannot remove their own second factor here. They must use the route that asks for a
+      // code.
       if (user.id === me?.id) return refuse("second-factor-needed");
       return context.accounting.execute({ name: "remove-second-factor", by, user: user.id });
     },

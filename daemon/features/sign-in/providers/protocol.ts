@@ -19,7 +19,7 @@ export interface SignInRequest {
   readonly own: ServiceProviderUrls;
   /** The state parameter, which the provider returns with its response. */
   readonly state: string;
-  /** When the sign-in began, in ms since 1970. */
+  /** When the message arrived, in ms since 1970. */
   readonly at: number;
   /** Derives a secret for this sign-in, such as a nonce. Every box derives the same value. */
   readonly derive: (purpose: string) => string;
@@ -41,7 +41,7 @@ export interface SignInCallback {
 export type PersonFacts = Readonly<Record<string, readonly string[]>>;
 
 export interface ProvenPerson {
-  /** The attribute that identifies the user unless the settings name another. */
+  /** The attribute that identifies the user by default. The settings may name a different one. */
   readonly usual: string;
   readonly facts: PersonFacts;
   /** The provider's session id, used for single sign-out. */

@@ -31,7 +31,7 @@ export interface ReceivedAnswer extends SignInCallback {
   readonly provider: ProviderName;
   /** Public address of the boxes, such as https://print.school.example. */
   readonly origin: string;
-  /** The hash of a token held by the browser that delivered the response. */
+  /** The hash of a token held by the browser that brought the identity provider's response to the box. */
   readonly proof: string;
 }
 
@@ -74,7 +74,10 @@ export class ProviderSignIn {
     this.#protocols = { cas: createCasProtocol(parts.http), oidc: createOidcProtocol(parts.http), saml };
   }
 
-  /** Starts a sign-in and returns the provider's URL. Only the browser keeps `token` until it returns. */
+  /**
+   * Starts a sign-in and returns the identity provider's URL. The box stores nothing: the browser keeps
+   * `token` until it comes back from the provider.
+   */
   async begin(
     name: ProviderName,
     options: { readonly purpose: SignInPurpose; readonly token: string; readonly origin: string },
@@ -124,8 +127,8 @@ export class ProviderSignIn {
   }
 
   /**
-   * Returns the user of a verified sign-in. The same browser must have started it (shown by `token`) and
-   * delivered the response (shown by `proof`).
+   * Returns the user of a verified sign-in. One and the same browser must have started the sign-in (shown by
+   * `token`) and brought back the identity provider's response (shown by `proof`).
    */
   async entryOf(
     token: string,
@@ -356,7 +359,7 @@ const isNetworkError = (error: unknown): boolean => {
   return isNetworkFailure || isNetworkError(error.cause);
 };
 
-/** Keeps as many leading attributes as fit the size limit. */
+/** Keeps the first of a user's attributes, as many as fit within the size limit. */
 function truncateFacts(facts: PersonFacts): PersonFacts {
   let room = maxTrialLength;
   return Object.fromEntries(

@@ -34,7 +34,8 @@ const serviceOptions = ({ provider, own }: ProviderRequest) => ({
 /** Creates the SAML client. The library is loaded lazily, because most boxes never use it. */
 async function createSamlClient({ state, at, ...request }: SignInRequest): Promise<SAML> {
   const { SAML, ValidateInResponseTo } = await import("@node-saml/node-saml");
-  // Accept only a response to this exact request. The store prevents replays by recording that it arrived.
+  // Accept only a response to this exact SAML request. Replays are prevented separately: the replicated store
+  // records that the response has arrived.
   const lookUpRequest = async (id: string): Promise<string | null> =>
     id === requestId(state) ? dateOf(at).toISOString() : null;
   return new SAML({

@@ -25,7 +25,10 @@ type StateSecrets = Pick<Secrets, "mac">;
 const sign = (secrets: StateSecrets, provider: ProviderName, text: string): string =>
   secrets.mac(`sign-in ${provider} ${text}`).slice(0, macLength);
 
-/** Writes the state as a text that is signed for one provider; its time is kept in whole seconds. */
+/**
+ * Encodes the sign-in state as a signed text that is valid for one identity provider only. The start time is
+ * stored in whole seconds.
+ */
 export function encodeSignInState(
   secrets: StateSecrets,
   provider: ProviderName,

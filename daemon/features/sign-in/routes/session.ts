@@ -9,7 +9,7 @@ export const sessionView = z
     login: z.string(),
     name: z.string(),
     roles: z.array(z.string()),
-    /** The user has a role, and may use it once they have set up a second factor. */
+    /** True if the user has a role but cannot use it until they set up a second factor. */
     needsSecondFactor: z.literal(true).exactOptional(),
     /** The user's administrative permissions, which decide the pages that the console shows. */
     permissions: z.array(z.enum(permissions)),

@@ -48,7 +48,7 @@ export type SignInServiceView = z.output<typeof signInServiceView>;
 
 export const signInTrialView = z
   .object({
-    /** Name that the service gave the person. */
+    /** The name by which the sign-in service identified the person. */
     named: z.string(),
     facts: z.array(z.object({ name: z.string(), values: z.array(z.string()) })),
     /** The user that this sign-in maps to. Absent if no user matches. */

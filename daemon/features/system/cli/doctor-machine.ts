@@ -48,7 +48,8 @@ export async function checkMachine(
   ];
   for (const problem of problems) findings.push(urgentFinding("config-invalid", { problem }));
   if (box === "silent") findings.push(urgentFinding("no-answer", { socket: join(data, "quoin.sock") }));
-  // A running box reports on its own tools and ports. If none is running, check what it would find at start.
+  // A running box reports on its own tools and ports. If the box is not running, check them here, as the box
+  // would find them when it starts.
   if (box === "absent")
     findings.push(
       urgentFinding("not-running", { data }),

@@ -29,8 +29,8 @@ const stickPlan = z.strictObject({
   /** Token with which the box joins a cluster. */
   join: z.string().trim().min(1).max(4096).optional(),
   /**
-   * Setup code that the first administrator must enter. For a box that has no screen to show a generated
-   * code.
+   * The setup code that the first administrator must enter. It is for a box that has no screen on which to
+   * show a generated code.
    */
   code: z
     .string()

@@ -1,5 +1,6 @@
-// The `stick` command, which the appliance runs for every USB stick. It sets up a new box from the stick's
-// file and installs any update on it. A box that already has an administrator accepts only signed updates.
+// The `stick` command, which the appliance runs for every USB stick that is plugged in. It sets up a new box
+// from the setup file on the stick, and installs any update found on the stick. A box that already has an
+// administrator accepts only signed updates.
 import { chown, readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
@@ -81,8 +82,8 @@ async function writeAsDirectoryOwner(file: string, text: string): Promise<void> 
 }
 
 /**
- * Applies the network settings and confirms them at once, because there is no browser to do so and the
- * stick's author knows the site.
+ * Applies the network settings from the USB stick and confirms them at once. No browser is there to confirm
+ * them, and whoever prepared the stick knows the site's network.
  */
 async function applyNetwork(
   client: Context["client"],

@@ -70,8 +70,8 @@ export function* checkConsistency({ store, books }: BoxStatus): Iterable<Finding
 }
 
 /**
- * Reports the voter with the fullest store. Every voter holds the whole ledger, so one full store blocks
- * writes for the cluster.
+ * Reports the voting box whose store is fullest. Every voting box holds the whole ledger, so one full store
+ * blocks writes for the whole cluster.
  */
 export function* checkStoreSize({ cluster }: SystemContext): Iterable<FindingFacts> {
   const percentOf = ({ file, limit }: { readonly file: number; readonly limit: number }): number =>

@@ -35,8 +35,8 @@ export function* checkSettings({ settings: { undone, waits } }: Core): Iterable<
 }
 
 /**
- * Reports an untrusted clock. It blocks nothing until an accounting period is due, but a clock that was
- * changed should be checked before then.
+ * Reports that the clock is not trusted. This blocks nothing until an accounting period has to be closed, but
+ * a clock that was changed should be checked before then.
  */
 export function* checkClock({ clock: trust }: BoxStatus): Iterable<FindingFacts> {
   if (!trust.trusted) yield { level: trust.why === "unset" ? "advice" : "needs", code: `time-${trust.why}` };

@@ -34,8 +34,8 @@ export function* checkOverruns(core: Core): Iterable<FindingFacts> {
 }
 
 /**
- * Reports copiers whose pages are not being charged (doubtful counters, or sign-ins at this box do not reach
- * them), and copiers for which a better profile exists.
+ * Reports copiers whose pages are not being charged, either because their counters are not trusted or because
+ * sign-ins at this box do not reach them. Also reports copiers for which a better counter profile exists.
  */
 export function* checkCopiers({ accounting, copiers: counted }: SystemContext): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject } of accounting.query({ name: "copiers" }))
@@ -107,8 +107,9 @@ export function* checkPrinters(core: Core, status: BoxStatus, language: Language
 }
 
 /**
- * Reports low supplies from their levels, or else from the printer's state reasons. A reason that stopped the
- * printer is already reported as `printer-stopped`.
+ * Reports low supplies such as toner, from their reported levels or else from the printer's IPP state
+ * reasons. A state reason that stopped the printer is left out, because it is already reported as
+ * `printer-stopped`.
  */
 function* checkSupplies(
   { name, state, reasons, supplies = [] }: BoxStatus["printers"][number],
@@ -140,8 +141,9 @@ const describeSupply = (language: Language, { name, level = 0, waste }: Supply):
   fill(language, waste ? "supply.full" : "supply.left", { name: supplyName(language, name), level });
 
 /**
- * Checks whether a printer is calibrated or needs no calibration: a folder's log is exact, and a raw port or
- * print server cannot report what was printed.
+ * Says whether a printer is calibrated or needs no calibration. A folder that stands in for a printer needs
+ * none, because its log is exact. Nor does a raw port or a print server, because neither can report what was
+ * printed.
  */
 const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   countingOf(printer) !== undefined ||
@@ -173,8 +175,8 @@ export async function checkReviews({ books, clock }: Core): Promise<readonly Fin
 }
 
 /**
- * Reports unexplained pages as one finding for all printers, because sites with photocopying have some every
- * day.
+ * Reports pages that printers counted but that no job explains. All printers share one finding, because sites
+ * with photocopying have such pages every day.
  */
 export async function checkUnexplainedPages(
   context: SystemContext,

@@ -5,8 +5,8 @@ import { defineRoutes } from "../../../http/route.ts";
 const diskView = z
   .object({
     /**
-     * Where the disk's key is stored. `disk` gives no protection. Absent if this is not an appliance, so the
-     * host system manages the disks.
+     * Where the disk's encryption key is stored. The value `disk` means on the disk itself, which gives no
+     * protection. Absent if the box is not an appliance, in which case the host system manages the disks.
      */
     key: z.enum(["tpm", "stick", "disk"]).exactOptional(),
     /**

@@ -31,8 +31,8 @@ export const settingView = z
     value: z.string(),
     secret: z.boolean(),
     /**
-     * Where the value comes from. `cluster` means that all boxes share it and that it must be changed at a
-     * voter.
+     * Where the value comes from. `cluster` means that all boxes share the value, and that it must be changed
+     * on a voting box.
      */
     source: z.enum(["default", "box", "file", "flag", "cluster"]),
     /** The file or flag that fixes the value, so that the API cannot change it. */
@@ -84,7 +84,8 @@ export const settingsRoutes = defineRoutes({
     repeat: "runs-again",
     body: z.strictObject({
       /**
-       * The revision that the client last read. The request is refused for a setting that has changed since.
+       * The revision of the settings that the client last read. The request is refused if it changes a
+       * setting that someone else has changed since then.
        */
       since: z.int().min(0).exactOptional(),
       values: z.record(z.string().max(100), z.string().max(maxValueLength).nullable()),

@@ -37,7 +37,10 @@ export const statusView = z
     printers: z.array(z.object({ name: z.string(), state: z.string(), reasons: z.array(z.string()) })),
     devices: z.array(z.object({ name: z.string(), kind: z.string(), state: z.string() })),
     engines: z.array(z.string()),
-    /** While an update is on trial: whether a test page was inspected and converted. */
+    /**
+     * The state of the self-test, in which the box inspects and converts a test page. Present only while a
+     * newly installed update is on trial.
+     */
     selfTest: z.enum(["running", "passed", "failed"]).exactOptional(),
     memoryBytes: z.int(),
     loop: z.object({ longestMs: z.int(), long: z.int() }),

@@ -1,5 +1,5 @@
-// Reports where an appliance stores the key of its encrypted data partition, and its recovery key until the
-// operator has written that down. Both come from files written by
+// Reports where an appliance stores the key of its encrypted data partition. Also reports the recovery key,
+// until the operator has written it down. Both facts come from files written by
 // image/disk/tree/usr/lib/quoin-system/open-data.
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";

@@ -16,8 +16,9 @@ export interface UpdateRequest {
 }
 
 /**
- * The longest trial in minutes. The cluster raises its feature level 10 minutes after its last box is
- * updated, and then no box can roll back.
+ * The longest time, in minutes, that an update may stay on trial. A trial must end while a rollback is still
+ * possible: 10 minutes after the last box is updated, the cluster raises its feature level, and then no box
+ * can roll back.
  */
 const maxTrialMinutes = 8;
 

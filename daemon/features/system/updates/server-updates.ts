@@ -31,7 +31,10 @@ const checkIntervalMs = 5 * 60_000;
 const turnMs = 20 * 60_000;
 /** Updates may start only before this local hour, while printers are idle. */
 const untilHour = 5;
-/** The number of turns in a cycle. A five-hour night holds this many whole turns in any time zone. */
+/**
+ * The number of update turns (time slots) before the schedule repeats. This many whole turns fit into a
+ * five-hour night in any time zone.
+ */
 const turnsPerCycle = 14;
 const timeoutMs = 60_000;
 
@@ -40,8 +43,9 @@ export const startUpdatePolling = (parts: ServerUpdateParts): ScheduledTask =>
   runEvery(checkIntervalMs, "look for an update", () => checkForServerUpdate(parts), parts);
 
 /**
- * Says whether it is this box's turn to update. Each voter has its own turn, followed by one without voters
- * in case the update runs late. Observers share the remaining turns.
+ * Says whether it is this box's turn (time slot) to update. Each voting box has a turn of its own. No voting
+ * box updates in the turn after that, in case the update runs late. Observer boxes share the turns that no
+ * voting box has.
  */
 export function isUpdateTurnOf(box: BoxId, boxes: readonly Member[], now: number): boolean {
   if (boxes.length < 2 || !boxes.some(({ id }) => id === box)) return true;

@@ -46,8 +46,8 @@ export function findTrialFailures(
 ): readonly TrialFailure[] {
   if (status === undefined) return [{ is: "silent" }];
   const { store, books, users } = status;
-  // Users may be deleted during the trial, also at other boxes: only the loss of all of them tells of the
-  // system.
+  // Some users may be deleted during the trial, even at other boxes. So the new system counts as faulty only
+  // if all users are gone.
   const hasUsers = users > 0 || before.users === 0;
   const hasData =
     store.breaches.length === 0 && books.problem === undefined && books.rows >= before.rows && hasUsers;

@@ -141,8 +141,8 @@ export const kioskRoutes = defineRoutes({
         .max(64)
         .regex(/^[0-9#*]+$/),
       /**
-       * The `cards` count of the screen that the user touched. The keys are ignored if another card has been
-       * presented since.
+       * The number of cards that had been presented at the terminal when the touched screen was drawn. The
+       * key presses are ignored if another card has been presented since.
        */
       cards: cards.exactOptional(),
     }),

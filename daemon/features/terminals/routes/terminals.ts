@@ -13,7 +13,7 @@ const terminalDevice = z.object({
   name: z.string(),
   kind: z.string(),
   state: z.enum(["ready", "absent", "failed"]),
-  /** Fault of the device, in the reader's language. */
+  /** A sentence that describes the device's fault, in the caller's language. */
   sentence: z.string().exactOptional(),
   /** The reader profile that the device uses. */
   profile: z.string().exactOptional(),

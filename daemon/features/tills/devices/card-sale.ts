@@ -44,7 +44,10 @@ export const cardReadTimeoutMs = 15_000;
  * confirmation.
  */
 const ignoreSoldCardMs = 10_000;
-/** A visit is reused for a new sale only if it has at least this long left. */
+/**
+ * A visit (a temporary anonymous user) is reused for a new sale only if it has at least this long left before
+ * it expires.
+ */
 const minVisitRemainingMs = 20 * 60_000;
 /**
  * After a crash, the coins of an unfinished sale are offered to the next buyer for this long. After that they
@@ -99,7 +102,10 @@ export class CardSales {
     return this.#parts.file.record.cardLost ? "card-lost" : undefined;
   }
 
-  /** Starts a sale. Returns the visit that the coins are credited to and the amount already paid. */
+  /**
+   * Starts a card sale. Returns the temporary anonymous user to whom the coins are credited, and the amount
+   * already paid.
+   */
   async begin(): Promise<{ readonly user: User; readonly paid: Money } | Refusal> {
     const { file, accounting, clock } = this.#parts;
     const last = file.record.buyer;

@@ -1,6 +1,6 @@
-// Pays for one print by payment card. The full amount is authorised when the job is released, and reverted if
-// none of it was spent. Each step is saved to disk before it is sent to the reader, so that after a restart
-// the box can finish a sale the reader still has open.
+// Pays for one print job by payment card. The full amount is authorised when the job is released, and
+// reverted if none of the money was spent. Each step is saved to disk before it is sent to the card reader.
+// After a restart, the box can therefore finish a sale that the reader still has open.
 import type { CardPayControls, CardPayReports, DeviceFault } from "../../../../devices/index.ts";
 import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../domain/ids.ts";
 import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
@@ -164,7 +164,8 @@ export class CardTerminal {
       reason: title,
       till: { name: till, form: "card" },
     });
-    // A conflict means that the payment is booked, under a title in another language.
+    // A `command-conflict` refusal is not a failure here. It means that the payment was already booked, with
+    // its title in another language.
     return isRefusal(paid) && paid.refused !== "command-conflict" ? paid : undefined;
   }
 

@@ -54,8 +54,8 @@ export class CashPoint {
   #slotQueue: Promise<void> = Promise.resolve();
   #booking = false;
   /**
-   * Sequence numbers of the pay-outs running for a waiting user. The booking loop skips these and only
-   * reconciles the rest.
+   * Sequence numbers of the coin pay-outs that are running now for a waiting user. The booking loop skips
+   * these, and reconciles only the other pay-outs.
    */
   readonly #activePayOuts = new Set<number>();
   #cancelRetry: () => void = () => undefined;
@@ -174,7 +174,8 @@ export class CashPoint {
       };
     });
     const customer = this.#customer;
-    if (customer && customer.user === owner) for (const cents of amounts) customer.onCoin(centsToMoney(cents));
+    if (customer && customer.user === owner)
+      for (const cents of amounts) customer.onCoin(centsToMoney(cents));
     this.#book();
   }
 

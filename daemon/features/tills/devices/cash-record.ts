@@ -68,9 +68,9 @@ export type CashMovement = { readonly n: number; readonly at: number } & (
 );
 
 export interface CashRecord {
-  /** Prefix of the command ids of this device's movements. */
+  /** The prefix of the command ids under which this device's cash movements are booked. */
   readonly id: string;
-  /** Number of the next movement. */
+  /** The sequence number of the next cash movement. */
   readonly next: number;
   readonly position?: CashPosition;
   /** The user for whom the coin slot is open. Absent once the slot has been closed. */
@@ -79,7 +79,9 @@ export interface CashRecord {
   readonly waiting: readonly CashMovement[];
   /** Card payments whose final outcome has not been sent to the reader yet. */
   readonly cards?: readonly CardPaymentRecord[];
-  /** The visit that the last card buyer's coins were credited to, and when that sale began. */
+  /**
+   * The temporary anonymous user to whom the last card buyer's coins were credited, and when that sale began.
+   */
   readonly buyer?: { readonly user: UserId; readonly at: number };
   readonly card?: CardSale;
   /** Set if the last attempt to sell a card failed. */

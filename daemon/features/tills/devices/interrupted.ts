@@ -1,5 +1,5 @@
 // Reports card payments and vending sales whose result the device never confirmed. They stay listed on the
-// terminal's till until it is counted, so that staff can compare them with the device's own report.
+// terminal's till until the till is counted, so that staff can compare them with the device's own report.
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, TillName } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";

@@ -37,7 +37,8 @@ interface PaymentDevicesParts {
   /** Builds the display name of an account opened by buying a card. */
   readonly nameOf: (number: string) => string;
   /**
-   * Starts a visit for a card buyer, which later becomes their account. Absent if this box sells no cards.
+   * Creates a temporary anonymous user (a visit) for a card buyer. That user later becomes the buyer's
+   * account. Absent if this box sells no cards.
    */
   readonly beginVisit?: () => Promise<User | Refusal>;
 }
@@ -156,8 +157,8 @@ export class PaymentDevices {
   }
 
   /**
-   * Offers a card read to the terminal's dispenser. Returns false if it is not a dispensed card but a user's
-   * own.
+   * Passes a card that a reader has just read to the terminal's card dispenser. Returns false if the card is
+   * a user's own rather than one just dispensed.
    */
   cardRead(terminal: TerminalName, reader: string, number: string): boolean {
     return findDeviceAt(this.#dispensers, terminal)?.read(reader, number) === true;
@@ -202,8 +203,8 @@ export class PaymentDevices {
   }
 
   /**
-   * Issues a voucher for the amount that could not be paid out in coins. Only visits get one, because they
-   * expire soon; other users keep the credit.
+   * Issues a voucher for the amount that could not be paid out in coins. Only temporary anonymous users
+   * (visits) get a voucher, because their accounts expire soon. Other users keep the credit.
    */
   async #issueVoucherForRest(
     terminal: TerminalName,

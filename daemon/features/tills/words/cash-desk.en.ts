@@ -1,4 +1,4 @@
-// The cash desk: tills, receipts, closings.
+// English texts for the cash desk: tills, receipts and closings.
 
 export const cashDesk = {
   "admin.page.cash-desk": "Cash desk",

@@ -26,8 +26,8 @@ export interface QueueEvent {
   readonly at: number;
   readonly queue: QueueName;
   /**
-   * The names that apply to this event, most specific first. A subscriber is notified once, under the first
-   * name it subscribed to.
+   * The IPP event names that apply to this event, most specific first. A subscriber is notified only once,
+   * under the first of these names that it subscribed to.
    */
   readonly events: readonly EventName[];
   readonly printerState: QueueState;
@@ -85,8 +85,8 @@ export class QueueEvents {
   }
 
   /**
-   * Checks a queue, and optionally one job, for changes right now. This is needed because a queue's jobs are
-   * counted only once a second, and not every job emits a service event.
+   * Checks a queue, and optionally one job, for changes right now. Waiting would not do: a queue's jobs are
+   * counted only once a second, and the print service does not emit an event for every job.
    */
   checkNow(queue: Queue, job?: number): void {
     this.#checkQueue(queue);
@@ -156,7 +156,13 @@ export class QueueEvents {
       this.#deps.service.conditions(queue),
       job.state === "processing",
     );
-    this.#deps.onEvent({ at: this.#deps.clock.now(), queue: queue.name, events: jobEvents, printerState, job });
+    this.#deps.onEvent({
+      at: this.#deps.clock.now(),
+      queue: queue.name,
+      events: jobEvents,
+      printerState,
+      job,
+    });
   }
 }
 

@@ -31,7 +31,7 @@ const storedSubscriptionSchema = z.object({
 export type StoredSubscription = z.output<typeof storedSubscriptionSchema>;
 
 export interface SubscriptionStorage {
-  /** The subscriptions stored by the previous run. */
+  /** The subscriptions that were stored before the box last restarted. */
   readonly earlier: readonly StoredSubscription[];
   save(getSubscriptions: () => readonly StoredSubscription[]): void;
   close(): Promise<void>;

@@ -24,7 +24,7 @@ export interface EventNotification {
   readonly sequence: number;
   readonly event: EventName;
   readonly queueEvent: QueueEvent;
-  /** When the subscription expires, in ms on the monotonic clock. */
+  /** When the notification expires, in ms on the monotonic clock. */
   readonly until: number;
 }
 
@@ -54,7 +54,8 @@ const maxSubscriptions = 1_000;
  */
 const maxNotifications = 64;
 /**
- * Sequence numbers are reserved on disk in advance, so the file is written only once per this many events.
+ * How many notification sequence numbers are reserved on disk in advance. The subscription file is thus
+ * written only once per this many events.
  */
 const sequenceReserve = 500;
 

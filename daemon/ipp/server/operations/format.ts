@@ -44,8 +44,8 @@ export function readDeclaredFormat(call: Call, offer: QueueOffer): DeclaredForma
 }
 
 /**
- * Formats that people try to print but only their own application renders correctly, each with the refusal
- * that says so.
+ * Document formats that people try to print, but that render correctly only in the application that created
+ * them. Each maps to the refusal code that explains this.
  */
 const refusalByFormat: Readonly<Record<string, RefusalCode>> = {
   "application/xhtml+xml": "document-for-browser",

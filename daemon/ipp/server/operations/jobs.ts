@@ -63,10 +63,10 @@ export function getJobs(call: Call, context: IppContext): IppResponse {
 }
 
 /**
- * Yields live jobs, oldest first, then ended ones, newest first (RFC 8011 §4.2.6.2). Live jobs are always
- * included, because one may be reported as completed. The caller's own jobs on a pull queue have no known
- * order of completion and come newest first: Android cancels the first in the list, assuming that it is the
- * one it just sent.
+ * Yields unfinished jobs, oldest first, then ended ones, newest first (RFC 8011 §4.2.6.2). Unfinished jobs
+ * are always included, because a held job may be reported as completed. On a pull queue the order of
+ * completion is unknown, so the caller's own jobs come newest first. Android depends on that: it cancels the
+ * first job listed, assuming that it is the one it just sent.
  */
 function* listCandidateJobs(
   call: Call,

@@ -11,8 +11,8 @@ import { parseDocumentUri } from "../reference/reference.ts";
 type Handler = (call: Call, context: IppContext) => Promise<IppResponse>;
 
 /**
- * Long enough for the largest document on a slow line, but bounded, because a hanging client ties up a slot
- * that others need.
+ * Time limit for fetching a document from the client. It allows the largest document on a slow connection.
+ * There must be a limit, because a hanging client ties up a slot that others need.
  */
 const fetchTimeoutMs = 10 * 60_000;
 

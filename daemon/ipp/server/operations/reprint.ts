@@ -25,8 +25,8 @@ const createReprintOperation =
     const { job } = view;
     if (!isEnded(view.state)) return statusResponse(statuses.notPossible, "The job has not ended yet.");
     const sender = queue && identifySender(call, queue, context.service);
-    // At a shared computer the caller may be a different user, who must not get this document as their own
-    // job.
+    // At a shared computer, the caller may not be the user who sent the original job. Such a caller must not
+    // get the document as a job of their own.
     if (sender && sender.user !== job.sender.user)
       return statusResponse(statuses.notAuthorized, "This job is somebody else's.");
     const document = context.service.printed(job.id);

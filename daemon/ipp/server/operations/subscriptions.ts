@@ -65,8 +65,8 @@ function buildSubscribeResponse(groups: readonly Group[], call: Call): IppRespon
 }
 
 /**
- * Creates the subscriptions in a request, which may also be a job submission. Returns one group for each,
- * with its id or the status that refused it.
+ * Creates the subscriptions that a request asks for, even if the request is a job submission. Returns one IPP
+ * attribute group per subscription, holding its id or the status that refused it.
  */
 export function createSubscriptions(
   call: Call,
@@ -109,7 +109,10 @@ const declareTemplate = (name: string, compute: SubscriptionAttribute["build"]):
   kind: "subscription-template",
   build: compute,
 });
-const declareDescription = (name: string, compute: SubscriptionAttribute["build"]): SubscriptionAttribute => ({
+const declareDescription = (
+  name: string,
+  compute: SubscriptionAttribute["build"],
+): SubscriptionAttribute => ({
   name,
   kind: "subscription-description",
   build: compute,

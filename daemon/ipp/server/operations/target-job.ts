@@ -41,8 +41,8 @@ export function findOwnedJob(call: Call, context: IppContext): AddressedJob | Ip
 }
 
 /**
- * Finds the job to which a request adds a document. If its sender signed in, the job is charged to that user,
- * so the same user must sign in again; a matching address is not enough.
+ * Finds the job to which a request adds a document. A job whose sender signed in is charged to that user, so
+ * the same user must sign in again. Coming from the same IP address is not enough.
  */
 export function findJobForDocument(call: Call, context: IppContext): AddressedJob | IppResponse {
   const found = findOwnedJob(call, context);

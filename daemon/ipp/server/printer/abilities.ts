@@ -53,7 +53,7 @@ export const capabilityAttributes: readonly PrinterAttribute[] = [
     setOf("reference-uri-schemes-supported", tags.uriScheme, documentUriSchemes),
   ),
   declareDescription("color-supported", ({ offer }) => boolean("color-supported", offer.color)),
-  // IPP 2.0 requires a speed, so report 1, which every printer exceeds.
+  // IPP 2.0 requires a print speed, so report 1 page per minute, which every printer exceeds.
   declareDescription("pages-per-minute", () => integer("pages-per-minute", 1)),
   declareDescription("pages-per-minute-color", ({ offer }) =>
     offer.color ? integer("pages-per-minute-color", 1) : undefined,
@@ -63,7 +63,8 @@ export const capabilityAttributes: readonly PrinterAttribute[] = [
     boolean("multiple-document-jobs-supported", true),
   ),
   declareDescription("multiple-operation-time-out", () => integer("multiple-operation-time-out", 240)),
-  // On timeout, a job with a complete document is printed; only a job without one is ended.
+  // When the wait for further documents times out, a job that has a complete document is printed. Only a job
+  // without a complete document is ended.
   declareDescription("multiple-operation-time-out-action", () =>
     keyword("multiple-operation-time-out-action", "process-job"),
   ),

@@ -74,8 +74,8 @@ const suppliesOf = ({ conditions }: PrinterSubject): readonly Supply[] =>
 const levelOf = ({ level, some }: Supply): number => level ?? (some ? -3 : -2);
 
 /**
- * Declares an attribute with one value per supply. All such lists have the same order (CUPS, PWG 5100.13
- * §5.6.37).
+ * Declares an attribute with one value per supply, such as a toner cartridge. All these attributes list the
+ * supplies in the same order (CUPS, PWG 5100.13 §5.6.37).
  */
 const declarePerSupply = (
   name: string,
@@ -100,8 +100,8 @@ interface Alert {
 }
 
 /**
- * Lists the alerts that the queue's printers report. Without any, returns a `powerUp` entry, as a real
- * printer's alert table starts with one (RFC 3805).
+ * Lists the alerts that the queue's printers report. If there are none, returns a single `powerUp` alert,
+ * because a real printer's alert table starts with that one (RFC 3805).
  */
 function alertsOf({ conditions, offer }: PrinterSubject): readonly Alert[] {
   const alerts = conditions.flatMap(({ name, state, reasons }) =>

@@ -100,8 +100,8 @@ const layoutAttributes: readonly PrinterAttribute[] = [
     supported: ({ offer }) => setOf(name, tags.integer, offer.numberUp),
   })),
   declareTemplate("page-ranges-supported", ({ offer }) => boolean("page-ranges-supported", offer.pageRanges)),
-  // Only the selectors are listed, because no attribute can actually be overridden. The IPP Everywhere test
-  // suite expects the singular `document-number` too.
+  // List only the members that select pages or documents, because no attribute can actually be overridden.
+  // The IPP Everywhere test suite expects the singular `document-number` too.
   declareTemplate("overrides-supported", () =>
     keyword("overrides-supported", "document-number", "document-numbers", "pages"),
   ),

@@ -11,7 +11,10 @@ export interface CompoundFile {
 
 const signature = "d0cf11e0a1b11ae1";
 const entryBytes = 128;
-/** Room for thousands of streams; a sheet or a picture needs at most one. */
+/**
+ * Size limit of a compound file's directory. It has room for thousands of streams, and a worksheet or a
+ * picture needs at most one.
+ */
 const maxDirectoryBytes = 4 * 1024 * 1024;
 const endOfChain = 0xfffffffe;
 /** How many allocation table (FAT) sectors the header itself lists ([MS-CFB] §2.2). */

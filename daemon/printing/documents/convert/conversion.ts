@@ -62,8 +62,8 @@ export interface ConversionOptions {
 }
 
 /**
- * A small box has only this many processors in all. Further conversions wait a few seconds, and the user is
- * not notified.
+ * How many conversions run at once. A small box has only this many processors. Further conversions wait a few
+ * seconds, and the user is not notified.
  */
 const maxConcurrent = 2;
 const maxWaiting = 200;
@@ -80,8 +80,9 @@ async function loadIntoMemory(document: AsyncIterable<Uint8Array>): Promise<Held
 }
 
 /**
- * Corrects Ghostscript's PCL 5 output. Its drivers ask for duplex either always or never. The colour driver
- * also resets before each page, which starts a new sheet, and labels its rotated pages as portrait.
+ * Corrects Ghostscript's PCL 5 output. Each of its PCL 5 drivers requests duplex either always or never. The
+ * colour driver has two more faults: it resets the printer before each page, which starts a new sheet, and it
+ * labels its rotated pages as portrait.
  */
 const correctPcl5Output = (
   order: ConversionSpec,

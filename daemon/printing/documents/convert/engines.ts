@@ -6,8 +6,8 @@ import { supportsUnnamedFiles, tmpfsDirectory } from "../inspect/held-document.t
 export interface ConversionTools {
   readonly sandbox: Sandbox;
   /**
-   * Full path of Ghostscript. Undefined if it is not installed, or if its temporary files and its seekable
-   * input cannot be kept in memory.
+   * Full path of Ghostscript. Undefined if Ghostscript is not installed, or if this machine cannot keep
+   * Ghostscript's input and temporary files in memory.
    */
   readonly gs: string | undefined;
 }

@@ -20,7 +20,10 @@ const maxAddressBytes = 1536 * 1024 * 1024;
 const maxFileBytes = 512 * 1024 * 1024;
 const maxOpenFiles = 64;
 
-/** One minute plus two seconds per side, which is ten times what a Raspberry Pi needs for a page of text. */
+/**
+ * Ghostscript's time limit: one minute, plus two seconds per printed side. That is ten times what a Raspberry
+ * Pi needs for a page of text.
+ */
 const timeoutFor = (sides: number): number => 60_000 + 2_000 * sides;
 
 /** How much of the end of Ghostscript's stderr is kept for the log. */

@@ -43,8 +43,9 @@ const devices: Readonly<Record<TargetFormat, (conversion: ConversionSpec) => rea
     resolutionArgument(conversion),
     `-dStripHeight=${conversion.stripHeight ?? 16}`,
   ],
-  // Colour PCL 5 is a 300 dpi image in landscape (see `landscapeSheetArguments`). For duplex use ljet4d, the
-  // only device that omits the paper size on backs, where it would start a new sheet.
+  // Colour PCL 5 is rendered as a 300 dpi image in landscape (see `landscapeSheetArguments`). For duplex, use
+  // Ghostscript's ljet4d device. Only ljet4d omits the paper size command on back sides, where that command
+  // would start a new sheet.
   "application/vnd.hp-PCL": ({ gray, sides }) =>
     gray ? [sides === "one-sided" ? "ljet4" : "ljet4d", pclResolution] : ["cljet5pr", "-r300"],
 };
@@ -52,7 +53,7 @@ const devices: Readonly<Record<TargetFormat, (conversion: ConversionSpec) => rea
 /** One invocation of Ghostscript. */
 export interface GhostscriptRun {
   readonly args: readonly string[];
-  /** The number of sides that this run must produce. */
+  /** The number of printed sides that this Ghostscript invocation must produce. */
   readonly sides: number;
 }
 
@@ -69,8 +70,8 @@ const commonArguments = [
 ];
 
 /**
- * Lists the Ghostscript runs for a conversion. Each reads the path `document` and writes to stdout. The first
- * run reads the original PDF, and each later one the output of the run before.
+ * Lists the Ghostscript invocations that a conversion needs. Each reads the path `document` and writes to
+ * stdout. The first reads the original PDF, and each later one reads the previous one's output.
  */
 export function planGhostscriptRuns(conversion: ConversionSpec, document: string): readonly GhostscriptRun[] {
   const { layout, pageRanges: _, ...rest } = conversion;

@@ -1,6 +1,7 @@
-// Generates the PostScript that makes Ghostscript print several pages per side (n-up): it positions each page
-// and outputs a side once it is full. Pure. The input must be Ghostscript's own PostScript, because with a
-// PDF it clears the side before each page, and its n-up device leaves half the paper blank.
+// Generates the PostScript that makes Ghostscript print several pages on one side of a sheet (n-up). It
+// positions each page, and outputs the side once it is full. Pure. The input must be PostScript that
+// Ghostscript itself wrote, because with PDF input Ghostscript clears the side before each page.
+// Ghostscript's own n-up device is not used, because it leaves half the paper blank.
 
 import { assert } from "../../../domain/bug.ts";
 import type { ConversionSpec } from "../../../domain/conversion.ts";
@@ -43,9 +44,9 @@ export function computePagePlacements(
 }
 
 /**
- * Builds the PostScript that positions each page. Its input comes from ps2write, whose pages set no paper
- * size and start with `save`, so the counters live in global memory, which `restore` does not reset.
- * `doneMarker` is printed after each side.
+ * Builds the PostScript that positions each page for n-up printing. The pages come from Ghostscript's
+ * ps2write device, set no paper size, and each start with `save`. The counters are therefore kept in global
+ * memory, which `restore` does not reset. `doneMarker` is printed after each side of a sheet.
  */
 export function buildLayoutProgram({ layout, sheet }: ConversionSpec, doneMarker: string): string {
   assert(layout !== undefined && sheet !== undefined, "pages are laid on a sheet");

@@ -26,7 +26,8 @@ export function diagnoseOfficeFailure(
   const file = openCompoundFile(document);
   if (file) {
     const modernFormat = mainStreams.find(([name]) => file.names.includes(name))?.[1];
-    // A compound file without such a stream is something else, such as an Outlook mail or an installer.
+    // A compound file without the main stream of an Office format is something else, such as an Outlook mail
+    // or an installer.
     return modernFormat !== undefined && canRead(modernFormat)
       ? "document-damaged"
       : "document-format-not-supported";

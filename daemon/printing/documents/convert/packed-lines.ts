@@ -57,7 +57,8 @@ class Adler {
   /** Adds `bytes` to the checksum, repeated `times` times. */
   add(bytes: Uint8Array, times: number): void {
     let sum = 0;
-    let weighted = 0; // Adler's a and b for one repeat, both starting at 0
+    // Adler-32's two running sums (a and b) for a single copy of `bytes`, both starting at 0.
+    let weighted = 0;
     for (let from = 0; from < bytes.length; from += bytesPerModulo) {
       const end = Math.min(bytes.length, from + bytesPerModulo);
       for (let i = from; i < end; i++) {

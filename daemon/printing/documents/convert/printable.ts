@@ -30,8 +30,9 @@ export async function withPdf<T>(
     });
   const { facts, pdf } = converted;
   try {
-    // For an image compare only the page count, since its content is fixed but its shades can vary. A program
-    // (such as PostScript) can print something different each time, so compare every page.
+    // Check that the PDF matches what was priced. For an image compare only the page count: its content is
+    // fixed, but its shades can vary between conversions. A program (such as PostScript) can print something
+    // different each time, so compare every page.
     const isSame =
       toPrintFormat(order.format) === order.format
         ? facts.pages.length === paid.pages.length

@@ -147,8 +147,8 @@ export function createRowScaler(from: number, to: number, lineBytes: number, nex
   let read = 0;
   let written = 0;
   /**
-   * Adds the part of the source lines `first` to `read` that lies in the next output line, and passes that
-   * line on if it is complete.
+   * Adds the source lines from `first` to `read` to the next output line, as far as they overlap it. Passes
+   * the output line on once it is complete.
    */
   const blend = (line: Uint8Array, first: number): void => {
     const start = spanStart(written, from, to);

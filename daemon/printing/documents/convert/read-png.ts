@@ -68,8 +68,8 @@ export function readPng(bytes: Uint8Array): Pixels | Refusal {
     palette: blendPalette(palette, type === 3 ? alphas : undefined),
     unseen: transparentColor,
   };
-  // Upper bound of the inflated size: each line has a filter byte and padding, and an interlaced picture has
-  // up to twice as many lines.
+  // Upper bound of the decompressed size. Each pixel row has a filter byte and padding, and an interlaced
+  // picture has up to twice as many rows.
   const maxInflatedBytes = (Math.ceil((width * bits * samples) / 8) + 16) * (height * 2 + 16);
   try {
     return {

@@ -6,7 +6,10 @@ import { fromPclPaperNumber, toPclPaperNumber } from "../inspect/pcl5-page.ts";
 import { Pcl5Syntax, type Pcl5Token } from "../inspect/pcl5-syntax.ts";
 
 export interface PclOrder {
-  /** The sides to force. If omitted, the document's own commands apply, or else the job settings. */
+  /**
+   * The one-sided or two-sided mode to force. If omitted, the document's own commands apply, or else the job
+   * settings.
+   */
   readonly sides?: Sides;
   /** How often to print each page. If omitted, the job settings carry the copies. */
   readonly copies?: number;
@@ -113,7 +116,8 @@ class Pcl5Rewriter {
   }
 
   /**
-   * Returns the commands for the ordered settings, which go before the first page and again after each reset.
+   * Returns the PCL commands for the job's sides, copies and paper. They go before the first page, and again
+   * after each printer reset.
    */
   #settingsToInsert({ what }: Pcl5Token): string {
     if (what === "E" || !this.#areSettingsDue) return "";

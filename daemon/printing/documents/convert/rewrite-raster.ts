@@ -25,7 +25,7 @@ export interface RewriteParts {
  */
 const pieceBytes = 512;
 const maxBusyMs = 10;
-/** A0 at 1200 dpi is 39 732 by 56 173 dots. */
+/** The largest width or height of a page, in dots. A0 at 1200 dpi is 39 732 by 56 173 dots. */
 const maxDots = 65_536;
 /**
  * A back side that must be flipped vertically is buffered in memory, encoded. An A4 photograph at 600 dpi

@@ -15,7 +15,10 @@ const factsOf = ({ expected }: Pick<PrintOrder, "expected">): PackedFacts => ({
   engine: "own",
 });
 
-/** A test page can have as many copies as the printer supports for the format that it actually receives. */
+/**
+ * Returns the print options supported for a test page. The copy limit is the printer's limit for the format
+ * that the page is converted to.
+ */
 const supportOf = (capabilities: Capabilities, format: string): FormatSupport => ({
   copies: capabilitiesForFormat(capabilities, format).copies,
 });

@@ -32,8 +32,9 @@ export async function decodeText(bytes: Uint8Array): Promise<string> {
 }
 
 /**
- * Decodes UTF-8 with some invalid bytes, as in concatenated files, reading each such `stray` byte as
- * Windows-1252. `whole` counts valid multi-byte characters, which other encodings produce only by accident.
+ * Decodes UTF-8 that contains some invalid bytes, as concatenated files do. Each invalid byte is read as
+ * Windows-1252 and counted in `stray`. `whole` counts the valid multi-byte characters, which other encodings
+ * produce only by accident.
  */
 function decodeMixed(bytes: Uint8Array): {
   readonly text: string;
@@ -75,8 +76,8 @@ function utf8LengthAt(bytes: Uint8Array, at: number): number {
 }
 
 /**
- * Legacy encodings, keyed by jschardet's name. `latin` marks those that differ only in accented letters,
- * `old` those of DOS and classic Mac OS.
+ * Legacy encodings, keyed by the name that the jschardet library uses. `latin` marks the encodings that
+ * differ from each other only in accented letters. `old` marks those of DOS and classic Mac OS.
  */
 const encodings: Readonly<
   Record<string, { readonly name: string; readonly latin?: true; readonly old?: true }>
@@ -149,8 +150,8 @@ async function detectLegacyEncoding(bytes: Uint8Array): Promise<string> {
 const isLetter = (byte: number): boolean => (byte | 0x20) >= 0x61 && (byte | 0x20) <= 0x7a;
 
 /**
- * Samples the first lines that contain non-ASCII bytes, because a long list may have its only accents at the
- * end.
+ * Samples the first lines that contain non-ASCII bytes, because a long file may have its only accented
+ * letters at the end.
  */
 function sampleNonAsciiLines(bytes: Uint8Array): Uint8Array {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);

@@ -2,8 +2,9 @@
 import { textWidthOf, wrapLine } from "./text-lines.ts";
 
 /**
- * Each separator with the minimum fields per row that make a table; many plain notes have one comma per line.
- * `spaced` is the minimum if a space follows the separator, as it does in prose.
+ * The possible field separators, each with the minimum number of fields per row for a text to count as a
+ * table. The minimum is needed because many plain notes have one comma per line. `spaced` is the minimum that
+ * applies if a space follows the separator, as in prose.
  */
 const separators = [
   { sign: ";", fields: 2, spaced: 3 },
@@ -24,8 +25,8 @@ const maxTextLength = 8 * 1024 * 1024;
 
 const gap = "  ";
 /**
- * Minimum column width. Columns that then do not fit side by side continue on separate pages, as spreadsheets
- * print them.
+ * Minimum width of a table column, in characters. If the columns do not fit side by side even at this width,
+ * the rest continue on separate pages, as when a spreadsheet is printed.
  */
 const minColumnWidth = 12;
 

@@ -50,7 +50,10 @@ const typeSizes = [1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8, 4, 0, 0, 8, 8, 8] as cons
 
 /** Limit on tags per page. TIFF 6.0 defines 80, and cameras and scanners add their own. */
 const maxEntries = 1_000;
-/** A4 at 1200 dpi in strips of one row has 14 000 strips. */
+/**
+ * The most values that one TIFF tag may have. For comparison, A4 at 1200 dpi in strips of one pixel row has
+ * 14 000 strips.
+ */
 const maxValues = 1_000_000;
 
 /** Lists the pages of a TIFF; undefined if a directory lies outside the file. */

@@ -30,8 +30,8 @@ const maxBitsPerSample = 16;
 /** Make `tiff2pdf` decode and recompress. In pass-through mode, anything not fax-coded comes out white. */
 const faxArguments = ["-n", "-z", "-x", String(defaultDpi), "-y", String(defaultDpi), "/proc/self/fd/3"];
 /**
- * Make `tiff2rgba` write compressed strips of 64 rows. Uncompressed, seven pages would reach the document
- * size limit.
+ * Make `tiff2rgba` write compressed strips of 64 pixel rows. Without compression, its output would reach the
+ * document size limit after seven pages.
  */
 const colourArguments = ["-c", "zip", "-r", "64", "/proc/self/fd/3", decodedPath];
 

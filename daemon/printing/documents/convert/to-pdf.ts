@@ -74,8 +74,8 @@ const ghostscriptArguments = (run: readonly string[]): readonly string[] => [
 ];
 
 /**
- * Converts PostScript. A failure may only mean that the file called a printer-specific procedure, so it is
- * retried without those.
+ * Converts PostScript to PDF. A failure may only mean that the file called printer-specific procedures, so
+ * the conversion is retried with those calls skipped.
  */
 const convertPostScript: Converter = async (document, gs, sandbox, limits) => {
   const onStderr = (report: string): void => limits.asks?.(readReportedSettings(report));

@@ -1,13 +1,13 @@
-// Strips the job commands from a driver's file, leaving only its pages. Such commands could print pages that
-// were not counted, so a printer gets none unless the file is sent as an original (`original.ts`).
+// Strips a printer driver's job commands from a file, leaving only the pages. Such commands could print pages
+// that were not counted. They reach a printer only when the file is sent as an original (see `original.ts`).
 import { passThroughFormats } from "../../../domain/document.ts";
 import { uel } from "../../printers/drivers/pjl.ts";
 import { mayFollowDocument } from "./file-reader.ts";
 import { type DocumentPiece, splitDriverFile } from "./splitter.ts";
 
 /**
- * Streams the first document of a file. Further PCL documents were counted with it, so they follow, each
- * after an ENTER LANGUAGE command.
+ * Streams the first document in a driver's file. Any further PCL documents in the file were counted together
+ * with the first, so they are streamed too, each after a PJL `ENTER LANGUAGE` command.
  */
 export async function* stripDriverCommands(file: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let first: DocumentPiece | undefined;

@@ -93,8 +93,9 @@ export class DriverFileReader {
   }
 
   /**
-   * Adds the file's settings to the counted facts. `inDocument` holds the document's own requests, which
-   * override the header's; `blanks` lists the numbers of its blank pages.
+   * Adds the settings from the driver's file to the results of page counting. `inDocument` holds the settings
+   * that the document itself requests, which override those in the driver's header. `blanks` lists the
+   * numbers of the document's blank pages.
    */
   describe(
     facts: DocumentFacts | Refusal,
@@ -133,8 +134,8 @@ export class DriverFileReader {
   }
 
   /**
-   * The header's paper, if it is still needed at print time. PCL needs it; PostScript has already been
-   * rendered on it.
+   * The paper size named in the driver's header, if it is still needed at print time. PCL needs it.
+   * PostScript does not, because it has already been rendered on that paper.
    */
   #mediaOf({ pages }: DocumentFacts): string | undefined {
     const { media } = this;

@@ -16,7 +16,9 @@ import {
 } from "./header-commands.ts";
 import type { CommandPiece } from "./splitter.ts";
 
-/** Settings of one source in a file: its header, its comments, or its program. */
+/**
+ * The print settings from one part of a driver's file: its header, its comments, or its PostScript program.
+ */
 export interface FileSettings extends DocumentCommands {
   /** True if greyscale is requested, false if colour is. */
   readonly gray?: boolean;

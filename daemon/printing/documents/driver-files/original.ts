@@ -28,8 +28,8 @@ export interface OriginalOptions {
 }
 
 /**
- * A printer prints vendor lines that it does not understand as text. This many fit on one page, and known
- * drivers write fewer.
+ * The most vendor-specific command lines to pass on. A printer prints such lines as text if it does not
+ * understand them. This many fit on one page, and known drivers write fewer.
  */
 const maxMakerLines = 60;
 
@@ -113,7 +113,7 @@ class OriginalWriter {
   }
 }
 
-/** Streams the original for its printer. */
+/** Streams a driver's file to the printer, with unsafe commands removed and the box's own commands added. */
 export async function* streamOriginal(
   file: AsyncIterable<Uint8Array>,
   options: OriginalOptions,

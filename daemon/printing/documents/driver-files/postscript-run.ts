@@ -13,8 +13,8 @@ const clampCopies = (copies: number): number =>
 
 /**
  * Reads copies and sides from the `%%Requirements:` header comment (Adobe, Document Structuring Conventions
- * 3.0). Printers ignore it but print servers honour it, so it applies when neither PJL nor the program sets
- * them.
+ * 3.0). Printers ignore this comment, but print servers honour it. Its values apply when neither PJL nor the
+ * PostScript program sets copies or sides.
  */
 export function readCommentSettings(text: string): DocumentCommands {
   const begin = text.search(/^%!PS-Adobe-/m);
@@ -32,10 +32,11 @@ export function readCommentSettings(text: string): DocumentCommands {
 }
 
 /**
- * PostScript that runs before the file and records its requests in global memory, which `restore` does not
- * reset. Permanent changes become no-ops, as they do when the file is printed. The colour model is withheld
- * from Ghostscript, because changing it can cause a later failure. A paper tray is faked, because OKI's
- * drivers request duplex only if one is known.
+ * PostScript that runs before a file and records the print settings that the file requests. They are kept in
+ * global memory, which `restore` does not reset. Commands that change a printer permanently do nothing, just
+ * as when the box prints the file. A requested colour model is not passed to Ghostscript, because changing it
+ * can cause a later failure. A paper tray is faked, because OKI's drivers request duplex only if they find
+ * one.
  */
 export const recordRequests = `
 currentglobal true setglobal globaldict begin
@@ -74,8 +75,8 @@ statusdict /papertray 0 put
 export const reportRequests = "OwnWishes { exch (own wish: ) print =only ( ) print == } forall flush";
 
 /**
- * Redirects `systemdict /setpagedevice` to the recording hook, because Canon's drivers would otherwise bypass
- * it. Applied only to the copy that is counted.
+ * Redirects `systemdict /setpagedevice` to the procedure that records requested settings, which Canon's
+ * drivers would otherwise bypass. This is applied only to the copy of the file whose pages are counted.
  */
 export const withRecordedRequests = (lines: string): string =>
   lines.replaceAll(/systemdict(?= ?\/setpagedevice get exec\s*$)/gm, "OwnHooks  ");
@@ -104,7 +105,10 @@ setglobal
   } ifelse
 } bind loop`;
 
-/** Reads a file's requests from Ghostscript's stderr, as {@link reportRequests} prints them. */
+/**
+ * Reads the print settings that a PostScript file requested from Ghostscript's stderr, where
+ * {@link reportRequests} prints them.
+ */
 export function readReportedSettings(report: string): FileSettings {
   const values = new Map(
     [...report.matchAll(/^own wish: (\w+) (\w+)$/gm)].map(([, name = "", value = ""]) => [name, value]),

@@ -26,7 +26,8 @@ const lookupPattern = (name: string): RegExp => new RegExp(`/${name}(?=\\s+(?:ge
 const disarmRules: readonly DisarmRule[] = [
   { removal: "permanent", command: operatorPattern("exitserver"), instead: "pop end" },
   { removal: "permanent", command: lookupPattern("exitserver"), instead: "/pop" },
-  // A boolean never equals a password, so `eq` yields false, just as a printer that refuses `startjob` does.
+  // Replace `startjob` with `eq`. Its operands are a boolean and a password, which are never equal, so the
+  // result is false. A printer that refuses `startjob` returns false too.
   { removal: "permanent", command: operatorPattern("startjob"), instead: "eq" },
   { removal: "permanent", command: lookupPattern("startjob"), instead: "/eq" },
   { removal: "permanent", command: operatorPattern("setdevparams"), instead: "pop pop" },
@@ -69,7 +70,10 @@ export function disarmPostScript(
   );
 }
 
-/** A longer line is data, and checking each match in it would take quadratic time. */
+/**
+ * In a PostScript line longer than this, a matching command is replaced without checking whether it is inside
+ * a comment or a string. Such a line is data, and checking each match would take quadratic time.
+ */
 const maxCommandLine = 2_000;
 
 function disarmLine(original: string, onRemoval: (removal: RemovedCommand) => void): string {

@@ -179,8 +179,8 @@ export class DriverFileSplitter {
   }
 
   /**
-   * Unknown text is a vendor line if the header continues after it. Otherwise it is a PCL document, because
-   * printers would print it.
+   * Classifies unrecognised text. If the driver's header continues after it, it is a vendor-specific command
+   * line. Otherwise it is a PCL document, because printers would print it.
    */
   #makerLineOrText(head: string): DriverFilePiece | undefined {
     if (/^(?:\x1b\x01)?@EJL/.test(head)) return this.#readCommand("maker", /\n/);

@@ -1,4 +1,5 @@
-// Strictly validates an inspector's result, because the untrusted document it read may have compromised it.
+// Strictly validates the result from an inspector process, because the untrusted document may have
+// compromised that process.
 import { defined } from "../../../domain/defined.ts";
 import {
   type DocumentFacts,

@@ -15,10 +15,13 @@ import {
 } from "./pdf-syntax.ts";
 import type { ColorRule } from "./settings.ts";
 
-/** The backs of scanned sheets are often blank, and checking more than this many adds nothing. */
+/**
+ * The most blank pages that are checked. The backs of scanned sheets are often blank, and checking more of
+ * them adds nothing.
+ */
 const maxPages = 20;
 
-/** A4 at 1200 dpi in colour. */
+/** Size limit of a decompressed picture, enough for A4 in colour at 1200 dpi. */
 const maxPixelBytes = 420_000_000;
 
 /**

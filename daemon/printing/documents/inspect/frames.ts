@@ -33,7 +33,8 @@ export interface Frame {
 const headerBytes = 5;
 
 /**
- * The facts of 20 000 pages are 600 kB of JSON. `bytes` frames are streamed in pieces and have no such limit.
+ * Size limit of a frame's payload. The inspection result for 20 000 pages is 600 kB of JSON. `bytes` frames
+ * are streamed in pieces and have no such limit.
  */
 export const maxFramePayloadBytes = 2 * 1024 * 1024;
 

@@ -115,8 +115,8 @@ export function createInspection(options: InspectionOptions): Inspection {
     patienceMs: 0,
   });
   /**
-   * An office document takes 300 MB and as long as a hundred others, so they run one at a time in their own
-   * queue.
+   * Office documents are inspected one at a time, in their own queue. Each needs 300 MB of memory and takes
+   * as long as a hundred other documents.
    */
   const officeQueue = createBoundedQueue({
     name: "office documents",
@@ -302,7 +302,7 @@ const isHeldWhole = (format: DocumentFormat): boolean => !streamedFormats.includ
 
 /**
  * How long inspections stay paused after an upload. A client that sends documents back to back leaves short
- * gaps, and inspecting in each gap would slow all its uploads.
+ * gaps between them. Starting an inspection in each gap would slow all of that client's uploads.
  */
 const gapMs = 200;
 

@@ -70,8 +70,8 @@ const pieceBytes = 256 * 1024;
 /** Thumbnail resolution: a sheet comes out about a thumb's width on a phone. */
 const thumbnailDpi = 30;
 /**
- * Larger documents get no thumbnail: poppler renders them, and PDFium would have to copy them into its memory
- * just for this.
+ * Documents larger than this get no thumbnail. They are inspected with poppler, so PDFium would have to copy
+ * them into its memory just for the thumbnail.
  */
 const maxThumbnailSourceBytes = 32 * 1024 * 1024;
 
@@ -112,7 +112,8 @@ class InspectorProcess {
       await bytes.drain();
     } catch (error) {
       if (!(error instanceof InspectionAborted)) throw error;
-      found = refuse("document-damaged"); // ignored: the daemon aborted and knows why
+      // The daemon ignores this result, because it aborted the inspection itself and knows why.
+      found = refuse("document-damaged");
     }
     const result: InspectorResult = { found, spent: this.#isSpent, resident: memoryBytes() };
     this.#out.write(encodeJsonFrame(frameKinds.answer, result));
@@ -297,8 +298,8 @@ class InspectorProcess {
 }
 
 /**
- * Inspects a PDF, and adds the settings that its driver requested. `white` lists the numbers of the blank
- * pages.
+ * Inspects a PDF, and adds the print settings that the printer driver requested. `white` lists the numbers of
+ * the blank pages.
  */
 async function inspectWithDriver(
   pdf: HeldDocument,
@@ -354,8 +355,8 @@ async function* readFrames(input: AsyncIterable<Uint8Array>): AsyncGenerator<Fra
 const payloadTextOf = (frame: Frame): string => new TextDecoder().decode(frame.payload);
 
 if (import.meta.main) {
-  // Lower our own priority, in case the sandbox started this process before the daemon reniced it. An already
-  // lower priority is left alone, because it cannot be raised.
+  // Lower this process's own priority, in case the sandbox started it before the daemon could renice it. If
+  // the priority is already lower, leave it, because it cannot be raised again.
   if (getPriority() < niceness) setPriority(niceness);
   await new InspectorProcess(process.stdin).run();
   process.exit(0);

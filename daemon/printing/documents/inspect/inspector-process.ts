@@ -88,7 +88,10 @@ const heapMegabytes = 256;
  */
 const dataBytes = 1536 * 1024 * 1024;
 
-/** CPU time for a day's documents. A document that loops hits the wall-clock timeout long before. */
+/**
+ * The CPU time limit of an inspector process, enough for a day's documents. A document that loops hits the
+ * wall-clock timeout long before.
+ */
 const cpuSeconds = 3_600;
 
 const openFiles = 256;
@@ -246,8 +249,8 @@ class RunningInspector implements Inspector {
   }
 
   /**
-   * Streams the document until it ends, the result arrives or the process exits. In the last two cases a
-   * stalled source is not awaited.
+   * Streams the document to the inspector until the document ends, the result arrives or the process exits.
+   * In the last two cases it returns without waiting for a source that has stalled.
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();

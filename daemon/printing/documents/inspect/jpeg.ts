@@ -9,7 +9,9 @@ import type { ColorRule } from "./settings.ts";
 
 export type JpegRule = ColorRule & { readonly imageSize: SizeClass };
 
-/** 20 000 × 15 000 pixels: more than any office camera or scanner produces. */
+/**
+ * The most pixels that a JPEG may have. 20 000 × 15 000 is more than any office camera or scanner produces.
+ */
 export const maxJpegPixels = 300_000_000;
 
 /** A4 in inches. An image without a stated size is scaled to fit this paper. */
@@ -36,8 +38,9 @@ export function isWhiteJpeg(bytes: Uint8Array, rule: ColorRule): boolean | Refus
 }
 
 /**
- * A pixel counts as white from this brightness up, because scanned paper is slightly dark. A page is still
- * blank if at most one pixel in `pixelsPerSpeck` is darker, because dust specks can vanish in rendering.
+ * A pixel counts as white from this brightness up, because scanned paper is slightly dark. A page still
+ * counts as blank if at most one pixel in every `pixelsPerSpeck` is darker than this. Such dust specks can
+ * vanish in rendering.
  */
 export const whiteLevel = 240;
 export const pixelsPerSpeck = 1_000;
@@ -261,8 +264,8 @@ class JpegReader {
           ? yCbCrToRgb(first, b[i] ?? 0, c[i] ?? 0)
           : ([first, b[i] ?? 0, c[i] ?? 0] as const);
         if (!k) return rgb;
-        // Adobe stores CMYK inverted (255 is no ink), so colour times black is already a brightness. Other
-        // programs store ink amounts.
+        // Adobe stores CMYK inverted (255 is no ink), so multiplying a colour channel by the black channel
+        // gives the brightness directly. Other programs store ink amounts.
         const ink = k[i] ?? 0;
         return this.#adobeTransform === undefined
           ? mapThree(rgb, (v) => ((255 - v) * (255 - ink)) / 255)
@@ -279,8 +282,8 @@ class JpegReader {
 }
 
 /**
- * The only sizes accepted from a JPEG's stated density. Cameras always state 72 dpi, which would turn a photo
- * into a poster.
+ * The only paper sizes that may be inferred from the dpi that a JPEG states. Cameras always state 72 dpi,
+ * which would turn a photo into a poster.
  */
 const plausibleSizes: readonly SizeClass[] = ["a5", "letter", "a4", "a3"];
 

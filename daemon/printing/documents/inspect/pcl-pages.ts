@@ -5,8 +5,8 @@ import type { Page, Sides, SizeClass } from "../../../domain/document.ts";
 export interface PclPages {
   add(page: Page): void;
   /**
-   * Reports the copies that a page requests. If pages differ, the highest number applies to all, so that no
-   * more is printed than was reserved.
+   * Reports the number of copies that a page requests. If pages request different numbers, the highest
+   * applies to all, so that no more is printed than credit was reserved for.
    */
   copies(copies: number): void;
   sides(sides: Sides): void;
@@ -17,8 +17,9 @@ export interface PclPages {
 }
 
 /**
- * A reader of one printer language. `take` parses one token at `at` and returns its length, or 0 if it is
- * incomplete or in another language. The length includes any binary data, and may reach beyond the buffer.
+ * A parser for one printer language. `take` parses one token at offset `at` and returns the token's length.
+ * It returns 0 if the token is incomplete or in another language. The length includes any binary data, and
+ * may reach beyond the end of the buffer.
  */
 export interface PclReader {
   take(bytes: Buffer, at: number): number;
@@ -26,5 +27,5 @@ export interface PclReader {
   end(): void;
 }
 
-/** Width and height in points of what a printer draws on where a document names no paper: A4. */
+/** The paper size that a printer uses if the document names none: A4, as width and height in points. */
 export const defaultPaper: readonly [number, number] = [595.28, 841.89];

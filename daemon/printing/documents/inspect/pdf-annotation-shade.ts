@@ -1,6 +1,6 @@
-// Estimates the colour of an annotation or form field without an appearance stream, from the entries that
-// Ghostscript draws it by (ISO 32000-1 §12.5.6, §12.7.3.3). A "shade" is the largest of red, green and blue
-// minus the smallest, from 0 (grey) to 255.
+// Estimates the colour of a PDF annotation or form field that has no appearance stream. It reads the
+// dictionary entries from which Ghostscript draws the annotation (ISO 32000-1 §12.5.6, §12.7.3.3). A "shade"
+// is the largest of red, green and blue minus the smallest, from 0 (grey) to 255.
 import type { PdfFile } from "./pdf-file.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfValue } from "./pdf-syntax.ts";
 
@@ -10,8 +10,9 @@ const stampShade = 255;
 const maxFieldDepth = 32;
 
 /**
- * Measures an annotation's shade. `annotation` is the entry in the page's list, and `dict` its resolved
- * dictionary. Notes, attachments, sounds and unknown kinds print nothing, so they give 0.
+ * Measures how colourful an annotation is, from 0 (grey) to 255. `annotation` is the item in the page's array
+ * of annotations, and `dict` is its resolved dictionary. Notes, attachments, sounds and unknown kinds print
+ * nothing, so they give 0.
  */
 export function measureAnnotationShade(file: PdfFile, annotation: PdfValue, dict: PdfDict): number {
   const kind = file.lookUp(dict, "Subtype");

@@ -1,6 +1,7 @@
-// Decides which annotations and form fields of a page are printed (ISO 32000-1 §12.5). The rendering engines
-// get only appearance streams, which both draw alike. For an annotation without one each PDF reader invents
-// its own, so its colour is read from its entries instead.
+// Decides which annotations and form fields of a PDF page are printed (ISO 32000-1 §12.5). PDFium and poppler
+// are given only the annotations that have an appearance stream, because both draw those alike. For any other
+// annotation each PDF reader invents its own look, so the colour is read from the annotation's dictionary
+// instead.
 import { measureAnnotationShade, readFieldEntry } from "./pdf-annotation-shade.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import type { PdfLayers } from "./pdf-layers.ts";
@@ -31,7 +32,7 @@ export interface PageAnnotations {
 const hiddenFlag = 2;
 const printFlag = 4;
 
-/** Entries that position an annotation regardless of its `Rect`. */
+/** The keys of an annotation's dictionary that position it regardless of its `Rect`. */
 const ownCoordinates = ["L", "Vertices", "InkList", "QuadPoints"];
 
 /** Classifies the annotations of a page for printing; undefined if it has none. */

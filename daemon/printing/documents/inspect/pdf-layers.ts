@@ -1,6 +1,6 @@
-// Decides which layers of a PDF are printed (ISO 32000-1 §8.11), and rewrites them in the simplest form,
-// which all readers agree on. Otherwise poppler and Ghostscript ignore a layer's print state, and Ghostscript
-// draws forms and annotations of hidden layers.
+// Decides which layers of a PDF are printed (ISO 32000-1 §8.11), and rewrites them in the simplest form, on
+// which all PDF readers agree. Without the rewrite, poppler and Ghostscript would ignore whether a layer is
+// set to print. Ghostscript would also draw the forms and annotations of hidden layers.
 import type { PdfFile } from "./pdf-file.ts";
 import type { Correction } from "./pdf-mend.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
@@ -58,9 +58,9 @@ export class PdfLayers {
   }
 
   /**
-   * Lists the corrections that rewrite the catalog, layers and memberships, and that empty unprinted forms
-   * and images. `usesLayers` says that pages refer to layers, which a merged document's catalog may have
-   * lost; such layers are printed.
+   * Lists the replacement objects that rewrite the PDF's catalog, layers and membership dictionaries, and
+   * that empty the forms and images which are not printed. `usesLayers` says that pages refer to layers. The
+   * catalog of a merged document may no longer list those layers, and they are then printed.
    */
   listCorrections(usesLayers: boolean): Correction[] {
     const root = this.#file.xref.trailer.get("Root");

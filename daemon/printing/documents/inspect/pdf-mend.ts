@@ -1,6 +1,6 @@
 // Repairs a PDF for the rendering engines and Ghostscript by appending an incremental update (ISO 32000-1
-// §7.5.6); the spool keeps the original. Without it they would stop at a wrong /Count, and some would not
-// search for objects whose cross-reference is broken.
+// §7.5.6). The spool keeps the original. Without the repair these programs would stop at a wrong /Count, and
+// some would not search for objects whose cross-reference is broken.
 import type { PdfFile } from "./pdf-file.ts";
 import { type PdfDict, type PdfRef, type PdfValue, serializePdfValue } from "./pdf-syntax.ts";
 import type { XrefEntry } from "./pdf-xref.ts";

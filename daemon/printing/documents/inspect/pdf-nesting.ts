@@ -22,11 +22,14 @@ const maxDepth = 100;
  * each.
  */
 const maxDrawings = 250_000;
-/** This many drawings render in a second, so they are allowed however few operators cause them. */
+/**
+ * This many nested drawings are always allowed, even if only a few operators produce them, because they
+ * render in a second.
+ */
 const alwaysAllowedDrawings = 10_000;
 /**
- * A map uses one operator per symbol. More drawings per operator than this means that drawings multiply each
- * other.
+ * The most nested drawings allowed per drawing operator. A legitimate document such as a street map uses one
+ * operator per symbol. A higher ratio than this means that nested drawings multiply each other.
  */
 const maxDrawingsPerOperator = 100;
 
@@ -34,8 +37,8 @@ const maxDrawingsPerOperator = 100;
 const maxTerms = 10_000;
 
 /**
- * Limit on the total content of nested drawings that is read. A document beyond it is really that large, and
- * is left to the engine's timeout.
+ * Limit on the bytes of nested drawings that this check reads. A document beyond the limit is simply large,
+ * and is left to the rendering engine's timeout.
  */
 const maxReadBytes = 128 * 1024 * 1024;
 

@@ -31,8 +31,8 @@ export interface PdfPageTree {
    */
   readonly corrections: readonly Correction[];
   /**
-   * Extra corrections used only for colour detection: pages whose annotations are reduced to their appearance
-   * streams.
+   * Extra replacement objects used only for colour detection. They replace pages with versions whose
+   * annotations are reduced to their appearance streams.
    */
   readonly colorCorrections: readonly Correction[];
   /** True if Ghostscript needs `corrections` in order to print what was priced. */
@@ -156,10 +156,10 @@ function listCorrections(
 }
 
 /**
- * Returns a node's children, or undefined for a page. Readers disagree on ambiguous dictionaries: some go by
- * /Kids, some by /Type. Whatever any of them would print counts as a page (Ghostscript and poppler print a
- * /Page with empty /Kids, and an unknown /Type). A page that has children is `contradictory`. The root is
- * always a node.
+ * Returns the children of a node in the page tree, or undefined if it is a page. PDF readers disagree on
+ * ambiguous dictionaries: some go by /Kids, some by /Type. Whatever any reader would print counts as a page.
+ * For example, Ghostscript and poppler print a /Page with empty /Kids, and a dictionary with an unknown
+ * /Type. A page that has children gives `contradictory`. The root never counts as a page.
  */
 function kidsOf(
   file: PdfFile,
@@ -182,7 +182,7 @@ const resolveOwnEntry = (file: PdfFile, dict: PdfDict, key: string): PdfValue | 
   dict.has(key) ? file.resolve(dict.get(key)) : undefined;
 
 function findVisibleBox(file: PdfFile, inherited: InheritedBoxes): PageBox {
-  // engines assume Letter
+  // For a page without a media box, the rendering engines assume US Letter.
   const media = readBox(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 };
   const crop = readBox(file, inherited.crop) ?? media;
   const box = {

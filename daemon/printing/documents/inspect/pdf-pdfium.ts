@@ -222,9 +222,10 @@ function drawPage<T>(
 }
 
 /**
- * Margins within which a colour decision counts as close. Engines mix inks differently, especially dark ones:
- * in 252 mixtures, poppler saw colour where PDFium's shade was 4 below the threshold, and none where it was
- * 26 above. A 1 mm spot also varies by a few pixels.
+ * How near the colour threshold a page must be to count as a close call between colour and grey. PDFium and
+ * poppler mix inks differently, especially dark ones. In 252 ink mixtures, poppler saw colour where PDFium
+ * measured 4 below the threshold, and saw none where PDFium measured 26 above it. The area of a 1 mm spot
+ * also varies by a few pixels.
  */
 const closeBelow = 8;
 const closeAbove = 28;

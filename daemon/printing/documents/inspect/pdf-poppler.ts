@@ -14,8 +14,8 @@ export interface Poppler {
 }
 
 /**
- * An A4 CMYK image at 600 dpi is 140 MB and poppler holds one copy, so pages with several such images stay
- * below this.
+ * The memory limit of pdftoppm. An A4 CMYK image at 600 dpi is 140 MB and poppler holds one copy, so pages
+ * with several such images stay below the limit.
  */
 const addressBytes = 768 * 1024 * 1024;
 
@@ -34,7 +34,8 @@ export async function drawWithPoppler(
   pages: number | undefined,
 ): Promise<Drawing> {
   const { dpi, mostPages, mostPagePixels } = settings;
-  // Render the crop box at this resolution, and cap the last page whatever length the document claims.
+  // Render the crop box at this resolution, and set a last page, however many pages the document claims to
+  // have.
   const args = ["-q", "-cropbox", "-r", String(dpi), "-l", String(pages ?? mostPages + 1), "/proc/self/fd/3"];
   const child = startConfined(poppler.sandbox, poppler.pdftoppm, args, {
     limits: { addressBytes, fileBytes, openFiles, cpuSeconds: Math.ceil(settings.timeoutMs / 1000) },

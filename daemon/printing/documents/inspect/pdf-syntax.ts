@@ -47,8 +47,8 @@ export class PdfContradiction extends Error {}
 export class PdfCutShort extends PdfDamage {}
 
 /**
- * Keys on the path to the pages. If one occurs twice, some readers use the first value and others the last,
- * so the page count would be ambiguous.
+ * The PDF dictionary keys that lead to the pages. If one occurs twice in a dictionary, some PDF readers use
+ * the first value and others the last, so the page count would be ambiguous.
  */
 const pageTreeKeys: ReadonlySet<string> = new Set(["Root", "Pages", "Kids", "Type"]);
 

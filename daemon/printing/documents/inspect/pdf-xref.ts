@@ -56,7 +56,7 @@ export interface Xref {
   readonly base: number;
 }
 
-/** A report of 20 000 pages has some 120 000 objects. */
+/** The most objects that a PDF may have. A report of 20 000 pages has some 120 000. */
 const maxObjects = 1_000_000;
 
 /** Limit on cross-reference sections; each incremental update adds one. */
@@ -108,7 +108,8 @@ function readChain(file: ObjectReader, startxref: number, base: number): Xref {
     if (visited.size > maxSections) throw new PdfTooLarge("too many updates");
     const section = readSection(file, offset + base, base, entries);
     first ??= section;
-    // In a hybrid file (§7.5.8.4), the stream that the table names takes precedence over older sections.
+    // In a hybrid file (§7.5.8.4), a cross-reference table also points to a cross-reference stream
+    // (`XRefStm`). That stream takes precedence over older sections.
     for (const key of ["XRefStm", "Prev"]) {
       const next = section.trailer.get(key);
       if (typeof next === "number" && next >= 0) queue.push(next);
@@ -255,7 +256,10 @@ function readStreamSection(
   return value;
 }
 
-/** Adds an entry unless it exists. Sections are read newest first, so the first entry wins. */
+/**
+ * Adds an object's cross-reference entry unless the object already has one. Sections are read newest first,
+ * so the first entry wins.
+ */
 function addEntry(entries: Map<number, XrefEntry>, ref: number, entry: XrefEntry): void {
   if (entries.has(ref)) return;
   if (entries.size >= maxObjects) throw new PdfTooLarge("too many objects");

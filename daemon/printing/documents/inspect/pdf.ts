@@ -65,8 +65,8 @@ async function drawPages(
         ...(tree?.needsCorrection ? { needsCorrection: true } : {}),
         engine,
       };
-      // If PDFium's colour decision is close, ask poppler too. Poppler renders long documents, and a page
-      // must cost the same in a short one.
+      // If PDFium finds a page close to the colour threshold, ask poppler too. Long documents are always
+      // rendered by poppler, and the same page must cost the same in a short document.
       if (!drawing.some(({ isClose }) => isClose)) return found;
       closeCallFacts ??= found;
     }
@@ -154,8 +154,8 @@ const isMostlyLandscape = (drawing: Exclude<Drawing, Refusal | "gave-up">): bool
   drawing.filter(({ width, height }) => width > height).length * 2 > drawing.length;
 
 /**
- * Takes page sizes from the tree if it agrees with the engine on the page count, otherwise from the
- * rendering.
+ * Takes the page sizes from the PDF's page tree if its page count agrees with the rendering engine's.
+ * Otherwise takes them from the rendered pages.
  */
 function toPageFacts(
   drawing: Exclude<Drawing, Refusal | "gave-up">,

@@ -91,7 +91,7 @@ function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
   const direction = (field: "crossFeedTransform" | "feedTransform"): 1 | -1 =>
     view.getInt32(pwgOffsets[field]) === -1 ? -1 : 1;
   const transform = [direction("crossFeedTransform"), direction("feedTransform")] as const;
-  // Apply the transform to backs only, because some programs also write it into the headers of fronts.
+  // Apply the flip only to back sides, because some programs also write it into the headers of front sides.
   const isTurned = isEven && readField("duplex") !== 0 && transform.includes(-1);
   return {
     width,

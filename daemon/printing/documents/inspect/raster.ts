@@ -1,6 +1,6 @@
 // A streaming decoder for the run-length coded lines that PWG raster and Apple raster share (PWG 5102.4
-// §4.4). To detect colour it sums only coloured pixels, in cells of one pixel at the inspection resolution,
-// so grey and white cost almost nothing.
+// §4.4). To detect colour, it divides the page into cells, each the size of one pixel at the inspection
+// resolution. Only coloured pixels are added to their cell, so grey and white areas cost almost nothing.
 import { crc32 } from "node:zlib";
 import type { DocumentFacts, Page, Sides } from "../../../domain/document.ts";
 import { OddSizes, type PaperSize } from "../../../domain/paper.ts";
@@ -250,8 +250,9 @@ export interface PixelSink {
 }
 
 /**
- * Creates the colour detector. It sums red−green and green−blue in each cell, so sum ÷ area is the cell's
- * mean channel difference and grey pixels add nothing.
+ * Creates the colour detector for a raster page. For each small cell of the page it sums the pixels'
+ * red−green and green−blue differences. Grey pixels add nothing. A sum divided by the cell's area is the
+ * cell's mean difference between channels.
  */
 function createColorDetector(page: RasterPage, rule: ColorRule): PixelSink {
   const { unitBytes, bytesPerSample: step, color: kind } = page;

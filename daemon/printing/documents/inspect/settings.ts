@@ -15,7 +15,7 @@ export interface InspectSettings {
   readonly colorThreshold: number;
   /** The size class assumed for an image that states no size, because printers scale it to their paper. */
   readonly imageSize: SizeClass;
-  /** Maximum pages per document, which is as many as a record of facts can hold. */
+  /** Maximum pages per document, which is as many as a stored inspection result can hold. */
   readonly mostPages: number;
   /**
    * Maximum pixels of one page at `dpi`. Twice A0 (3370 × 4768 pt) is 7.8 million at 50 dpi; a 14 400 pt page

@@ -56,14 +56,15 @@ export async function browsePrinters(
   return announcements.printers();
 }
 
-/** A question takes about 60 bytes, and a packet holds 1 400. */
+/** The most DNS questions in one query. A question takes about 60 bytes, and a packet holds 1 400 bytes. */
 const maxQuestions = 20;
 
 type PacketHandler = (packet: Buffer, from: RemoteInfo) => void;
 
 /**
- * Runs multicast DNS on the given socket. Packets that claim more records than they can hold are dropped
- * first, because the library allocates for the claim: half a megabyte for a 12-byte packet.
+ * Runs multicast DNS on the given socket. A packet whose header claims more DNS records than it can hold is
+ * dropped before the library sees it. The library allocates memory for the claimed number: half a megabyte
+ * for a 12-byte packet.
  */
 export async function openMulticastDns(socket: Socket, options: Options = {}): Promise<MulticastDNS> {
   const { default: multicast } = await import("multicast-dns");

@@ -21,8 +21,8 @@ export type ProbeDeps = Pick<DeviceDeps, "clock" | "guard">;
 const probeTimeoutMs = 4_000;
 
 /**
- * IPP Everywhere's path first, then those of HP, Xerox and Canon, of Ricoh and Konica Minolta, and of
- * single-printer print servers.
+ * The URI paths to try. IPP Everywhere's path comes first. Then come the paths used by HP, Xerox and Canon,
+ * by Ricoh and Konica Minolta, and by single-printer print servers.
  */
 const paths = ["ipp/print", "ipp/printer", "ipp", "printer", ""];
 
@@ -53,8 +53,8 @@ export function listCandidateUris(typed: string): readonly (readonly string[])[]
 }
 
 /**
- * Tries one round at a time and returns the first printer found, preferring TLS. If there is none, returns
- * all the failed attempts.
+ * Tries the groups of candidate URIs one group at a time, and returns the first printer found, preferring
+ * TLS. If none is found, returns all the failed attempts.
  */
 export async function probeAddress(
   rounds: readonly (readonly string[])[],
@@ -79,7 +79,8 @@ export async function probeAddress(
  * connection but reports nothing is assumed to be a printer.
  */
 async function probeUri(uri: string, deps: ProbeDeps, isExplicit: boolean): Promise<ProbedAddress> {
-  // Accept any certificate: no document is sent, and it is pinned only when the printer is added.
+  // Accept any TLS certificate. No document is sent here, and the certificate is pinned only when the printer
+  // is added.
   const device = openPrinter(uri, {
     ...deps,
     trust: { accept: async () => true, forget: async () => undefined },

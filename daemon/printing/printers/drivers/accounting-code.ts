@@ -38,8 +38,8 @@ export const postScriptCodeLine = ({ make, code }: AccountingCode): string | und
   make === "kyocera" ? `(${sanitize(code)}) statusdict /setmanagementnumber get exec\n` : undefined;
 
 /**
- * The IPP job attributes for a code (PWG 5100.7). The account defaults to the code, except on Xerox, which
- * would treat it as a second identity.
+ * Builds the IPP job attributes for an accounting code (PWG 5100.7). If no account is named, the code is also
+ * sent as the account. Xerox printers are the exception, because they would treat that as a second identity.
  */
 export function ippCodeAttributes(accounting: AccountingCode | undefined): readonly Attribute[] {
   if (accounting === undefined) return [];

@@ -91,12 +91,15 @@ export interface Progress {
 
 export interface JobWatcher {
   /**
-   * Called and awaited before the first byte is sent, to fsync a handle that finds the job again after a
-   * restart. If called again, the last handle wins.
+   * Saves to disk (with fsync) a handle by which the printer's job can be found again after a restart. The
+   * driver calls and awaits this before it sends the first byte. If it is called again, the last handle wins.
    */
   readonly started: (handle: string) => Promise<void>;
   readonly progress: (progress: Progress) => void;
-  /** Aborting this cancels the job at the device. The driver confirms that and still returns the evidence. */
+  /**
+   * Aborting this signal cancels the job at the printer. The driver confirms the cancellation and still
+   * returns its report of what was printed.
+   */
   readonly signal: AbortSignal;
 }
 

@@ -1,10 +1,11 @@
-// A placeholder driver for a printer that no box prints to. A print server or computer does, and its log is
-// imported, so the printer only has a name, a price and a place in reports.
+// A placeholder driver for a printer that no box prints to. A print server or a computer prints to it
+// instead, and that machine's log is imported. In Quoin the printer only has a name, a price and a place in
+// reports.
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { PrinterDevice } from "./contract.ts";
 
-/** Says whether the path of a counted printer's address has exactly two parts. */
+/** Says whether a URI path has exactly two segments, as the address of a placeholder printer must. */
 export const isCountedPath = (pathname: string): boolean => /^\/[^/]+\/[^/]+$/.test(pathname);
 
 /** Creates a device that is always idle, accepts no format, and fails every print. */

@@ -204,7 +204,8 @@ async function logImpressions(
 }
 
 /**
- * Reads the evidence from the paper log, even after a failed write, because the log is this printer's output.
+ * Reads what was printed from the paper log, even after a failed write. The log is this printer's output, so
+ * it alone says what printed.
  */
 async function readEvidence(
   directory: string,
@@ -226,8 +227,8 @@ async function readEvidence(
 }
 
 /**
- * This printer runs inside the daemon, so a job without a final log line was cut off by the crash, after its
- * last logged page.
+ * Finds out after a restart what became of a job. This printer runs inside the daemon, so a job without a
+ * final line in the paper log was interrupted by the crash. It printed up to its last logged page.
  */
 async function recall(
   directory: string,

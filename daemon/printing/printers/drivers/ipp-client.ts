@@ -200,8 +200,8 @@ export class RemoteJob implements WatchedJob {
   }
 
   /**
-   * Finds the job by id, unless it now has another name: a restarted printer reuses ids. Then searches by
-   * name.
+   * Polls the printer's job by its id. A restarted printer reuses ids, so if the job with that id now has
+   * another name, it searches by job name instead.
    */
   async pollVerified(signal: AbortSignal): Promise<JobSighting> {
     const found = this.id === undefined ? "gone" : await this.poll(signal);

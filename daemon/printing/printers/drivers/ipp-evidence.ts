@@ -1,10 +1,11 @@
-// Turns an IPP printer's successive reports (readings) about one job into evidence. Pure.
+// Combines an IPP printer's successive reports (readings) about one job into the final account of what was
+// printed (`Evidence`). Pure.
 import { defined } from "../../../domain/defined.ts";
 import type { Evidence, FinalState } from "../../../domain/evidence.ts";
 import type { JobState } from "../../../domain/job.ts";
 import type { JobReading } from "./ipp-messages.ts";
 
-/** Summary of the readings so far. */
+/** A summary of what the printer has reported about one job so far. */
 export interface ReadingSummary {
   readonly last: JobReading | undefined;
   readonly impressions: Counter;
@@ -54,8 +55,8 @@ const finalCountOf = ({ last, highest }: Counter): number | undefined =>
   last !== undefined && last > 0 ? last : highest !== undefined && highest > 0 ? highest : last;
 
 /**
- * Turns the readings of a job into evidence. `keeps` means that the printer still has the job although it was
- * asked to cancel it.
+ * Turns a printer's reports about a job into the final account of what was printed. `keeps` means that the
+ * printer still has the job although it was asked to cancel it.
  */
 export function buildIppEvidence(
   summary: ReadingSummary,

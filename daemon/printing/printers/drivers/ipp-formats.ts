@@ -155,8 +155,9 @@ const layoutsBetween = (from: number, to: number): number[] =>
   Array.from({ length: 16 }, (_, i) => i + 1).filter((pages) => pages >= from && pages <= to);
 
 /**
- * Narrows a printer's capabilities by its response about one format. It never widens them, because a printer
- * that ignores the format repeats its general response, including copies that it does not make of a raster.
+ * Narrows a printer's capabilities using its response to a query about one document format. It never widens
+ * them. A printer that ignores the format in the query just repeats its general response, which may claim
+ * copies that it cannot make of a raster.
  */
 export function withFormatSupport<T extends Capabilities>(
   printer: T,

@@ -50,8 +50,9 @@ export const ippVersions = [
 export type IppVersion = (typeof ippVersions)[number];
 
 /**
- * The token put in a job's name (64 bits of the reference's hash), which finds the job after a crash and
- * detects a reused id. It comes first in the name, so that truncation does not lose it.
+ * The token that goes into the name of a printer's job: 64 bits of the reference's hash. It is used to find
+ * the job after a crash, and to detect that the printer reused a job id. It comes first in the name, so that
+ * truncation does not lose it.
  */
 export const jobTokenOf = (reference: ReservationId): string =>
   `Q${createHash("sha256").update(reference).digest("hex").slice(0, 16)}`;
@@ -192,8 +193,8 @@ export const buildGetJobAttributes = (requester: Requester, job: number): Messag
   buildRequest(operations.getJobAttributes, requester, { job, operation: jobStatusAttributes });
 
 /**
- * Limit on jobs listed. Ours is among the newest, which come first (RFC 8011 §4.2.6.2), and the response size
- * is limited too.
+ * The most jobs to request in a Get-Jobs. Our job is among the newest, which come first (RFC 8011 §4.2.6.2).
+ * The limit also helps because the size of a response is capped.
  */
 const maxListedJobs = 500;
 
@@ -239,7 +240,7 @@ export const findJobByToken = (response: Message, token: string): JobReading | u
     .filter((job) => job.name?.includes(token))
     .toSorted((a, b) => (b.id ?? 0) - (a.id ?? 0))[0];
 
-/** The order's price-relevant attributes that the printer reports as ignored or substituted. */
+/** Lists the job attributes that affect the price and that the printer says it ignored or substituted. */
 export const listIgnoredAttributes = (response: Message): readonly string[] =>
   (groupOf(response, tags.unsupported)?.attributes ?? [])
     .map(({ name }) => name)
@@ -298,8 +299,8 @@ export function readAnnouncedCapabilities(response: Message, askedAt: number): A
 }
 
 /**
- * A `cups-version` marks a print server. Some printers echo the attribute's name as its value, which CUPS
- * also allows for (backend/ipp.c).
+ * A `cups-version` attribute marks a print server. The exception is printers that echo the attribute's name
+ * as its value. CUPS makes the same exception (backend/ipp.c).
  */
 const isPrintServer = (cupsVersion: string | undefined): boolean =>
   cupsVersion !== undefined && cupsVersion !== "cups-version";

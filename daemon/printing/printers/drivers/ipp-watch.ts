@@ -167,8 +167,8 @@ const toProgress = (
 });
 
 /**
- * Determines the job's progress. A printer out of paper may show that in the job's state, the job's reasons,
- * its own state, or only by not accepting more bytes.
+ * Determines the job's progress. A printer that is out of paper may show it in the job's state, in the job's
+ * state reasons, or in the printer's state. It may also just stop accepting bytes.
  */
 async function determineProgress(
   view: WatchedJob,
@@ -231,8 +231,8 @@ export async function cancelJobAndConfirm(
 }
 
 /**
- * Counters can lag the final state by up to a page's time. They count as final after 2 s without change, or
- * after 15 s in all.
+ * A printer's page counters can lag the job's final state by the time it takes to print a page. They count as
+ * final after 2 s without change, or after 15 s in all.
  */
 const steadyMs = 2_000;
 const lagLimitMs = 15_000;

@@ -1,7 +1,7 @@
-// The driver for ipp: and ipps: printers. It creates the job before sending any byte if the printer allows
-// that, and watches it during and after sending. Every failure becomes evidence, or a Fault if nothing was
-// sent. Each request has its own connection, because when a kept-alive one dies it is unclear whether the
-// request was carried out.
+// The driver for ipp: and ipps: printers. If the printer allows it, the job is created before any of the
+// document is sent. The job is watched during and after sending. A failure is returned in the report of what
+// was printed, or thrown as a Fault if nothing was sent. Each request has its own connection, because when a
+// kept-alive connection dies it is unclear whether the request was carried out.
 import { producibleFormats } from "../../../domain/conversion.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
@@ -63,8 +63,8 @@ export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
     async recall(reference, handle, watcher) {
       const evidence = await recall(client, reference, handle, watcher);
       if (!evidence.impressions && !evidence.sheets) return evidence;
-      // Use a fresh timeout: the signal may have canceled the job, but we still need to know whether a print
-      // server counted it.
+      // Use a fresh timeout instead of the job's abort signal. The job may have been canceled, but we still
+      // need to know whether its page counts came from a print server.
       return dropPrintServerCounts(
         evidence,
         await fetchCapabilities(client, client.clock.timeout(recallTimeoutMs)),
@@ -209,8 +209,8 @@ interface PrintContext {
 }
 
 async function print(context: PrintContext, order: PrintOrder): Promise<Evidence> {
-  // The price was based on earlier capabilities. If a feature has gone since, the print would differ from
-  // what was paid for.
+  // The job was priced using the printer's earlier capabilities. If the printer has lost a feature since, the
+  // print would differ from what was paid for.
   const lacks = missingFeatures(order, context.announced);
   if (lacks.length > 0)
     throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
@@ -242,8 +242,9 @@ async function print(context: PrintContext, order: PrintOrder): Promise<Evidence
 }
 
 /**
- * Picks the format to declare. For an original, let the printer auto-detect if it does not list the format,
- * or if PJL precedes a PDF.
+ * Picks the document format to declare to the printer. For a driver's file that is sent as an original, the
+ * printer is left to detect the format in two cases: it does not list that format, or PJL commands precede a
+ * PDF.
  */
 function formatFor({ original, format }: PrintOrder, { formats }: Capabilities): string {
   const autoDetected = "application/octet-stream";
@@ -377,8 +378,8 @@ const documentResponseTimeoutMs = 10 * 60_000;
 const lateResponseMs = 5_000;
 
 /**
- * How long to wait for a printer that becomes unreachable again while a recalled job prints. After that, only
- * the proven pages count.
+ * How long to wait for a printer that becomes unreachable again while it finishes a job from before the box's
+ * restart. After that, only the pages proven to have printed count.
  */
 const lostAfterMs = 15 * 60_000;
 

@@ -1,5 +1,5 @@
-// Builds the messages sent to an LPD print server (RFC 1179). Pure. Fields end at a line break, so names are
-// stripped of those.
+// Builds the messages sent to an LPD print server (RFC 1179). Pure. A line break ends a field, so line breaks
+// are removed from names.
 import { truncateToBytes } from "./printer-text.ts";
 
 const toAsciiField = (text: string, maxBytes: number): string =>

@@ -34,7 +34,10 @@ interface LpdServer {
   readonly address: PrinterAddress;
   readonly queue: string;
   readonly clock: Clock;
-  /** Access to the host's PJL port, which it has only if it is a printer. */
+  /**
+   * The connection to the host's PJL port. The host has such a port only if it is a printer rather than a
+   * print server.
+   */
   readonly line: RawPrinterPort;
   /** The capabilities to assume if the printer reports none. */
   readonly believed: Capabilities;
@@ -79,7 +82,10 @@ const lpdDefaultCapabilities: Capabilities = {
   askedAt: 0,
 };
 
-/** Timeout for port 9100, which most print servers lack. It is short because the caller has 5 s in all. */
+/**
+ * Timeout for a PJL query on port 9100, which most print servers lack. It is short because the caller waits
+ * only 5 s in total.
+ */
 const pjlTimeoutMs = 2_000;
 
 /** Queries the host's capabilities over PJL; undefined if it does not answer PJL. */
@@ -159,8 +165,9 @@ const stallMs = 10_000;
 const maxStrippedBytes = 4_096;
 
 /**
- * LPD declares the length in advance, so the PJL trailer is padded to make up for stripped bytes. Without a
- * trailer, any stripped byte is an error.
+ * The trailer of a job that is sent without PJL: always empty. LPD declares a job's length in advance, so
+ * bytes stripped from the document are normally made up by padding the PJL trailer. With no trailer to pad,
+ * this throws if any byte was stripped.
  */
 const emptyTrailer = (padding = 0): string => (padding === 0 ? "" : throwEmbeddedCommands());
 const throwEmbeddedCommands = (): never => {

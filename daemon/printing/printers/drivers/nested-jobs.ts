@@ -1,6 +1,7 @@
-// Rewrites a printer's PJL messages about a driver's original file so that they describe a single job. The
-// file nests its own jobs inside the box's, and each JOB and EOJ resets the printer's page numbers (HP, PJL
-// Technical Reference Manual, "USTATUS"). Pure.
+// A file made by a printer driver can contain PJL jobs of its own, which end up nested inside the job that
+// the box wraps around the file. Each JOB and EOJ command resets the printer's page numbers (HP, PJL
+// Technical Reference Manual, "USTATUS"). This module rewrites the printer's messages so that they describe
+// one single job. Pure.
 import type { PjlMessage } from "./pjl-messages.ts";
 
 export class NestedJobs {
@@ -14,8 +15,9 @@ export class NestedJobs {
   }
 
   /**
-   * Returns the message with cumulative page numbers, or undefined if it is about an inner job. PostScript
-   * can forge such messages, but does not know the box's token.
+   * Returns the message with page numbers counted from the start of the outer job, or undefined if the
+   * message is about an inner job. A PostScript document can forge job messages, but it does not know the
+   * token in the name of the box's job.
    */
   translate(message: PjlMessage): PjlMessage | undefined {
     if (message.kind === "page") {

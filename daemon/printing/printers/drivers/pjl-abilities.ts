@@ -82,7 +82,7 @@ export function readPjlAbilities(
       }),
   );
   const listsLanguages = languageNames.some((name) => name.toUpperCase() !== "AUTO");
-  // Without variables nothing is known of copies, sides and colour.
+  // If the printer listed no PJL variables, nothing is known about its support for copies, duplex and colour.
   if (variables.size === 0) {
     const { formats } = fallback.capabilities;
     const reported = {

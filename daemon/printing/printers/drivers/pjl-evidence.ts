@@ -53,8 +53,8 @@ export function applyPjlMessage(report: PjlJobReport, message: PjlMessage, token
       return condition ? { ...report, condition } : report;
     }
     case "job": {
-      // Ignore other jobs' messages. The previous job may still be ending, so page reports count only from
-      // this job's start.
+      // Ignore messages about other jobs. The previous job may still be ending, so page messages count only
+      // after the printer has announced the start of this job.
       if (message.name !== undefined && !message.name.includes(token)) return report;
       if (message.event === "start") return { ...report, page: 0 };
       if (message.event !== "end") return report;
@@ -85,7 +85,10 @@ export function countPjlImpressions(report: PjlJobReport): number | undefined {
   return counts.find((pages) => pages > 0) ?? counts[0];
 }
 
-/** Turns a job's report into evidence. Without an impression count, its source is the quote. */
+/**
+ * Turns the printer's report on a job into evidence of what was printed. If the printer gave no impression
+ * count, the evidence names the price quote as its source.
+ */
 export function buildPjlEvidence(report: PjlJobReport, final: FinalState, sent: boolean): Evidence {
   const impressions = countPjlImpressions(report);
   const reasons = report.end?.reasons ?? [];

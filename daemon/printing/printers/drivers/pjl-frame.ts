@@ -1,5 +1,5 @@
-// Wraps a document in PJL for a raw connection or an LPD job, stripping the document's own commands unless it
-// is an original.
+// Wraps a document in PJL for a raw connection or an LPD job. The document's own PJL commands are stripped,
+// unless it is an original (a printer driver's file that is passed on as it is).
 import { stripDriverCommands } from "../../documents/driver-files/bare-document.ts";
 import type { PrintOrder } from "./contract.ts";
 import { buildAccountingHeader, buildJobHeader, buildJobTrailer, buildOuterJobHeader } from "./pjl.ts";

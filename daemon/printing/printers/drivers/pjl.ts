@@ -28,8 +28,8 @@ const wrapCommands = (...lines: readonly string[]): string =>
 export type PjlInfoCategory = "ID" | "CONFIG" | "VARIABLES" | "STATUS" | "PAGECOUNT";
 
 /**
- * Builds INFO queries followed by an ECHO, which marks the end of their responses. Earlier output may be left
- * over from other clients (PJL manual, "ECHO").
+ * Builds INFO queries followed by an ECHO command, whose reply marks the end of the responses. The marker is
+ * needed because the printer may first send output left over from other clients (PJL manual, "ECHO").
  */
 export const buildInfoQuery = (echo: string, ...categories: readonly PjlInfoCategory[]): string =>
   `${wrapCommands(...categories.map((category) => `INFO ${category}`), `ECHO ${echo}`)}${uel}`;
@@ -117,8 +117,8 @@ export const buildOuterJobHeader = ({
   );
 
 /**
- * Builds the commands that end a job, after the document or in place of its rest when it is canceled.
- * `padding` adds that many spaces.
+ * Builds the commands that end a job. They follow the document, or replace the unsent part of a canceled
+ * document. `padding` adds that many spaces.
  */
 export const buildJobTrailer = (token: string, padding = 0): string =>
   `${wrapCommands(`EOJ ${" ".repeat(padding)}NAME=${quotePjlText(token)}`)}${uel}`;

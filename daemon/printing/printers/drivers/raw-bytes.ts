@@ -1,5 +1,5 @@
-// Sends a document over a raw connection with no PJL and no queries, which label and receipt printers would
-// print as text.
+// Sends a document over a raw connection without PJL commands or status queries, because label and receipt
+// printers would print those as text.
 import { canceledByUserReason, type Evidence } from "../../../domain/evidence.ts";
 import { createUnreachableFault, isFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrintOrder } from "./contract.ts";

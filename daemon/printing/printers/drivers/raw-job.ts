@@ -118,8 +118,8 @@ export class RawJob {
   }
 
   /**
-   * Ends the job where the document stands, and waits for what was printed. If the whole document was already
-   * sent, it can only wait for the end.
+   * Stops the job at the point that sending has reached, and waits to learn what was printed. If the whole
+   * document was already sent, this can only wait for the job to end.
    */
   async giveUp(byPerson: boolean): Promise<FinalState> {
     this.cut = !this.sent.all;

@@ -40,8 +40,8 @@ export class RawPrinterPort {
   /** The printer's state as seen by this box's current job; undefined if there is none. */
   job: PrinterStatus | undefined;
   /**
-   * The printer's page counter at the first job since the box started. Later pages cannot belong to a job
-   * from before the restart.
+   * The printer's page counter when the first job after the box's start began. Pages counted after that
+   * cannot belong to a job from before the restart.
    */
   firstCount: number | undefined;
 

@@ -33,7 +33,8 @@ export async function recallRawJob(
   if (Number.isNaN(before)) return { source: "quote", final: "unknown", sent: true };
   const job = new RawJob(port, jobTokenOf(reference), watcher.progress);
   job.report = { ...job.report, before };
-  // A job since the restart began at this count, so the recalled job ended there.
+  // A newer job, sent after the restart, began at this counter value. The job being recovered must have ended
+  // there.
   if (port.firstCount !== undefined && port.firstCount >= before)
     return buildPjlEvidence({ ...job.report, counter: port.firstCount }, "unknown", true);
   try {

@@ -74,8 +74,8 @@ async function awaitCapabilities(
   order: PrintOrder,
   watcher: JobWatcher,
 ): Promise<PjlAbilities & { readonly told: PjlResponse }> {
-  // Do not wait for a printer that has never answered if its assumed capabilities suffice. Should it answer
-  // now, the job still receives its messages.
+  // Do not wait for a printer that has never answered PJL if its assumed capabilities are enough for the job.
+  // If the printer does answer this time, the job still receives the printer's messages.
   if (port.talks === false && missingFeatures(order, port.believed.capabilities).length === 0)
     return { ...port.believed, told: undefined };
   const echo = port.sendQuery(connection, ...allInfoCategories);
@@ -111,8 +111,8 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
     await watcher.started(buildCounterHandle(before));
     if (watcher.signal.aborted)
       throw printerFault("given up before anything was sent", "later", "printer-busy");
-    // Add no PJL to an original if the printer has never answered: it may not support PJL, and its own driver
-    // knows best.
+    // If the printer has never answered PJL, it may not support PJL. So add no PJL to a file that the
+    // printer's own driver produced (an original).
     const frame = buildDocumentFrame(order, job.token, order.original && !port.talks ? undefined : abilities);
     job.original = order.original;
     return await transfer(job, connection, frame, watcher.signal);

@@ -109,7 +109,10 @@ const checkUsbUri = (uri: URL): string | undefined =>
       : "query"
     : "usb";
 
-/** Validates a counted: URI, whose path is the print server or computer and its name for the printer. */
+/**
+ * Validates a counted: URI. Its path names a print server or computer, and then the name that the printer has
+ * on that machine.
+ */
 const checkCountedUri = (uri: URL): string | undefined =>
   uri.host === "" && isCountedPath(uri.pathname) && uri.search === "" ? undefined : "path";
 const checkFolderUri = (uri: URL): string | undefined =>
@@ -175,7 +178,10 @@ const schemesOf = (deps: DeviceDeps): Readonly<Record<string, Scheme>> => {
     : builtInSchemes;
 };
 
-/** The schemes that people can type. Counted printers are created only from logs. */
+/**
+ * The URI schemes that an operator can type in. `counted:` is left out, because such printers are created
+ * only from print logs.
+ */
 const listTypeableSchemes = (schemes: Readonly<Record<string, Scheme>>): readonly string[] =>
   Object.keys(schemes).filter((each) => each !== "counted:");
 

@@ -12,7 +12,7 @@ export type SimulatedTrouble = "jam" | "empty" | "off";
 
 /** A printed side, with what is needed to show a picture of it. */
 export interface PrintedSide {
-  /** The reference of the attempt that printed it. */
+  /** The reservation id of the print attempt that produced this side. */
   readonly reference: ReservationId;
   readonly impression: number;
   readonly file: string;

@@ -12,8 +12,8 @@ import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import type { PrintOrder } from "./contract.ts";
 
 /**
- * Lists the features of an order that a printer lacks. Always empty for an original, whose own driver knows
- * the printer.
+ * Lists the features that an order needs and the printer lacks. Always empty for an original (a printer
+ * driver's file that is passed on as it is), because that driver knows the printer.
  */
 export const missingFeatures = (
   { original, ticket, format }: PrintOrder,
@@ -21,8 +21,8 @@ export const missingFeatures = (
 ): readonly Feature[] => (original ? [] : listUnsupportedFeatures(ticket, format, capabilities));
 
 /**
- * The job template attributes for an order. An original gets at most the grey mode, because others would
- * override its driver's settings.
+ * The IPP job template attributes for an order. An original (a printer driver's file that is passed on as it
+ * is) gets at most the greyscale attribute, because other attributes would override the driver's settings.
  */
 export function orderAttributes(
   { original, ticket }: PrintOrder,

@@ -15,7 +15,10 @@ export interface CertificateTrust {
   forget(authority: string): Promise<void>;
 }
 
-/** Far more than a box has printers, because mistyped addresses are pinned too. */
+/**
+ * Limit on pinned certificates. It is far above the number of printers at a box, because mistyped addresses
+ * are pinned too.
+ */
 const maxPins = 10_000;
 
 /**

@@ -23,8 +23,9 @@ const statusTimeoutMs = 2_500;
  */
 const countTimeoutMs = 500;
 /**
- * Backoff after no response. Most such printers have no SNMP at all, but one that was asleep still gets its
- * toner shown within the promised five minutes.
+ * How long to leave an SNMP agent alone after it failed to respond. Most such printers have no SNMP at all.
+ * The pause is short enough that a printer that was only asleep still shows its toner level within the
+ * promised five minutes.
  */
 const backoffMs = 3 * 60_000;
 
@@ -112,8 +113,8 @@ export class SnmpAgent {
     if (signal?.aborted === true) return undefined;
     this.#backoffUntil = this.#clock.monotonic() + backoffMs;
     this.#refusal = refusals.find((refusal) => refusal !== "snmp-locked") ?? refusals[0];
-    // Swap the order for next time, because a method that times out leaves the other little time. An old
-    // print server is thus read on the second attempt.
+    // Reverse the order of the access methods for the next query, because a method that times out leaves
+    // little time for the other one. An old print server is thus read on the second attempt.
     if (!this.#hasResponded) this.#accessMethods = this.#accessMethods.toReversed();
     return undefined;
   }

@@ -16,7 +16,10 @@ export interface SnmpCompanion {
   readonly tellsState: boolean;
 }
 
-/** Wraps a device, so that SNMP completes its status and counts pages when the driver does not. */
+/**
+ * Wraps a printer device so that SNMP fills the gaps in its status, and counts a job's pages if the driver
+ * cannot.
+ */
 export function withSnmpAgent(
   device: PrinterDevice,
   { host, tellsState }: SnmpCompanion,

@@ -1,10 +1,13 @@
-// Detects pages from other senders, by the lifetime counter moving between the box's own jobs. At such a
-// printer the counter proves nothing about a job.
+// Detects pages that did not come from this box: the printer's lifetime page counter moves between the box's
+// own jobs. At a printer with such pages, the counter proves nothing about a job.
 import { maxCounterLagMs } from "../../../domain/life-count.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 
-/** How long a foreign page is remembered, because people who make copies there today will do so tomorrow. */
+/**
+ * How long to remember that a printer printed a page that did not come from this box. People who make copies
+ * there today will do so tomorrow.
+ */
 const rememberedMs = 24 * 60 * 60_000;
 
 export class ForeignPageDetector {

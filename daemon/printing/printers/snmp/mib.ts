@@ -177,7 +177,10 @@ const reasonsByAlertCode: Readonly<Record<number, string>> = {
 /** The prtAlertSeverityLevel of an alert that stops the printer. */
 const criticalSeverity = 3;
 
-/** Converts alerts to IPP state reasons. A critical alert without one is reported by its own description. */
+/**
+ * Converts printer alerts to IPP state reasons. A critical alert that has no matching IPP reason is reported
+ * by its description text.
+ */
 export function readAlerts(rows: SnmpRows): string[] {
   const reasons = [...rows.values()].flatMap(([severity, code, description]) => {
     const word = typeof code === "number" ? reasonsByAlertCode[code] : undefined;

@@ -22,7 +22,10 @@ export interface AnsweringPrinter {
 
 /** The OID of sysLocation. */
 const sysLocationOid = "1.3.6.1.2.1.1.6";
-/** One round per version, which also covers lost packets. Every agent supports v1 unless it was disabled. */
+/**
+ * The SNMP versions to search with. The search makes one round per version, so the second round also makes up
+ * for lost packets. Every agent supports v1 unless v1 was disabled.
+ */
 const searchVersions = [snmpVersions.v1, snmpVersions.v2c];
 /** How long to wait after the last request of a round. Sending a round takes another third of a second. */
 const waitMs = 1_000;
@@ -30,8 +33,8 @@ const waitMs = 1_000;
 const batchSize = 16;
 const gapMs = 20;
 /**
- * Use a new socket after this many packets. Those to unused addresses wait for seconds, and a socket queues
- * only about 250 before blocking later ones.
+ * Use a new socket after this many packets. Packets to unused addresses stay in the socket's queue for
+ * seconds, and about 250 queued packets block later ones.
  */
 const maxPacketsPerSocket = 128;
 /** Limit on printers found, because each is probed afterwards. No single network has more. */
@@ -120,8 +123,8 @@ async function queryWithUsers(
 }
 
 /**
- * Recognises a printer by values within the printer columns. Other devices answer GetNext with OIDs beyond
- * them.
+ * Recognises a printer from a GetNext response: a printer returns OIDs inside the requested printer columns,
+ * while other devices return OIDs that come after those columns.
  */
 function toAnsweringPrinter(
   { error, bindings }: SnmpResponse,

@@ -67,8 +67,8 @@ export class LifeCountEvidence {
    */
   async addPages(evidence: Evidence, job: CountedJob): Promise<Evidence> {
     const paper = paperOf(job.expected);
-    // Only calibration can show that an impression counter really counts sheets. Without it, half the count
-    // means half the job.
+    // A counter that claims to count impressions may really count sheets, but only a calibration print can
+    // show that. Without a calibration, half the expected count means that half the job was printed.
     const possible = countingWays.filter((way) => job.before.unit === "sheets" || !countsSheets(way));
     const ways = this.#learntWays ?? possible;
     const highest = countRange(paper, ways).max;
@@ -94,8 +94,8 @@ export class LifeCountEvidence {
       (way) => computeCounterIncrement(way, paper) === moved.pages,
     );
     const isWhole = final === "completed" && fitting.length > 0;
-    // If a completed job fits no learnt way of counting, forget them: they may come from a job with a foreign
-    // page mixed in.
+    // If a completed job matches none of the learnt ways of counting, forget what was learnt. It may have
+    // been learnt from a job during which someone else printed a page.
     if (final === "completed") this.#learntWays = isWhole ? fitting : undefined;
     const likely = isWhole ? fitting : ways;
     const hasTwoSides = paper.sheets < paper.sides;
@@ -104,16 +104,18 @@ export class LifeCountEvidence {
       : hasTwoSides && likely.every(countsSheets)
         ? "sheets"
         : "impressions";
-    // If the counter may count sheets, it proves that many sides, but twice as many may have been printed.
+    // If the counter may be counting sheets, an increase of n proves n printed sides, but up to 2n sides may
+    // have been printed.
     const isAmbiguous =
       final !== "completed" && hasTwoSides && unit === "impressions" && likely.some(countsSheets);
     return { ...evidence, source: "snmp", final: isAmbiguous ? "unknown" : final, [unit]: moved.pages };
   }
 
   /**
-   * Polls the counter until it shows the whole job (`highest`) or comes to rest below that. A lower value
-   * that fits another way of counting is not enough, because the printer may be halfway. Returns undefined if
-   * the counter goes back or exceeds the job.
+   * Polls the page counter until it has risen by the most that the job can add (`highest`), or has stopped
+   * below that. Polling does not end at a lower value that would fit another way of counting, because the
+   * printer may be only halfway through. Returns undefined if the counter goes back or rises by more than the
+   * job can explain.
    */
   async #watch(
     { before, expected, progress, signal }: CountedJob,

@@ -18,8 +18,8 @@ import {
 } from "./user.ts";
 
 /**
- * A response; "again" if the agent supplied its engine id or time and the request must be resent; or the
- * trouble for which it refuses.
+ * The result of reading an SNMPv3 reply. It is the response itself, or the reason why the agent refuses, or
+ * "again" if the agent supplied its engine id or time and the request must be resent.
  */
 export type SecureAnswer = SnmpResponse | "again" | PrinterTrouble;
 

@@ -110,7 +110,8 @@ describe("a backup of a box that works on meanwhile", () => {
     await keeper.settled();
     await place.topUp("in-the-outbox", 100);
     const file = join(root, "busy.backup");
-    // Between pinning the revision and reading the keys, let users pay and the keeper write the ledger.
+    // Make the backup pause after it has chosen the store revision and before it reads the store's keys.
+    // During the pause, users pay and the ledger is written.
     const slow: StateStore = Object.assign(Object.create(place.store) as StateStore, {
       range: async (...which: Parameters<StateStore["range"]>) => {
         for (let i = 0; i < 20; i++) await place.topUp(`later-${i}`, 7);
@@ -132,8 +133,8 @@ describe("a backup of a box that works on meanwhile", () => {
     await restore(file, data);
     const restored = await openBooksFixture(data);
     const again = keeperOf(restored);
-    // The fixture's clock restarts, so these rows differ from the ones with the same ids that were written
-    // after the backup.
+    // The fixture's clock restarts after the restore. So these ledger rows differ from the rows with the same
+    // ids that the original box wrote after the backup.
     for (let i = 0; i < 20; i++) await restored.topUp(`later-${i}`, 7);
     await again.settled();
     assert.equal(restored.accounting.rows(10).length, 0, "the keeper took them all");

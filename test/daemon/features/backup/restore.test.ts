@@ -1,5 +1,5 @@
-// Tests killing a restore's data swap at each rename and removal: the next start must find either all the old
-// data or all the new.
+// Tests killing a restore at each rename and removal while it replaces the box's data. The next start must
+// find either all the old data or all the new.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -56,7 +56,10 @@ const decision: RestoreDecision = {
   asked: request,
 };
 const stays = Object.fromEntries(Object.entries(old).filter(([, text]) => text === "stays"));
-/** Expected files afterwards: files that the backup lacks are kept, unless they belong to a replaced part. */
+/**
+ * The files expected after the restore. A file that is not in the backup is kept, unless it belongs to a part
+ * of the data that the restore replaces.
+ */
 const after = { ...stays, "settings.yaml": "old", ...fresh };
 
 async function files(data: string): Promise<Record<string, string>> {

@@ -36,7 +36,7 @@ const prepared: PreparedBackup = {
   credit: 70_000,
 };
 
-/** Ledger rows that come after the second one. */
+/** Ledger rows that follow the ledger's second row. */
 const laterRows = [
   { id: "late", at: 3, kind: "top-up", legs: [{ amount: 1 }] },
   { id: "paid", at: 4, kind: "top-up", legs: [{ amount: 50_000 }] },

@@ -1,5 +1,5 @@
-// Tests copier user codes: the list that a copier imports, and the per-code counter files that three vendors'
-// web pages export.
+// Tests the user codes that people type at a copier: the list of codes that a copier imports, and the files
+// of page counts per code that three vendors' copiers export.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CodeReset } from "../../../../daemon/domain/copier.ts";

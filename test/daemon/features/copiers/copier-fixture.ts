@@ -18,7 +18,7 @@ import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 
 /** Name of the copier in these tests. */
 export const library = "library" as CopierName;
-/** Result of a trial in which all copies were counted correctly. */
+/** Result of a copier's setup test (its "trial") in which all copies were counted correctly. */
 export const goodTrial = { at: 0, made: 3, counted: 3 } as const;
 const patienceMs = 60_000;
 
@@ -32,8 +32,8 @@ class NoTimeoutClock extends ManualClock {
 }
 
 /**
- * Starts a furnished box with a copier at its terminal, and stops it when the test ends. `snmpPort` is the
- * port of the simulated copier.
+ * Starts a box with the usual test data and a copier at its terminal, and stops the box when the test ends.
+ * `snmpPort` is the port of the simulated copier.
  */
 export async function startCopierBox(t: TestContext, copier: Partial<Copier>, snmpPort = 0) {
   const it = await startFurnishedApi();
@@ -132,8 +132,8 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
 }
 
 /**
- * Starts a box whose hall printer is a simulated vendor's copier behind `snmpd`, counted by the profile that
- * has the layout's name.
+ * Starts a box whose printer "hall" is a copier simulated with `snmpd`. The copier uses one vendor's layout
+ * of SNMP counters, and the box reads it with the copier profile of the same name.
  */
 export async function startSnmpCopierBox(
   t: TestContext,

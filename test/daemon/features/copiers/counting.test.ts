@@ -1,5 +1,5 @@
-// Tests what a copier charges, and what it must not charge: prints, incoming faxes, counters that go
-// backwards, and a failed trial.
+// Tests what users are charged for at a copier. They must not be charged for print jobs, incoming faxes,
+// counters that go backwards, or at a copier whose setup test failed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, PrinterName, TerminalName } from "../../../../daemon/domain/ids.ts";

@@ -35,8 +35,8 @@ const byColor = "8 a4, 3 colour a4";
 const everything = `${bySize}; 4 scan; 3 fax; 6 fax in`;
 
 /**
- * The profile proposed for each machine, and how it counts `pages`. Profiles that read only totals count
- * incoming faxes as copies.
+ * For each simulated copier: the profile that the box should propose, and the pages that this profile should
+ * count. Profiles that read only total counters count incoming faxes as copies.
  */
 const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string, pages: string]>> = {
   kyocera: ["kyocera", everything],
@@ -156,7 +156,8 @@ test("counters that wrap go on, one that goes down is an alarm, and another mach
   assert.equal(pagesMadeBetween({ copy: 500 }, { copy: 400 }), "backwards");
   assert.equal(pagesMadeBetween({ copy: 500 }, { copy: 900_000 }), "other");
   assert.equal(pagesMadeBetween({ copy: 500 }, { copy: 501, scan: 3 }), "other");
-  // A machine may count a side first and its colour later, so the black count can go down.
+  // A copier may count a side at once and mark it as colour only later, so the number of black copies can go
+  // down.
   assert.deepEqual(pagesMadeBetween({ copy: 10, "copy-color": 5 }, { copy: 9, "copy-color": 7 }), [
     { service: "copy", mono: 0, color: 1 },
   ]);

@@ -54,7 +54,10 @@ test("a Sharp that is counted by the life counter is a finding; a brand names it
   assert.deepEqual([json.profile, json.betterProfile, json.control], ["kyocera", undefined, "none"]);
 });
 
-/** Returns the pages and the alarm of the first reading that follows one stored by the second release. */
+/**
+ * Simulates an upgrade from Quoin's second release, which left the counters `stored`. Returns the pages
+ * counted and the alarm raised by the next reading, `counts`.
+ */
 function afterUpgrade(stored: Counts, counts: Counts): readonly unknown[] {
   const record = { visits: [], unbooked: [], look: { at: 0, counts: stored } };
   const { alarm, unbooked } = applyCounterReading(record, {
@@ -84,7 +87,8 @@ test("after an upgrade, counters that are read from the same place go on, and th
     undefined,
     "copy 4+0",
   ]);
-  // The second release did not know this profile, and stored the lifetime counter instead.
+  // Quoin's second release did not know this copier profile, and stored the copier's lifetime page counter
+  // instead.
   assert.deepEqual(afterUpgrade({ copy: 500 }, { layout: "sharp", copy: 900, "copy-color": 40 }), [
     undefined,
   ]);

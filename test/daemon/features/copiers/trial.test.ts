@@ -1,4 +1,5 @@
-// Tests a copier's trial through the API: each step must move only the counter of its own price.
+// Tests a copier's setup test (its "trial") through the API. In each step, only the counter for the kind of
+// page being made may increase.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { controlOf, type TrialPart } from "../../../../daemon/domain/copier.ts";

@@ -1,5 +1,5 @@
-// Tests ledgers with wrong rows: the rows are found and reported, corrected once by new entries, and the
-// archive still verifies.
+// Tests a ledger that contains wrong rows. The rows are found and reported, and are corrected exactly once by
+// appending new rows. The archive must still pass verification.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

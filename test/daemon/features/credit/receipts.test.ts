@@ -1,5 +1,5 @@
 // Tests that each charge and top-up has a receipt that only its payer can see, and that a month's VAT equals
-// their sum.
+// the sum of the VAT on those receipts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {

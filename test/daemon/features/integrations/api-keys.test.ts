@@ -109,7 +109,8 @@ test("what a key does bears its name, and it takes over nobody who has a role", 
     (await requestApi(people, "PATCH", "/api/v1/users/ann", { body: { roles: ["administrator"] } })).status,
     403,
   );
-  // A key must not add a directory, which it could make accept any password for the administrator.
+  // An API key must not be able to add a user directory. Its holder could set up a directory that accepts any
+  // password for the administrator.
   assert.equal(
     (await requestApi(people, "PUT", "/api/v1/sources/school", { body: { list: { path: "people.csv" } } }))
       .status,

@@ -159,7 +159,7 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
     headers: { "content-type": "application/octet-stream" },
   };
   const { execute: propose } = deps.accounting;
-  // Run the upkeep at the moment when the request is saved but not yet in the state.
+  // Run the upkeep task when the approval request has been saved but does not yet appear in the box's state.
   const asking = async (...args: Parameters<typeof propose>) => {
     if (args[0].name === "ask-approval") await carryOutApprovedActs(deps);
     return propose(...args);

@@ -1,4 +1,5 @@
-// Tests that the webhook event of a row names the movement that its command booked.
+// Tests that webhook events report the right kind of money movement (such as a top-up or a refund) for the
+// ledger row that each command writes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isMoneyRow } from "../../../../daemon/domain/ledger.ts";

@@ -66,7 +66,9 @@ test("a deletion is undone in time, and refused to be once the document is destr
   assert.deepEqual([isThere(), await keepJob(deps, job, by)], [false, refuse("job-not-found")]);
 });
 
-/** Simulates another box of the cluster, with the same records but none of this box's in-memory state. */
+/**
+ * Simulates another box of the cluster. It shares this box's stored records, but none of its in-memory state.
+ */
 const asOtherBox = (deps: BoxParts, clock: ManualClock): BoxParts => ({
   ...deps,
   deletions: new PendingJobDeletions(clock),

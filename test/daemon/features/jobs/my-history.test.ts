@@ -1,4 +1,5 @@
-// Tests a user's history: jobs with their price lines, ledger rows, pagination, and usage shares.
+// Tests a user's history: jobs with the breakdown of their price, ledger rows, pagination, and usage
+// percentages.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// Tests verifying the DNS-SD records for other subnets against a real DNS server that has them, lacks some,
-// or is down.
+// Tests the check of the DNS-SD records that advertise the box to other subnets. Uses a real DNS server that
+// has all the records, lacks some, or is down.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkDiscoveryZone, type ExpectedService } from "../../../../daemon/features/network/zone-check.ts";

@@ -1,5 +1,5 @@
-// Tests the operations report on printers and boxes: detecting alerts, their rows in a real ledger, and the
-// totals of a period.
+// Tests the operations report on printers and boxes: how alerts are detected, how they are recorded in a real
+// ledger, and their totals for a period.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { listAlerts, sumDeviceAlerts } from "../../../../daemon/books/alerts.ts";

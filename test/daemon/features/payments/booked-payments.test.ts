@@ -1,5 +1,6 @@
-// Tests payments that were trimmed from the store, with a real store and ledger: they can still be found, are
-// reversed once, and are trimmed only when that is safe.
+// Tests old online payments that have been removed from the store and remain only in the ledger. They can
+// still be found and are reversed at most once. They are removed only when that is safe. Uses a real store
+// and ledger.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,5 +1,6 @@
-// Tests that an acknowledged notification is either booked once or reported as a finding, even if it is late,
-// unknown, follows a restore, or reaches an observer.
+// Tests that every payment notification that the box acknowledges is either booked once or reported to the
+// administrator as a problem. This holds even if it is late, names an unknown payment, arrives after a
+// restore, or reaches an observer.
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -32,7 +33,7 @@ interface Shop extends PaymentFixture {
   event(payment: ProviderPayment, type?: string): SentNotification;
   /** Delivers an event to the first box, and waits until it is processed. */
   notify(payment: ProviderPayment, type?: string): Promise<void>;
-  /** Deletes the records that trimming would delete. */
+  /** Deletes the payment records from the store, as the clean-up of old payments would. */
   forget(): void;
   findings(): readonly (readonly unknown[])[];
 }
@@ -263,7 +264,10 @@ test("after a restore, payments and a refund that the backup lacks are booked ag
   }
 });
 
-/** Starts an observer with a snapshot of the current contract. It is cut off until `link` is called. */
+/**
+ * Starts an observer box that has a snapshot of the current contract with the payment provider. The observer
+ * is cut off from the cluster until `link` is called.
+ */
 function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePayments; link(): Promise<void> } {
   const { accounting } = shop.box.deps;
   const answers: Readonly<Record<string, unknown>> = {

@@ -50,7 +50,10 @@ const accounts: Readonly<Record<string, ProviderCredentials>> = {
   PayFiP: { numcli: payfipClient, saisie: "W", mel: "regie@school.example" },
 };
 
-/** Returns a box's client for one contract. Reported amounts are in whole units of the currency. */
+/**
+ * Returns the client that a box would use for one contract with a payment provider. The amounts that it
+ * reports are in whole units of the currency.
+ */
 function contractWith(provider: PaymentProvider, server: ProviderServer, fields: ProviderCredentials = {}) {
   server.now = now;
   const account = { ...accounts[provider.title], address: server.address, ...fields };
@@ -88,7 +91,7 @@ function contractWith(provider: PaymentProvider, server: ProviderServer, fields:
       return server.payments.at(-1) ?? assert.fail("no payment");
     },
     ask: async (payment: ProviderPayment) => brief(await report(payment)),
-    /** Returns the report that a notification results in. */
+    /** Handles a notification from the provider, and returns the resulting report on the payment. */
     follow: async (sent: SentNotification) => {
       const result = hear(sent);
       assert.ok(

@@ -87,8 +87,8 @@ test("an observer has no secrets: a voter begins the payment and credits what th
     secrets,
     books: fakePaymentBooks(voter.world),
   });
-  // Stop the timer, because the test processes notifications itself and both would write the same file at
-  // once.
+  // Stop the box's timer for processing notifications. The test processes them itself, and would otherwise
+  // write the same file at the same time as the timer.
   await observer
     .start(
       forwardPaymentsToVoters({ peers: { call } as unknown as Voters["peers"], voters: () => ["voter"] }),

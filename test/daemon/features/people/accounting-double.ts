@@ -14,7 +14,10 @@ export class AccountingDouble {
   /** Number of users that the box reports. */
   userCount = 1;
   away = false;
-  /** Logins that a directory has also given to another user. Such a login alone identifies nobody. */
+  /**
+   * Logins that two users share, because a directory has given the same login to a second user. Such a login
+   * is not enough to identify a user.
+   */
   readonly namesakes = new Set<string>();
 
   constructor(clock: Clock) {

@@ -1,5 +1,5 @@
-// Tests users who were removed after leaving: their rows can still be found in the ledger, and erased from
-// it.
+// Tests users who were removed after leaving: their ledger rows can still be found, and their personal data
+// can still be erased from the ledger.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// Tests groups, departments, activities and sites over HTTP: a unit exists as soon as a user names it, and
-// members can be added and removed in bulk.
+// Tests organisational units (groups, departments, activities and sites) over HTTP. A unit exists as soon as
+// a user's record names it, and members can be added and removed in bulk.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { requestApi, type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";

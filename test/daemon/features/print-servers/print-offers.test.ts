@@ -1,5 +1,5 @@
-// Tests cheaper-printer offers that a computer requests with its own key: the job's options are preserved,
-// and no other job is accessible.
+// Tests offers to move a job to a cheaper printer, which a user's computer requests with its own access key.
+// The job's options are preserved, and the key gives access to no other job.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, UserId } from "../../../../daemon/domain/ids.ts";

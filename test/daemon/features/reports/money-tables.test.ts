@@ -1,4 +1,5 @@
-// Tests that reports name each movement by the source of the credit, never by the ledger's internal account.
+// Tests that reports label each money movement by where the credit came from, never by the name of an
+// internal ledger account.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { movements } from "../../../../daemon/domain/movement.ts";

@@ -1,5 +1,5 @@
-// Tests the action that a timeline suggests for a refusal: changing the blocking setting or adding credit,
-// and none once the job has ended.
+// Tests the remedy that a user's timeline suggests for a refused job: change the setting that blocked it, or
+// add credit. Nothing is suggested once the job has ended.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";

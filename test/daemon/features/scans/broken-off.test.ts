@@ -91,7 +91,8 @@ test("a scan that the state cannot book now is booked later, also when its owner
   const kept = await take("kept.pdf");
   const deleted = await take("deleted.pdf");
   await store.remove(deleted.id);
-  // Simulate a shutdown before the document was deleted, and a restart before the box reaches the others.
+  // Simulate a box that shut down before it deleted the scanned document, and that restarts while it cannot
+  // yet reach the other boxes.
   await writeFile(join(directory, `${deleted.id}.scan`), "sealed");
   store = await opened();
   assert.ok(!(await readdir(directory)).includes(`${deleted.id}.scan`));

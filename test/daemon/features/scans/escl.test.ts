@@ -1,4 +1,5 @@
-// Tests the eSCL client against a simulated scanner, and that scanner against Debian's sane-airscan.
+// Tests our eSCL client against a simulated scanner. Also checks the simulated scanner itself, using Debian's
+// sane-airscan as the client.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";

@@ -1,4 +1,5 @@
-// Tests that a scan is charged once: through the copier's counters if they count scans, otherwise on arrival.
+// Tests that a scan is charged once: through the copier's counters if those count scans, and otherwise when
+// the scan arrives at the box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Copier } from "../../../../daemon/domain/copier.ts";

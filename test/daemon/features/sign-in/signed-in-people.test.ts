@@ -1,4 +1,5 @@
-// Tests identifying a user by IP address: the one who has a page open there, or none if that is ambiguous.
+// Tests identifying a user by IP address. The user is whoever has the portal open at that address; if several
+// users do, nobody is identified.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";

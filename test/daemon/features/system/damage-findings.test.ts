@@ -1,5 +1,5 @@
-// Tests findings about damage that would otherwise show only when users are refused: keys, documents, and
-// boxes with an outdated replica.
+// Tests that the box reports damage that would otherwise be noticed only when users are refused: damaged
+// keys, damaged documents, and boxes whose replica of the store is outdated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Halt } from "../../../../daemon/domain/cut-off.ts";

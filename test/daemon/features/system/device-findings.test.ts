@@ -1,4 +1,5 @@
-// Tests findings about devices: each fault in both languages, with its remedy.
+// Tests the problem reports ("findings") about devices: each fault is described in both languages, with its
+// remedy.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DeviceCondition } from "../../../../daemon/features/terminals/terminal-access.ts";

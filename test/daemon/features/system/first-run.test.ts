@@ -1,5 +1,5 @@
-// Tests the setup assistant's progress: it survives restarts, never goes backwards, and does not exist on a
-// box that was not claimed locally.
+// Tests the setup assistant's progress. It survives restarts and never goes backwards. There is no assistant
+// on a box unless the first administrator was set up on that box.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
-// Tests the cash desk over the API and the command line: serving customers, receipts, a count, vouchers, and
-// verifying the archive.
+// Tests the cash desk over the API and the command line: serving customers, receipts, counting the cash
+// drawer, vouchers, and verifying the archive.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

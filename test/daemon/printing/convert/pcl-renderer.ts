@@ -1,5 +1,6 @@
-// Renders the first page of the box's PCL output, because no Debian program does: raster rows in PCL 5 and
-// filled shapes in PCL XL, following HP's references. Commands that the box does not use are skipped.
+// Renders the first page of the box's PCL output, because no Debian program can. Follows HP's references, and
+// draws raster rows for PCL 5 and filled shapes for PCL XL. Commands that the box never generates are
+// skipped.
 import type { Pixels } from "../../../fixtures/blocks.ts";
 
 type Dots = readonly Uint8Array[];

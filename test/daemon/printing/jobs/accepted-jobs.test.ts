@@ -1,5 +1,5 @@
-// Tests retries of jobs that print without a card: they resume as soon as possible, but never after a byte
-// may have reached the printer.
+// Tests retrying jobs that print without a card. A job is retried as soon as possible, but never once any of
+// its data may have reached the printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { packFacts, plainTicket } from "../../../../daemon/domain/document.ts";
@@ -206,7 +206,7 @@ for (const [mode, prints] of [
   });
 
   test(`${mode}: a job whose document the disk gives out only a quarter of an hour later ${goesOn}`, async () => {
-    // Fail the first 180 inspections. Each retry takes one round of five seconds.
+    // Fail the first 180 inspections. Retries are five seconds apart.
     const busy = Array.from({ length: 180 }, () => printerOffFault);
     const { begin, job, live, still, tried } = createArrivalsFixture(
       mode,

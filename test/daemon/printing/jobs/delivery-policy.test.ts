@@ -1,4 +1,4 @@
-// Tests when stopping a print is offered and when its job is canceled.
+// Tests when a user is offered to stop a print that is in progress, and when the job is canceled.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

@@ -1,4 +1,4 @@
-// Tests deliveries with a manual clock and a simulated driver.
+// Tests sending jobs to a printer, with a manual clock and a simulated printer driver.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Evidence } from "../../../../daemon/domain/evidence.ts";
@@ -207,7 +207,7 @@ test("a fault before the first byte goes up; after it, the job's end is unknown,
   assert.match(logged.join(), /after bytes were sent/);
 });
 
-/** Starts a delivery to a printer that has then been stopped for `ms`. */
+/** Starts sending a job to a printer, and then lets the printer stay stopped for `ms`. */
 async function startStalledDelivery(
   ms: number,
   more: { left?: AbortSignal } = {},

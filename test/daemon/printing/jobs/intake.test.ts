@@ -1,4 +1,5 @@
-// Tests intake over a real spool: responses to the client, held jobs, and abandoned ones.
+// Tests receiving jobs into a real spool: the responses to the client, held jobs, and jobs that the client
+// abandons.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";

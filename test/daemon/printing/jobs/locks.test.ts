@@ -69,7 +69,9 @@ async function lockedJob(t: TestContext) {
     clock,
     box,
   };
-  /** Awaits `under`, accepting the unlocked copy when it arrives. */
+  /**
+   * Awaits the promise `under`. Meanwhile, accepts the unlocked copy of the document when that copy arrives.
+   */
   const settled = async <T>(under: Promise<T>): Promise<T> => {
     const over = under.then(() => true);
     while (accepted.length < 2)

@@ -1,4 +1,5 @@
-// Tests that no reservation stays open forever, whatever happened to its delivery record.
+// Tests that credit reserved for a print is always charged or freed in the end, whatever happened to the
+// record of the job's delivery to the printer.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

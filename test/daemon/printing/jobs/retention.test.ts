@@ -1,5 +1,5 @@
-// Tests retention: old held jobs are canceled, documents of ended jobs are destroyed within a minute, and
-// needed ones never are.
+// Tests how long jobs are kept. Old held jobs are canceled. The documents of ended jobs are destroyed within
+// a minute, and documents that are still needed are never destroyed.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -29,7 +29,10 @@ import {
 const hour = 3_600_000;
 const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Opens the hold times on a manual clock; `wall` can supply a different wall clock. */
+/**
+ * Opens the record of how long each job has been held, on a manual clock. `wall` can supply a different wall
+ * clock.
+ */
 async function holdTimes(
   t: TestContext,
   clock: Clock,

@@ -20,8 +20,8 @@ const hall = "hall" as PrinterName;
 const main = "main" as QueueName;
 
 /**
- * Starts a job of two sides at 0.05 that is stuck at the printer. `out` sides have printed when it is
- * stopped.
+ * Starts a job that is stuck at the printer. It has two sides, priced at 0.05 each. `out` is the number of
+ * sides printed by the time the job is stopped.
  */
 async function startStuckJob({ out = 0 } = {}) {
   const clock = new ManualClock();

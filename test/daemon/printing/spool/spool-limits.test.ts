@@ -51,14 +51,14 @@ test("a forged name fills its forger's quota, never its victim's", async (t) => 
   const full = { refused: "spool-quota-reached", with: { limit: 100 * kib } };
   const more = assertAccepted(await spool.create(buildSpoolJob({ sender: forged })));
   assert.deepEqual(await more.write(randomDocument(20 * kib)), full);
-  // Another unproven name from the same address counts as the same sender.
+  // A second unauthenticated user name from the same IP address counts as the same sender.
   assert.deepEqual(
     await spool.create(buildSpoolJob({ sender: { ...forged, user: "u-bob" as UserId } }), 20 * kib),
     full,
   );
   const own = buildSpoolJob({ sender: sender({}) });
   await putDocument(spool, own, randomDocument(60 * kib));
-  // A proven user's jobs count together, whatever address they come from.
+  // An authenticated user's jobs count towards one limit, whatever IP address they come from.
   assert.deepEqual(
     await spool.create(buildSpoolJob({ sender: sender({ address: "10.0.0.2" }) }), 60 * kib),
     full,

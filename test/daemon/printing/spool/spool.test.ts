@@ -225,7 +225,8 @@ test("job numbers are never given twice, across restarts and a spoiled mark", as
     await spool.close();
     const path = join(directory, "numbers");
     const marks = await readFile(path);
-    // Corrupt one slot before each start, alternating between the newer and the older.
+    // The spool's file of job numbers has two slots. Corrupt one before each start, alternating between the
+    // newer slot and the older.
     marks.write("?", (start % 2) * 4096 + 6);
     await writeFile(path, marks);
   }

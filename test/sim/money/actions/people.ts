@@ -40,7 +40,7 @@ function changePlace({ site, person }: Scene): Promise<unknown> {
   return site.execute({ name: "change-user", by: admin, user: person.id, change: changes[what] });
 }
 
-/** Closes a user. Some leave during a payment and ask to be erased at once. */
+/** Closes a user's account. Some users leave during a payment and ask to be erased at once. */
 async function leave(scene: Scene): Promise<void> {
   const { site, person } = scene;
   if (site.chance.is(0.3)) await beginWebPayment(scene);

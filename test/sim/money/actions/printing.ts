@@ -27,7 +27,7 @@ const paperOf = ({ person }: Scene, { job, isColor, isTwoSided }: Document, side
   sheets: isTwoSided ? Math.ceil(sides / 2) : sides,
 });
 
-/** Picks the activity that the client claims, which need not be one of the person's. */
+/** Picks the activity that the print client names for a job. The person may not belong to that activity. */
 function nameActivity({ site, person }: Scene): string | undefined {
   const activity = site.chance.is(0.5) ? site.chance.pick(activities) : undefined;
   const own = site.office.query({ name: "user", id: person.id })?.activities ?? [];

@@ -17,8 +17,8 @@ interface TillScene extends Scene {
 const viewAt = (box: SiteBox, till: TillName) => box.run?.accounting.query({ name: "till", till });
 
 /**
- * Opens a till at a box that believes it has the till, and runs a cashier's action there. After a move, two
- * boxes may believe so.
+ * Opens a till at a box that believes it hosts the till, and runs a cashier's action there. After the till
+ * has moved to another box, both boxes may believe so.
  */
 export const atTill =
   (act: (scene: TillScene) => Promise<unknown>) =>

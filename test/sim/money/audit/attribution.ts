@@ -1,5 +1,5 @@
-// Checks that a row's department and activity are the ones that were checked and charged, never just a
-// client's claim.
+// Checks that a ledger row names the department and activity that were really checked and charged, and never
+// ones that a client merely claimed.
 import type { JobRow, MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import type { Check, Observation, Report } from "./observations.ts";
 import type { Records } from "./records.ts";

@@ -1,5 +1,5 @@
-// Checks that a person with a debt or an open payment is not erased silently, and that a transfer first
-// recalls the allowances of linked boxes and never gives away a cut-off box's allowance.
+// Checks two rules. A person with a debt or an open payment is not erased silently. A transfer first takes
+// back the credit set aside for connected boxes, and never gives away credit set aside for a cut-off box.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {
@@ -23,7 +23,10 @@ export interface Obligations {
 export class ErasureAndTransferCheck implements Check {
   /** Each person's own money, as shown the last time that all boxes were linked and idle. */
   readonly #shownOwn = new Map<UserId, number>();
-  /** Time of each person's last outgoing transfer. The next map holds the last reversal. */
+  /**
+   * Time of each person's last outgoing transfer. The map declared next holds the time of each person's last
+   * payment reversal.
+   */
   readonly #transferredAt = new Map<UserId, number>();
   readonly #reversedAt = new Map<UserId, number>();
   readonly #records: Records;
@@ -74,8 +77,8 @@ export class ErasureAndTransferCheck implements Check {
   }
 
   /**
-   * Checks an uncovered charge. A print paid from a box's allowance must be covered, unless a reversal took
-   * that money.
+   * Checks a charge that the user's credit did not cover. A print paid from the credit set aside for a box
+   * must be covered, unless a payment reversal took that money away.
    */
   #checkUncovered({ id, user, job = "" as never }: MoneyRow): void {
     const lentAt = this.#records.lastRestBefore(this.#records.windows.get(job)?.start ?? 0);

@@ -1,6 +1,6 @@
-// Checks that granted credit never becomes own money. The auditor tracks both balances for each person and
-// resolves every doubt in the person's favour, which gives an upper bound on the own money that a correct
-// product can show or pay out.
+// Checks that granted credit never becomes own money (money that the person paid in). The auditor tracks both
+// balances for each person, and resolves every doubt in the person's favour. This gives an upper bound on the
+// own money that a correct product can show or pay out.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {
@@ -41,7 +41,7 @@ class Pockets {
     return rest;
   }
 
-  /** Refunds to own money first, up to `maxOwn`, and returns that part. */
+  /** Books a refund. Up to `maxOwn` of it goes to the person's own money, and that part is returned. */
   refund(amount: number, maxOwn: number): number {
     const own = Math.min(amount, maxOwn, this.#spent);
     this.#spent -= own;

@@ -1,5 +1,5 @@
-// Lists the quota terms that may apply to an owner at a given time. There can be several, because a change
-// without `now` may wait for the next period.
+// Lists the quota terms that may apply to a quota's owner at a given time. There can be several, because a
+// change made without the `now` flag may take effect only in the next period.
 import type { Quota } from "../../../../daemon/domain/quota.ts";
 import { periodAt } from "./calendar.ts";
 import type { Records } from "./records.ts";

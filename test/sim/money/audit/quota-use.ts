@@ -13,7 +13,7 @@ export interface Range {
 }
 
 export interface QuotaUse extends Range {
-  /** The owner's terms have changed since the first of the counted jobs. */
+  /** The quota's terms have changed since the first job that counts towards this usage. */
   readonly hasChanged: boolean;
   readonly hasRefundOrOrder: boolean;
 }
@@ -32,8 +32,8 @@ export const measureOf = (unit: QuotaUnit, { sheets }: Pick<Quota, "sheets">): M
   unit === "pages" && sheets ? "sheets" : unit;
 
 /**
- * Returns a job's size in a unit. Copies beyond a person's credit may count at the amount charged or at their
- * full price.
+ * Returns a job's size in the given unit. Photocopies that cost more than the person's credit may count
+ * either at the amount charged or at their full price.
  */
 function sizeOf({ paper, row }: PrintedJob, measure: Measure): Range {
   if (measure === "amount")
@@ -79,7 +79,7 @@ function* jobsOf(records: Records, owner: string): Generator<PrintedJob> {
   }
 }
 
-/** Returns the usage of one unit in the current period of `quota`. */
+/** Returns how much of `quota` is used in its current period, in one unit: pages, colour pages or money. */
 export function quotaUseOf(records: Records, owner: string, quota: Quota, unit: QuotaUnit): QuotaUse {
   const now = records.now();
   const { start } = periodAt(quota.span, now);

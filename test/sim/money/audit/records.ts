@@ -27,7 +27,10 @@ export interface Profile {
 export interface CheckWindow {
   readonly start: number;
   readonly end: number;
-  /** The box was cut off, so the job may have used pages lent to it in an earlier period. */
+  /**
+   * The box was cut off from the cluster, so the job may have used quota pages that were lent to the box in
+   * an earlier period.
+   */
   readonly isCutOff: boolean;
 }
 
@@ -61,7 +64,10 @@ export class Records implements Check {
   readonly owners = new Map<string, UserId>();
   readonly endings = new Map<string, JobRow>();
   readonly refunds = new Map<string, Refund>();
-  /** Jobs ordered from the print room, each with the time up to which its box had received every change. */
+  /**
+   * Jobs ordered from the print room. Each maps to the time up to which the ordering box had received all of
+   * the cluster's changes.
+   */
   readonly orders = new Map<string, number>();
   /** Time at which the latest job row was booked. */
   lastEndingAt = 0;
@@ -97,8 +103,8 @@ export class Records implements Check {
   }
 
   /**
-   * Returns the last time before `at` when all boxes were linked and idle. Any credit and pages that they
-   * hold were lent after it.
+   * Returns the last time before `at` when all boxes were connected and idle. Any credit or quota pages that
+   * a box holds were lent to it after that time.
    */
   lastRestBefore(at: number): number {
     return this.#restTimes.findLast((rest) => rest <= at) ?? 0;
@@ -114,8 +120,9 @@ export class Records implements Check {
   }
 
   /**
-   * Opens a job's check window. An order is checked between its placing and its print, and a copy between its
-   * first report and its row.
+   * Starts the time range in which a job may be checked against its owner's profile and quotas. A print room
+   * order is checked between being placed and being printed. A photocopy job is checked between its first
+   * report and its ledger row.
    */
   #openWindow(command: Command, knownAt: number): void {
     if (command.name === "place-order") this.orders.set(command.job, knownAt);

@@ -70,7 +70,8 @@ export class RefundCheck implements Check {
   }
 
   /**
-   * Tells whether a refund must succeed: it is the job's first, goes to its payer, and does not exceed it.
+   * Tells whether a refund must succeed: it is the job's first refund, goes to the job's payer, and does not
+   * exceed the job's amount or pages.
    */
   #isDue({ reservation, user, amount, pages }: Command<"refund">): boolean {
     const { paper, refunds, erased } = this.#records;
@@ -97,8 +98,8 @@ export class RefundCheck implements Check {
   }
 
   /**
-   * Tells whether the job may have no pages to refund. The pages of an order that no box printed are recorded
-   * only in the quotas that counted them.
+   * Tells whether the job may have no pages to refund. That can happen with a print room order that no box
+   * printed, whose pages are recorded only in the quotas that counted them.
    */
   #hasNoPages({ job, user }: Paper): boolean {
     const records = this.#records;

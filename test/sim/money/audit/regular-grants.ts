@@ -1,5 +1,5 @@
-// Checks recurring grants: a new group's plan applies at once, counting what was already granted, and no day
-// is granted twice.
+// Checks recurring grants. When a person changes group, the new group's grant plan applies at once, taking
+// into account what was already granted. No day gets a grant twice.
 import type { GrantPlan } from "../../../../daemon/domain/grant-plan.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
@@ -33,9 +33,9 @@ interface Instalment {
 }
 
 /**
- * Returns the minimum part of an instalment that belongs to a period. An instalment for a longer time is
- * spread evenly over its days, in whole cents. With `mayBeCut` that minimum is 0, because the part that the
- * person kept may be for any of the days.
+ * Returns the smallest part of a grant instalment that must belong to a period. An instalment that covers a
+ * longer time is spread evenly over its days, in whole cents. With `mayBeCut`, the instalment may have been
+ * cut short. The result is then 0, because the part that the person kept may be for any of the days.
  */
 function shareIn(
   { start, end }: Period,
@@ -119,10 +119,12 @@ export class RegularGrantCheck implements Check {
         instalments,
         sum((row.grants ?? []).filter(({ next }) => next > dateOf(at)).map(({ amount }) => amount)),
       );
-    // A row from a journal carries the time at which its box acted, so consider all plans since then.
+    // A ledger row from a box's journal carries the time at which the box acted, not the time of booking. So
+    // consider every grant plan since that time.
     const plans = this.#plansOf(row.user, at, this.#records.now()).filter((plan) => plan !== undefined);
     instalments.push({ at, periods: periodsOf(plans, at), amount: creditIn(row), returned: 0 });
-    // A cumulative plan ends its grants with the year, and can replace a yearly grant without writing a row.
+    // The grants of a cumulative plan end with the year. Such a plan can replace a yearly grant without
+    // writing a ledger row.
     const mayBeCut = ({ at: since }: Instalment): boolean =>
       instalments.some((each) => each.at >= since && each.returned > 0) ||
       this.#plansOf(row.user, since, at).some((plan) => plan?.adds);

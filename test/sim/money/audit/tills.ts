@@ -1,5 +1,6 @@
-// Checks tills: each receipt number is used once, no float or count is lost, a float that differs from the
-// remaining cash is booked as a difference, and the till's lines verify.
+// Checks the tills. Each receipt number is used once. No float (the cash at opening) and no cash count is
+// lost. If a float differs from the cash left in the drawer, the difference is booked. The till's record of
+// transactions passes verification.
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import type { Till, TillLine } from "../../../../daemon/domain/till.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
@@ -24,11 +25,11 @@ interface Content {
 
 interface Drawer {
   readonly lines: TillLine[];
-  /** The drawer's content according to the sum of all lines. */
+  /** The drawer's content, as the sum of all transactions recorded for the till. */
   content: Content;
   /**
-   * Other contents that each box may assume. After a till has moved, a cut-off box may continue from the
-   * content that it knew.
+   * What else each box may believe that the drawer contains. After a till has moved, a cut-off box may
+   * continue from the content that it last knew.
    */
   readonly byBox: Map<string, readonly Content[]>;
   wasCounted: boolean;
@@ -46,12 +47,15 @@ const contentAfter = ({ cash, total }: Content, rows: readonly LineRow[]): Conte
 export class TillCheck implements Check {
   readonly #drawers = new Map<string, Drawer>();
   readonly #commands = new Map<string, Command>();
-  /** Command id by receipt number, for printed receipts. The next map holds the same for the ledger. */
+  /**
+   * Maps the number of each printed receipt to its command id. The map declared next does the same for
+   * receipt numbers in the ledger.
+   */
   readonly #onPaper = new Map<string, string>();
   readonly #inLedger = new Map<string, string>();
   /**
-   * Openings, deposits and counts that were confirmed to a cashier. The next set holds the ones that have a
-   * row.
+   * Till openings, deposits and cash counts that were confirmed to a cashier. The set declared next holds
+   * those that have a ledger row.
    */
   readonly #confirmed = new Set<string>();
   readonly #booked = new Set<string>();
@@ -68,8 +72,8 @@ export class TillCheck implements Check {
     if (observation.kind !== "booking") return;
     if (observation.command.name === "set-till") this.#move(observation.command.till);
     const lines = observation.rows.filter((row): row is LineRow => "till" in row && row.till !== undefined);
-    // Add the lines first, then post them by command, because a closing can fall between one command's rows
-    // and moves no money.
+    // Add all till lines first, and only then post them, grouped by command. A till's closing, which moves no
+    // money, can fall between the ledger rows of one command.
     for (const row of lines) this.#addLine(row);
     for (const [act, rows] of Map.groupBy(lines, commandIdOf)) this.#post(act, rows);
   }
@@ -134,8 +138,8 @@ export class TillCheck implements Check {
     const { till, box } = rows[0] as LineRow;
     const drawer = this.#drawer(till.name);
     const command = this.#commands.get(act);
-    // A former box may report money that this box's count did not find. A difference line before the opening
-    // books it as missing.
+    // A box that had the till earlier may report money that the cash count at the current box did not find.
+    // That money is booked as missing, in a difference line before the till's opening.
     const [first, ...rest] = rows;
     if (command?.name === "open-till" && first?.till.act === "difference" && drawer.wasCounted) {
       const after = contentAfter(drawer.content, [first]);
@@ -144,7 +148,8 @@ export class TillCheck implements Check {
         return this.#post(act, rest);
       }
     }
-    // After a count at a former box, a further line aligns the current box's drawer with that count.
+    // After a cash count at a box that had the till earlier, an extra till line adjusts the drawer at the
+    // current box to that count.
     const counted = rows.findIndex((row) => row.till.act === "counted");
     const own = counted < 0 ? rows : rows.slice(0, counted + 1);
     const add = (before: Content): Content => contentAfter(before, own);
@@ -155,7 +160,8 @@ export class TillCheck implements Check {
           surplus === sum(Object.values(command.counted)) - before.total && add(before).total === command.left
         );
       if (command?.name !== "open-till") return true;
-      // The first float, and the float of an empty drawer, come from the accountant and are not differences.
+      // The opening cash (float) of a new till or an empty drawer comes from the accountant, so it is not
+      // booked as a cash difference.
       const isDifference = drawer.wasCounted && before.cash > 0;
       return add(before).cash === command.float && (!isDifference || surplus === command.float - before.cash);
     };

@@ -1,5 +1,5 @@
-// Checks that every incoming payment carries the VAT rate of its day, and that a reversal has the rate of the
-// row that it reverses.
+// Checks that every incoming payment carries the VAT rate in force on the day of payment, and that a reversal
+// carries the same rate as the ledger row being reversed.
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {
   type Check,

@@ -1,5 +1,5 @@
-// Checks that every notification acknowledged with 200 is either booked or reported as a finding, however
-// late it came, and that nothing is credited twice.
+// Checks that every payment notification that a box acknowledged with HTTP 200 is either booked or reported
+// as a discrepancy, however late it came. Also checks that nothing is credited twice.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import {
   type Check,

@@ -22,8 +22,8 @@ const samples: Readonly<Record<string, unknown>> = {
 };
 
 /**
- * Builds the curl command for a call. `origin` is the origin of the web pages; the cookie's name depends on
- * whether it is https.
+ * Builds the curl command for an API call. `origin` is the origin of the web pages; the name of the session
+ * cookie depends on whether that origin uses https.
  */
 export function buildCurlExample(document: ApiDocument, call: Call, origin: string): string {
   const isSocketOnly = call.servers !== undefined;

@@ -11,7 +11,10 @@ interface Props {
   readonly schema: Schema;
   /** Names of the enclosing schemas, so that a recursive schema is not expanded inside itself. */
   readonly within?: readonly string[];
-  /** The schema describes a response, so optional fields get a badge instead of required ones. */
+  /**
+   * The schema describes a response. The badge then marks the optional fields, whereas in a request it marks
+   * the required ones.
+   */
   readonly isAnswer?: boolean;
 }
 

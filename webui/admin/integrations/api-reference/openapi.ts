@@ -30,8 +30,8 @@ const listCalls = ({ paths }: ApiDocument): Call[] =>
   );
 
 /**
- * Finds the calls that match a search, grouped by subject. `text` is what a reader sees of a call besides its
- * method and path; every word of the search has to be in one of these.
+ * Finds the API calls that match a search, grouped by subject. Every search word must occur in the call's
+ * method, its path or its `text`, which is everything else that the page shows about the call.
  */
 export function findCallsBySubject(
   document: ApiDocument,

@@ -79,7 +79,7 @@ export function ApiPage() {
   );
 }
 
-/** Explains the token, and the two variables of every example. */
+/** Explains the API token, and the two shell variables that every curl example uses. */
 function TokenHelp() {
   const { say } = useWords();
   const { data: about } = useQuery(aboutQuery);

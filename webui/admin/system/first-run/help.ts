@@ -1,4 +1,4 @@
-// Places in the manual for the first run.
+// Manual sections for the steps of the setup wizard.
 import type { HelpAddress } from "../../../help/chapters.ts";
 
 /** Help sections for the steps of the setup wizard, in order. */

@@ -65,7 +65,8 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
     onSuccess: async (session) => {
       setCsrfToken(session.csrf);
       client.setQueryData(["session"], session);
-      // Ignore a failure here: the box's status page also shows the key until it is confirmed.
+      // Ignore a failure to fetch the recovery key: the box's status page also shows the key until an
+      // administrator confirms it.
       done(
         await callApi("GET /api/v1/box/disk").then(
           ({ recoveryKey }) => recoveryKey,

@@ -1,5 +1,5 @@
-// Waits for the box to restart: until it responds again after it stopped responding, or after it has had time
-// to stop.
+// Waits for the box to restart. The box counts as restarted when it responds again, either after it was seen
+// not to respond or after enough time has passed for it to stop.
 import { callApi, UnreachableError } from "../../../shared/api.ts";
 
 const pollMs = 300;

@@ -1,4 +1,5 @@
-// Tests that balances, budgets and prices in a list are either read exactly or refused with their row.
+// Tests that balances, budgets and prices in an imported spreadsheet are either read exactly or refused with
+// a message that names the spreadsheet row.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import writeXlsxFile from "write-excel-file/node";

@@ -1,5 +1,5 @@
-// Tests syncing a source's list to the users: who is added, who leaves, and the safeguard that keeps a broken
-// list from closing everyone.
+// Tests syncing the box's users with an external source of users: who is added and who leaves. Also tests the
+// safeguard that stops a broken user list from closing every account.
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,6 +1,6 @@
-// Tests a university with twelve directories and 20 000 users, a login that exists in two of them, and a
-// directory that returns nothing one night. Outside `npm run sweeps`, each directory has just enough users
-// that losing all of them needs confirmation.
+// Tests a university with twelve user directories and 20 000 users. One login exists in two directories, and
+// one directory returns no users one night. Outside `npm run sweeps` the directories are smaller: each has
+// just enough users that removing them all needs confirmation.
 import assert from "node:assert/strict";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

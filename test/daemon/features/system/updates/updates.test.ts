@@ -1,4 +1,5 @@
-// Tests the update rules: signatures, releases, slots, and the checks that a new system must pass.
+// Tests the rules for system updates: signatures, release versions, the two system partitions ("slots"), and
+// the checks that a new system must pass.
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import { test } from "node:test";

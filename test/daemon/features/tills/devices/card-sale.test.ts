@@ -21,7 +21,10 @@ const flushPromises = async (): Promise<void> => {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-/** A terminal whose disk, state and dispenser survive simulated restarts. */
+/**
+ * A terminal with a card dispenser. Its disk, the box's stored state and the dispenser survive simulated
+ * restarts.
+ */
 class DispenserTerminal {
   readonly clock = new ManualClock();
   readonly box = fakeBox(this.clock);

@@ -1,6 +1,6 @@
-// Tests paying for a print by bank card, with the real driver and each simulated reader: denials, abandoned
-// requests, adapter errors, and a kill at each step. The card must end up debited exactly what was credited
-// or printed.
+// Tests paying for a print by bank card, with the real driver and each simulated card reader. Covers denials,
+// abandoned requests, adapter errors, and killing the box at each step. In the end, the amount debited from
+// the bank card must equal the amount credited to the user or spent on printing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../../../daemon/domain/money.ts";
@@ -54,7 +54,8 @@ class CardTerminalFixture extends PaymentTerminal {
   }
 
   /**
-   * The card's balance, the user's credit, and the payments listed for comparison with the device's report.
+   * Returns the bank card's balance, the user's credit, and the payments that the box lists for reconciling
+   * with the card reader's own report.
    */
   get money(): readonly unknown[] {
     return [this.reader.balance, this.credit, this.listed];

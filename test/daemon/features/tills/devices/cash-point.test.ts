@@ -1,5 +1,5 @@
-// Tests paying change from a failing hopper: the credit reflects the coins that really came out, and later
-// coins are still accepted.
+// Tests paying out change from a failing coin hopper. The user's credit must reflect the coins that really
+// came out, and coins inserted later must still be accepted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../../../daemon/domain/money.ts";

@@ -1,5 +1,5 @@
-// Fixture: a terminal with a payment device, on a manual clock. Its disk, the state and the adapter survive
-// simulated restarts of the box.
+// Fixture: a terminal with a payment device, on a manual clock. The box's disk, its stored state and the
+// payment adapter survive simulated restarts of the box.
 
 import type { CommandId, TillName, UserId } from "../../../../../daemon/domain/ids.ts";
 import { money } from "../../../../../daemon/domain/money.ts";
@@ -124,7 +124,10 @@ export class PaymentTerminal {
     return (this.box.deps.accounting.query({ name: "user-credit", user })?.spendable ?? 0) / 100;
   }
 
-  /** Amounts in cents of the payments that are listed for comparison with the device's own report. */
+  /**
+   * Amounts, in cents, of the payments that the box lists for reconciling with the payment device's own
+   * report.
+   */
   get listed(): readonly number[] {
     return (this.box.deps.accounting.query({ name: "till", till })?.state?.unclaimed ?? []).map(
       ({ amount = 0 }) => amount / 100,
@@ -145,8 +148,8 @@ export class PaymentTerminal {
   }
 
   /**
-   * Returns a wrapper for each write; once the program is killed, the wrapper never runs the write and never
-   * resolves.
+   * Returns a function through which every write is run. After the simulated kill, that function no longer
+   * runs the write, and never resolves.
    */
   #createWriteGuard(): <T>(act: () => T | Promise<T>) => Promise<T> {
     const life = this.#generation;

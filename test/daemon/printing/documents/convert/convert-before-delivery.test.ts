@@ -1,5 +1,5 @@
-// Tests the conversion step between release and delivery: the document that the printer gets, and the charge
-// if it fails.
+// Tests the conversion of a document after its release and before it is sent to the printer: what the printer
+// gets, and what the user is charged if the conversion fails.
 import assert from "node:assert/strict";
 import { createReadStream, statSync } from "node:fs";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
-// Tests copies and sides that a document requests itself, in PJL, PostScript or PCL. They are merged with the
-// client's request and applied once, never twice.
+// Tests documents that themselves ask for copies or two-sided printing, in PJL, PostScript or PCL. These
+// options are merged with the client's and applied once, never twice.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";

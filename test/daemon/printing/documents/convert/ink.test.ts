@@ -1,5 +1,5 @@
-// Tests that what is charged really reaches the paper: the same picture is put into every document format and
-// read back from the printer's format.
+// Tests that the content a user is charged for really reaches the paper. The same picture is written in every
+// document format, converted to the printer's format, and read back.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import type { TargetFormat } from "../../../../../daemon/domain/conversion.ts";
@@ -64,7 +64,10 @@ const drawBlocks = (line: (colour: string, place: string) => string): string =>
     )
     .join("\n");
 
-/** Draws the picture as text, six characters wide and three lines high per block. */
+/**
+ * Draws the test picture of coloured blocks as plain text. Each block is six characters wide and three lines
+ * high.
+ */
 const text = (): Buffer =>
   Buffer.from(
     grayBlocks
@@ -89,8 +92,8 @@ function turnedJpeg(orientation: number): Buffer {
 const orientations = Object.keys(uprightPlace).map(Number);
 
 /**
- * Samples by format and name. A format without samples reaches printers unconverted; office formats are in
- * office-ink.test.ts.
+ * Sample documents by format and name. A format has no samples if it is sent to printers unconverted. Office
+ * formats are tested in office-ink.test.ts.
  */
 const documents: Readonly<Record<Exclude<DocumentFormat, OfficeFormat>, Readonly<Record<string, Sample>>>> = {
   "application/pdf": {},

@@ -31,7 +31,10 @@ const sources = {
   fodp: { of: () => flatSlide(blocks, colourOf), part: "loimpress" },
 } as const;
 
-/** The source of each format's samples, by file extension. */
+/**
+ * For each office format, its sample files by extension, each with the source file from which it is
+ * generated.
+ */
 const kinds: Readonly<Record<OfficeFormat, Readonly<Record<string, Source>>>> = {
   "application/msword": { doc: "fodt", xls: "fods", ppt: "fodp" },
   "application/rtf": { rtf: "fodt" },
@@ -51,7 +54,10 @@ const skip =
 const folder = await mkdtemp(join(tmpdir(), "quoin-office-"));
 after(() => rm(folder, { recursive: true }));
 
-/** Each format starts LibreOffice twice, so only one per source runs outside the sweeps. */
+/**
+ * Testing a format starts LibreOffice twice. So, outside the sweeps, only one format is tested for each kind
+ * of document (text, spreadsheet, slides).
+ */
 const fewKinds: ReadonlySet<string> = new Set(["docx", "xls", "odp"]);
 
 for (const [format, endings] of Object.entries(kinds) as [OfficeFormat, Readonly<Record<string, Source>>][]) {

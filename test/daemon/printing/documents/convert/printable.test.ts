@@ -1,4 +1,5 @@
-// Tests that a format the printer cannot read is sent as a PDF, and only if that PDF matches what was priced.
+// Tests that a document in a format that the printer cannot read is sent as a PDF, and only if that PDF has
+// the pages that were priced.
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import { after, test } from "node:test";

@@ -1,4 +1,5 @@
-// Tests rewriting a PCL 5 document so that it requests the ordered options once and is otherwise unchanged.
+// Tests rewriting a PCL 5 document so that it contains the job's print options exactly once and is otherwise
+// unchanged.
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";

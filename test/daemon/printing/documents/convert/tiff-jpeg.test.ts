@@ -32,8 +32,8 @@ test("a scan changed or cut anywhere is joined or left to libtiff, and never end
       fc.nat(),
       (changes, atEnd, cut) => {
         const bytes = Buffer.from(whole);
-        // Corrupt the end too, because that is where the directories are; the strips' tables are at their
-        // start.
+        // Corrupt the end of the TIFF file too, because its image directories are there. The JPEG tables are
+        // at the start of each strip.
         for (const [at, to] of changes) bytes[atEnd ? bytes.length - 1 - (at % 600) : at % bytes.length] = to;
         for (const each of extractJpegs(cut % 5 === 0 ? bytes.subarray(0, cut % bytes.length) : bytes))
           assert.ok(!each || each.length > 20);

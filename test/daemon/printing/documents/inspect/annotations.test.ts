@@ -1,4 +1,5 @@
-// Tests that both engines price each annotation, form field and layer as Ghostscript prints it.
+// Tests that both rendering engines used for pricing treat each PDF annotation, form field and layer as
+// Ghostscript prints it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";

@@ -1,5 +1,5 @@
-// Tests every generated document with each engine alone and both together: pages, colour, sizes, copies,
-// sides, or the right refusal.
+// Tests inspecting every generated document, with each rendering engine alone and with both together. Checks
+// the pages, colour, sizes, copies and sides, or that the document is refused for the right reason.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
@@ -20,7 +20,8 @@ import { inspectFixture, quietLog } from "./inspection-fixture.ts";
 const bombTimeoutMs = 4_000;
 
 /**
- * Inspects a normal document under the bombs' short timeout, retrying because a busy machine may exceed it.
+ * Inspects a normal document with the short timeout that is meant for decompression bombs. Retries, because a
+ * busy machine may exceed that timeout.
  */
 async function inspectHonest(inspection: Inspection, name: string): ReturnType<typeof inspectFixture> {
   const deadline = systemClock.monotonic() + 120_000;
@@ -34,16 +35,16 @@ async function inspectHonest(inspection: Inspection, name: string): ReturnType<t
 const names = fixtureNames();
 const honest = names.filter((name) => !name.includes("bomb"));
 /**
- * Matches the long documents, and those that the page tree parser refuses before any engine runs. Only the
- * sweep tests them with each engine.
+ * Matches the long documents, and those that the PDF page tree parser refuses before anything is rendered.
+ * Only the sweep tests these documents with each rendering engine.
  */
 const isLongOrUndrawn = (name: string): boolean =>
   /^(scan-48mb|mixed-100|pages-100000|wide-tree|long-xref)\.pdf$/.test(name) || name.startsWith("endless-");
 const pdfs = honest.filter((name) => name.endsWith(".pdf") && (isSweep || !isLongOrUndrawn(name)));
 const pdfBombs = names.filter((name) => name.endsWith("bomb.pdf"));
 /**
- * An endless program takes two timeouts, so outside the sweep the one that also writes pages covers the one
- * that only loops.
+ * The endless PostScript programs to test. Each takes two timeouts, so loop-bomb.ps runs only in the sweep.
+ * Another program, which loops and also writes pages, covers the same case.
  */
 const psBombs = names.filter((name) => name.endsWith("bomb.ps") && (isSweep || name !== "loop-bomb.ps"));
 /**
@@ -93,7 +94,8 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
     }
   });
 
-  // Outside the sweep only "auto" runs, which gives each engine one of its two attempts.
+  // Outside the sweep, only the "auto" engine setting is tested. It makes two attempts, one with each
+  // rendering engine.
   if (engine !== "auto" && !isSweep) continue;
   test(`a document that unpacks without end is refused by ${engine}`, {
     skip: engine === "poppler" && poppler === undefined,
@@ -139,7 +141,8 @@ for (const name of psBombs) {
   test(`${name}: a program without end is given up, and what it wrote takes no room from the next`, {
     skip: skipReasonFor(name),
   }, async () => {
-    // The file bomb must end on a full scratch folder. On a busy machine, the short timeout would come first.
+    // file-bomb.ps must be stopped by filling its scratch folder. It does not get the short timeout, which on
+    // a busy machine would stop it first.
     const limit = name === "file-bomb.ps" ? {} : { timeoutMs: bombTimeoutMs };
     const inspection = createInspection({
       clock: systemClock,

@@ -1,5 +1,5 @@
-// Tests that a crash, bomb or stall on one document does not affect others, by really killing inspector
-// processes.
+// Tests that a document that crashes, overloads or stalls an inspector process does not affect other
+// documents. The tests really kill inspector processes.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
@@ -36,7 +36,10 @@ afterEach(async () => {
   for (const inspection of open.splice(0)) await inspection.close();
 });
 
-/** Shared by the tests that do not need their own, because an inspector takes a second to start. */
+/**
+ * An inspection service shared by the tests that do not need their own, because an inspector process takes a
+ * second to start.
+ */
 const single = createInspection({ clock: systemClock, log: quietLog, settings: { inspectors: 1 } });
 const narrow = createInspection({ clock: systemClock, log: quietLog, settings: { mostBytes: 1_000 } });
 after(() => Promise.all([single.close(), narrow.close()]));

@@ -20,7 +20,10 @@ function decodePcl(document: string | Buffer, pieceBytes = 100_000): DocumentFac
   return decoder.finish();
 }
 
-/** Summarises a document as its packed pages, copies and sides, such as "ab x2 two-sided-long-edge". */
+/**
+ * Summarises a document's pages (one letter each), its copies and its sides, such as "ab x2
+ * two-sided-long-edge".
+ */
 function summarize(document: string | Buffer, pieceBytes?: number): string {
   const found = decodePcl(document, pieceBytes);
   if (isRefusal(found)) return found.refused;

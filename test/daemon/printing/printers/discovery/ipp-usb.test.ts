@@ -1,5 +1,5 @@
-// Tests an IPP-over-USB printer as ipp-usb serves it: it is reached under the only host name that it accepts,
-// and not confused with another box's printer.
+// Tests an IPP-over-USB printer as ipp-usb serves it. The box uses the only host name that ipp-usb accepts,
+// and does not confuse the printer with one plugged into another box.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";

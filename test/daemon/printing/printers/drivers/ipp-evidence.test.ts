@@ -1,4 +1,5 @@
-// Tests combining successive readings of one job into its evidence.
+// Tests combining a printer's successive status reports on one job into the final record of what was printed
+// (the "evidence").
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

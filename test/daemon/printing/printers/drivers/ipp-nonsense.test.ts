@@ -1,5 +1,5 @@
-// Tests malformed printer responses at every point of a job. The result is a fault if nothing was sent yet
-// and evidence otherwise, never a crash or a hang.
+// Tests malformed printer responses at every stage of a job. If nothing was sent yet, the driver reports a
+// fault; otherwise it reports what it knows was printed. It never crashes or hangs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";

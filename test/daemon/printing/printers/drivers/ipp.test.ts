@@ -1,5 +1,5 @@
-// Tests successful and failing jobs at an IPP printer: the evidence matches the paper, and nothing is sent
-// twice.
+// Tests successful and failing jobs at an IPP printer. The driver's report matches what was really printed,
+// and nothing is sent twice.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { operations, statuses } from "../../../../../daemon/ipp-protocol/codes.ts";

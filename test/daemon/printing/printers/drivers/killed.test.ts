@@ -1,5 +1,5 @@
-// Tests kill -9 of the sending process, with the printer in another process: the job is sent once, and the
-// recalled evidence matches the paper.
+// Tests kill -9 of the process that sends a job, with the printer in another process. The job is sent only
+// once, and what the driver learns from the printer after the restart matches what was really printed.
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";

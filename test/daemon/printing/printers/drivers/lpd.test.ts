@@ -1,4 +1,5 @@
-// Tests successful and failing jobs at an LPD server: the evidence claims no more than the server reports.
+// Tests successful and failing jobs at an LPD server. The driver's report on what was printed claims no more
+// than the server has said.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";

@@ -1,4 +1,5 @@
-// Tests successful and failing jobs at a printer on a raw TCP port: the evidence matches the paper.
+// Tests successful and failing jobs at a printer on a raw TCP port. The driver's report matches what was
+// really printed.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";

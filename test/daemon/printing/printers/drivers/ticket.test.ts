@@ -1,4 +1,4 @@
-// Tests converting a ticket into the attributes sent to a printer.
+// Tests converting a job's print options (its ticket) into the attributes sent to a printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";

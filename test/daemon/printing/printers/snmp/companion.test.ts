@@ -156,8 +156,8 @@ test("Brother's toner comes from its own records, also beside an IPP driver that
     { name: "Cyan Toner Cartridge", level: -3, most: -2, color: "cyan" },
     { name: "Black Drum Unit", level: -2 },
   ];
-  // Brother's records: a one-byte status, the drum, black at 64 %, cyan at 7 %, and black again in steps of
-  // ten.
+  // Supply records in Brother's SNMP format: a one-byte status, the drum, black toner at 64 %, cyan toner at
+  // 7 %, and the black level again in steps of ten.
   const brotherRecords =
     "31 01 01 01 41 01 04 00 00 22 60 6f 01 04 00 00 19 00 70 01 04 00 00 02 bc 81 01 04 00 00 00 46 ff";
   const { agent, ask } = await agentOf(t, { supplies, brotherRecords });

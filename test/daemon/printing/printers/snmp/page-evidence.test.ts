@@ -1,5 +1,5 @@
-// Tests using the lifetime counter as evidence when the driver reports no count. The agent is Debian's snmpd;
-// the driver and the paper are simulated.
+// Tests using a printer's lifetime page counter to tell how many pages a job printed, when the driver reports
+// no count. The SNMP agent is Debian's snmpd; the driver and the paper are simulated.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Evidence } from "../../../../../daemon/domain/evidence.ts";
