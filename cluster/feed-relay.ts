@@ -3,8 +3,8 @@
 import { type Feed, type Heartbeat, StoreReplaced, storeFeed } from "./feed.ts";
 import { encodeFeedLine, executorField, feedPaths } from "./feed-lines.ts";
 import { compressFeed } from "./feed-packing.ts";
-import type { PeerAnswer, PeerCall, Peers } from "./peers.ts";
-import type { Position } from "./projection-file.ts";
+import type { Position } from "./local-replica-file.ts";
+import type { PeerAnswer, PeerCall, Peers } from "./peer-server.ts";
 import {
   AmbiguousOutcome,
   type Revision,

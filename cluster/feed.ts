@@ -1,7 +1,7 @@
 // The change feed, from which a box builds its local copy of the store's keys. A voter reads the feed
 // directly from the store. Any other box receives it from a voter's daemon.
 
-import type { Position, Scope } from "./projection-file.ts";
+import type { Position, Scope } from "./local-replica-file.ts";
 import {
   type KeyValue,
   type Revision,
@@ -9,7 +9,7 @@ import {
   type StateStore,
   StoreUnavailable,
 } from "./store.ts";
-import { metaKey } from "./store-move.ts";
+import { metaKey } from "./store-migration.ts";
 
 /** Says that nothing changed up to revision `beat`, and names the current executor if known. */
 export interface Heartbeat {

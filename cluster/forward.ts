@@ -4,7 +4,7 @@
 
 import { errorMessage } from "./error-message.ts";
 import type { DecidedOutcome } from "./executor.ts";
-import { type PeerAnswer, type PeerCall, type Peers, readJson } from "./peers.ts";
+import { type PeerAnswer, type PeerCall, type Peers, readJson } from "./peer-server.ts";
 import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
 
 /**

@@ -1,8 +1,23 @@
 // The public interface of `cluster/`: a replicated key-value store and the links between boxes. It knows
 // nothing about printing.
-export { dumpStore, loadDump, restoreEngine } from "./backup.ts";
+
+export {
+  buildRevocationList,
+  fingerprintOf,
+  isDueForRenewal,
+  isValidIdentity,
+  type KeyAndCertificate,
+  makeCa,
+  makeCertificateRequest,
+  type NodeIdentity,
+  type SigningTools,
+  serialOf,
+  signCertificate,
+  votersDnsName,
+} from "./certificate-authority.ts";
 export { type EmbeddedStore, openEmbeddedStore } from "./embedded-store.ts";
 export { fetchEtcd, findEtcd } from "./etcd-binary.ts";
+export type { StoreSize } from "./etcd-database-file.ts";
 export {
   createExecutor,
   type DecidedOutcome,
@@ -22,24 +37,18 @@ export {
   type Request as JoinRequest,
   serveJoin,
 } from "./join.ts";
+export { decodeJoinToken, encodeJoinToken, hashJoinSecret, secretBytes, type Token } from "./join-token.ts";
+export { openProjection, type Replica } from "./local-replica.ts";
 export { peerFeed } from "./peer-feed.ts";
 export { RequestRejected } from "./peer-reply.ts";
-export { type KnownNode, openPeers, type PeerAnswer, type PeerCall, type Peers, readJson } from "./peers.ts";
 export {
-  buildRevocationList,
-  fingerprintOf,
-  isDueForRenewal,
-  isValidIdentity,
-  type KeyAndCertificate,
-  makeCa,
-  makeCertificateRequest,
-  type NodeIdentity,
-  type SigningTools,
-  serialOf,
-  signCertificate,
-  votersDnsName,
-} from "./pki.ts";
-export { openProjection, type Replica } from "./projection.ts";
+  type KnownNode,
+  openPeers,
+  type PeerAnswer,
+  type PeerCall,
+  type Peers,
+  readJson,
+} from "./peer-server.ts";
 export {
   AmbiguousOutcome,
   type CommitResult,
@@ -56,10 +65,9 @@ export {
   storeLimits,
   type Transaction,
 } from "./store.ts";
-export type { StoreSize } from "./store-file.ts";
-export { moveToEtcd } from "./store-move.ts";
-export { type OtherMember, StoreUpkeep } from "./store-upkeep.ts";
-export { decodeJoinToken, encodeJoinToken, hashJoinSecret, secretBytes, type Token } from "./token.ts";
+export { type OtherMember, StoreUpkeep } from "./store-compaction.ts";
+export { dumpStore, loadDump, restoreEngine } from "./store-dump.ts";
+export { moveToEtcd } from "./store-migration.ts";
 export type { RunningVoter, VoterOptions } from "./voter.ts";
 
 /** Starts a voter. Imported lazily, because gRPC takes 30 MB that boxes which do not vote can save. */

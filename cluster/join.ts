@@ -3,11 +3,17 @@
 import { X509Certificate } from "node:crypto";
 import { request } from "node:https";
 import { connect, type DetailedPeerCertificate } from "node:tls";
+import {
+  fingerprintOf,
+  hostOf,
+  isValidIdentity,
+  makeCertificateRequest,
+  type NodeIdentity,
+} from "./certificate-authority.ts";
 import { errorMessage } from "./error-message.ts";
-import { type PeerCall, type Peers, readJson } from "./peers.ts";
-import { fingerprintOf, hostOf, isValidIdentity, makeCertificateRequest, type NodeIdentity } from "./pki.ts";
+import { hashJoinSecret, type Token } from "./join-token.ts";
+import { type PeerCall, type Peers, readJson } from "./peer-server.ts";
 import { StoreUnavailable } from "./store.ts";
-import { hashJoinSecret, type Token } from "./token.ts";
 
 /** Facts that a box reports about itself. */
 export interface Applicant {

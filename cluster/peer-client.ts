@@ -3,8 +3,8 @@
 import { Agent, request } from "node:https";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { fingerprintOf, hostOf, type NodeIdentity, nodeDnsName } from "./certificate-authority.ts";
 import { awaitReply, type PeerReply, RequestRejected } from "./peer-reply.ts";
-import { fingerprintOf, hostOf, type NodeIdentity, nodeDnsName } from "./pki.ts";
 import { StoreUnavailable } from "./store.ts";
 
 export interface PeerRequest {

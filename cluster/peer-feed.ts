@@ -2,11 +2,11 @@
 import { type Feed, StoreReplaced } from "./feed.ts";
 import { executorField, type FeedLine, feedPaths } from "./feed-lines.ts";
 import { decompressFeed } from "./feed-packing.ts";
+import type { Position, Scope } from "./local-replica-file.ts";
 import { RequestRejected } from "./peer-reply.ts";
-import type { Peers } from "./peers.ts";
-import type { Position, Scope } from "./projection-file.ts";
+import type { Peers } from "./peer-server.ts";
 import { type Change, type KeyValue, type Revision, RevisionCompacted, StoreUnavailable } from "./store.ts";
-import { metaKey } from "./store-move.ts";
+import { metaKey } from "./store-migration.ts";
 
 /**
  * Creates a feed that reads from a voter's relay. Each attempt starts with `head()`, which calls `next` to

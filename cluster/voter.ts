@@ -1,16 +1,16 @@
 // Starts a voter's etcd process, with the store and the membership client that use it. Imported only on
 // voters, so that other boxes never load gRPC.
 import { readFileSync } from "node:fs";
+import { nodeDnsName } from "./certificate-authority.ts";
 import { EtcdClient } from "./etcd-client.ts";
+import { createStoreFile, type StoreFile } from "./etcd-database-file.ts";
 import { defaultStoreBytes, type EtcdMember, type EtcdTls } from "./etcd-member.ts";
 import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "./etcd-process.ts";
 import { openEtcdStore } from "./etcd-store.ts";
 import { createLateStore, type LateStore } from "./late-store.ts";
 import { type Membership, type MembershipOptions, openMembership } from "./membership.ts";
-import { nodeDnsName } from "./pki.ts";
 import { ReadMarks } from "./read-marks.ts";
 import type { Revision } from "./store.ts";
-import { createStoreFile, type StoreFile } from "./store-file.ts";
 
 export interface VoterOptions extends Omit<EtcdProcessOptions, "clock"> {
   readonly member: EtcdMember & { readonly tls: EtcdTls };

@@ -1,6 +1,6 @@
 // Checks settings against each other: contradictory limits, duplicate names, and simulated devices while
 // simulation is off.
-import { buildProblem, type ConfigProblem, type SettingsSource } from "./problems.ts";
+import { buildProblem, type ConfigProblem, type SettingsSource } from "./error-messages.ts";
 import type { Config } from "./schema.ts";
 import { formatSize } from "./values.ts";
 import type { Path } from "./walk.ts";

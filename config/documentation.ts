@@ -1,8 +1,8 @@
 // Generates config/SETTINGS.md from the schema, so that the two cannot disagree.
 import type { z } from "zod";
 import { environmentSettings } from "./environment.ts";
+import { valueAt } from "./error-messages.ts";
 import { defaultConfig } from "./load.ts";
-import { valueAt } from "./problems.ts";
 import { configSchema } from "./schema.ts";
 import { liveSettingNames, settings } from "./settings.ts";
 import { formatDuration, formatSize } from "./values.ts";

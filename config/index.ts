@@ -2,7 +2,10 @@
 export { parseCertificates } from "./certificates.ts";
 export { generateSettingsDoc } from "./documentation.ts";
 export { type Environment, readEnvironment } from "./environment.ts";
+export type { ConfigProblem } from "./error-messages.ts";
 export { defaultConfig, type LayeredConfig, loadConfig, loadLayers, type SettingsFile } from "./load.ts";
+export type { Config } from "./schema.ts";
+export { commonSettings, formatSettingValue, liveSettingNames, type Setting, settings } from "./settings.ts";
 export {
   formatOwnSettings,
   noOwnSettings,
@@ -10,8 +13,5 @@ export {
   ownMetadataKeys,
   parseTypedValue,
   readChangeHistory,
-} from "./own-file.ts";
-export type { ConfigProblem } from "./problems.ts";
-export type { Config } from "./schema.ts";
-export { commonSettings, formatSettingValue, liveSettingNames, type Setting, settings } from "./settings.ts";
+} from "./settings-file-writer.ts";
 export { type Listen, parseListen } from "./values.ts";

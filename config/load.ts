@@ -3,14 +3,14 @@
 // defaults.
 import { type Document, isMap, isNode, isPair, isScalar, LineCounter, type Pair, parseDocument } from "yaml";
 import { crossCheckSettings } from "./cross-checks.ts";
-import { migrate } from "./migrations.ts";
 import {
   buildProblem,
   type ConfigProblem,
   type SettingsSource,
   toConfigProblems,
   valueAt,
-} from "./problems.ts";
+} from "./error-messages.ts";
+import { migrate } from "./migrations.ts";
 import { type Config, configSchema, configVersion } from "./schema.ts";
 import { fieldsOf, formatSettingPath, type Path, schemaAt } from "./walk.ts";
 

@@ -2,8 +2,8 @@
 import { stringify } from "yaml";
 import type { z } from "zod";
 import type { SettingDescription, ValueKind } from "./entries.ts";
+import { valueAt } from "./error-messages.ts";
 import { defaultConfig } from "./load.ts";
-import { valueAt } from "./problems.ts";
 import { configSchema } from "./schema.ts";
 import { formatDuration, formatSize } from "./values.ts";
 import { fieldsOf, findDescription, formatSettingPath, type Path } from "./walk.ts";

@@ -10,13 +10,13 @@ import {
   StoreUnavailable,
 } from "../cluster/index.ts";
 import type { Account } from "./domain/account.ts";
-import type { ConversionEngine } from "./domain/conversion.ts";
+import type { ConversionEngine } from "./domain/conversion-plan.ts";
 import { defined } from "./domain/defined.ts";
 import type { BoxId, JobId, UserId } from "./domain/ids.ts";
 import type { Job } from "./domain/job.ts";
 import type { Row } from "./domain/ledger.ts";
 import type { Domains } from "./domain/login.ts";
-import type { PrintRoomOrder } from "./domain/order.ts";
+import type { PrintRoomOrder } from "./domain/print-room-order.ts";
 import { isQuotaAccount } from "./domain/quota.ts";
 import { isRefusal } from "./domain/refusal.ts";
 import { Fault } from "./runtime/faults.ts";

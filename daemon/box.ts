@@ -15,16 +15,17 @@ import { BoxAccounting } from "./accounting.ts";
 import { anonymizeActionId, type Books, openBooks } from "./books/index.ts";
 import { createLedgerReader } from "./books/ledger-reader.ts";
 import { LedgerReader } from "./books/reading.ts";
+import { assertStoreNotLost, identifyBox, type MoneyMovement } from "./box-id.ts";
+import type { Decide, Engine } from "./boxes/engine.ts";
+import { openCluster, openEngine } from "./boxes/engine-start.ts";
+import { startLedgerReplication } from "./boxes/ledger-replication-timer.ts";
 import {
   createCutOffStatus,
   type EngineAccess,
   openEngineAccess,
   prefetchAllowances,
-} from "./boxes/cut-off.ts";
-import type { Decide, Engine } from "./boxes/engine.ts";
-import { openCluster, openEngine } from "./boxes/engine-start.ts";
-import { startLedgerReplication } from "./boxes/ledger-upkeep.ts";
-import { createTitleTexts, type TitleTexts, withOpenTitles } from "./boxes/open-titles.ts";
+} from "./boxes/offline-adapter.ts";
+import { createTitleTexts, type TitleTexts, withOpenTitles } from "./boxes/title-encryption.ts";
 import type { StartupCore } from "./core.ts";
 import type { RestoreInput } from "./domain/backup.ts";
 import { mayJudgeAge } from "./domain/clock-trust.ts";
@@ -43,11 +44,18 @@ import {
   runPendingRestore,
   startFeatures,
 } from "./features.ts";
-import { assertStoreNotLost, identifyBox, type MoneyMovement } from "./identity.ts";
+import {
+  type BoxSettings,
+  type ListenFlags,
+  readSettings,
+  type SettingProblem,
+  undoSettings,
+  zoneOf,
+} from "./layered-settings.ts";
 import { cannotListen, chooseListenAddresses, portsOf } from "./listen-addresses.ts";
 import { startLedgerMaintenance } from "./maintenance.ts";
 import { openOutgoing } from "./outgoing.ts";
-import { enginesOf, findConversionTools } from "./printing/documents/convert/engines.ts";
+import { enginesOf, findConversionTools } from "./printing/documents/convert/installed-converters.ts";
 import { startPrinting } from "./printing/start.ts";
 import {
   recordNotices,
@@ -61,27 +69,19 @@ import { systemClock } from "./runtime/clock.ts";
 import { type ClockWatch, watchClock } from "./runtime/clock-watch.ts";
 import { Fault, isFault } from "./runtime/faults.ts";
 import { makeDirectory } from "./runtime/files.ts";
-import type { HashCost } from "./runtime/hashing.ts";
 import { createLog, type Log, teeWithStderr } from "./runtime/log.ts";
 import { type LogFiles, openLogFiles } from "./runtime/log-files.ts";
 import { forwardLog } from "./runtime/log-forwarding.ts";
 import { endProcess } from "./runtime/machine.ts";
-import { Mailer } from "./runtime/mail/mailer.ts";
+import { Mailer } from "./runtime/mail/outgoing-mail-queue.ts";
 import { growInLargeSteps } from "./runtime/memory.ts";
+import type { HashCost } from "./runtime/password-hashing.ts";
 import { newSalt, systemRandom, uuidv7 } from "./runtime/random.ts";
 import { openSecrets } from "./runtime/secrets.ts";
 import { createShutdown, type Shutdown } from "./runtime/shutdown.ts";
 import { TitleSeal } from "./runtime/title-seal.ts";
-import {
-  type BoxSettings,
-  type ListenFlags,
-  readSettings,
-  type SettingProblem,
-  undoSettings,
-  zoneOf,
-} from "./settings.ts";
 import { decideOnKeys } from "./state/decide/on-keys.ts";
-import type { Secrecy } from "./state/view.ts";
+import type { Secrecy } from "./state/transaction-view.ts";
 
 export interface BoxOptions extends ListenFlags {
   readonly data: string;

@@ -5,19 +5,19 @@ import type { Config } from "../config/index.ts";
 import type { Accounting, BoxAccounting } from "./accounting.ts";
 import type { LedgerReader } from "./books/ledger-reader.ts";
 import type { BoxRole } from "./domain/box.ts";
-import type { CutOff } from "./domain/cut-off.ts";
 import type { BoxId } from "./domain/ids.ts";
+import type { CutOff } from "./domain/offline-status.ts";
+import type { BoxSettings } from "./layered-settings.ts";
 import type { CatchUp } from "./runtime/catch-up.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { ClockWatch } from "./runtime/clock-watch.ts";
 import type { Log } from "./runtime/log.ts";
-import type { Mailer } from "./runtime/mail/mailer.ts";
-import type { Guard } from "./runtime/outgoing/guard.ts";
+import type { Mailer } from "./runtime/mail/outgoing-mail-queue.ts";
+import type { Guard } from "./runtime/outgoing/address-guard.ts";
 import type { HttpClient } from "./runtime/outgoing/http-client.ts";
 import type { Random } from "./runtime/random.ts";
 import type { Secrets } from "./runtime/secrets.ts";
 import type { Shutdown } from "./runtime/shutdown.ts";
-import type { BoxSettings } from "./settings.ts";
 
 /** The part of a box that handlers get with each request, besides the service of their own feature. */
 export interface Core {

@@ -3,7 +3,7 @@
 
 import type { OpenLedger } from "./books/ledger-reader.ts";
 import type { Cluster } from "./boxes/cluster.ts";
-import type { EngineAccess } from "./boxes/cut-off.ts";
+import type { EngineAccess } from "./boxes/offline-adapter.ts";
 import { type Contract, contract } from "./contract.ts";
 import type { Core, StartupCore } from "./core.ts";
 import { defined } from "./domain/defined.ts";
@@ -30,7 +30,7 @@ import * as system from "./features/system/index.ts";
 import * as terminals from "./features/terminals/index.ts";
 import * as tills from "./features/tills/index.ts";
 import * as vouchers from "./features/vouchers/index.ts";
-import { startApi } from "./http/api.ts";
+import { startApi } from "./http/api-listeners.ts";
 import { scheduleApprovedActs } from "./http/approvals/carry-out.ts";
 import { type Handlers, withService } from "./http/handler.ts";
 import type { WebApp } from "./http/web-app.ts";

@@ -2,13 +2,13 @@
 // and deletes expired records from the store.
 import type { BoxAccounting } from "./accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "./books/index.ts";
+import { trimStore } from "./expired-record-cleanup.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { Log } from "./runtime/log.ts";
-import { runEvery } from "./runtime/schedule.ts";
+import { runEvery } from "./runtime/periodic-tasks.ts";
 import type { Shutdown } from "./runtime/shutdown.ts";
 import { findViolations } from "./state/invariants.ts";
 import { createRecordReader } from "./state/records.ts";
-import { trimStore } from "./trimming.ts";
 
 /** Hourly verification is enough: it is cheap even on an SD card, and nobody edits the ledger by hand. */
 const verifyEveryMs = 60 * 60_000;

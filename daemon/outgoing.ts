@@ -2,11 +2,11 @@
 // site's certificate authorities.
 import { type Config, parseCertificates } from "../config/index.ts";
 import type { Accounting } from "./accounting.ts";
+import type { BoxSettings } from "./layered-settings.ts";
 import type { Clock } from "./runtime/clock.ts";
-import { Guard, type HostAndPort } from "./runtime/outgoing/guard.ts";
+import { Guard, type HostAndPort } from "./runtime/outgoing/address-guard.ts";
 import { createHttpClient, type HttpClient } from "./runtime/outgoing/http-client.ts";
 import { setSiteAuthorities } from "./runtime/outgoing/site-authorities.ts";
-import type { BoxSettings } from "./settings.ts";
 
 interface OutgoingParts {
   readonly accounting: Pick<Accounting, "query">;

@@ -4,12 +4,12 @@ import type { Config } from "../config/index.ts";
 import type { BoxAccounting } from "./accounting.ts";
 import type { BoxId } from "./domain/ids.ts";
 import type { Actor } from "./domain/ledger.ts";
-import type { NoticeDefaults } from "./domain/message.ts";
 import { currencyUnit, money } from "./domain/money.ts";
 import { isRefusal, type Refusal } from "./domain/refusal.ts";
+import type { NoticeDefaults } from "./domain/user-notification.ts";
+import type { BoxSettings } from "./layered-settings.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { Log } from "./runtime/log.ts";
-import type { BoxSettings } from "./settings.ts";
 
 export interface SettingsRecord {
   readonly accounting: Pick<BoxAccounting, "query" | "execute">;

@@ -1,7 +1,7 @@
 // Polls a reader for as long as it is open, and reports each card that arrives.
-import { type CardField, emptyField, type Sighting, updateCardField } from "./card-field.ts";
+import { type CardField, emptyField, type Sighting, updateCardField } from "./card-debounce.ts";
 import type { CardRules } from "./card-number.ts";
-import type { Closable, DriverReports, Timers } from "./contract.ts";
+import type { Closable, DriverReports, Timers } from "./driver-interface.ts";
 import { toDeviceFault } from "./faults.ts";
 
 export interface PolledReader {

@@ -1,7 +1,7 @@
 // Turns a driver's declaration into a Driver, which validates its options once and passes them, typed, to
 // `open`.
 import type { z } from "zod";
-import type { DeviceKind, Driver, DriverDeclaration, Transport } from "./contract.ts";
+import type { DeviceKind, Driver, DriverDeclaration, Transport } from "./driver-interface.ts";
 
 export function defineDriver<K extends DeviceKind, T extends Transport, O extends z.ZodType>(
   declaration: DriverDeclaration<K, T, O>,

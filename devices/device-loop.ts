@@ -1,6 +1,6 @@
 // Keeps one device open: finds it, opens it, watches it, and finds it again after it was unplugged. Only a
 // missing device is polled for, so no native hotplug library is needed.
-import type { Closable, DeviceCondition, DriverReports, Timers } from "./contract.ts";
+import type { Closable, DeviceCondition, DriverReports, Timers } from "./driver-interface.ts";
 import { DeviceFault, isAbsence, toDeviceFault } from "./faults.ts";
 import { createPortLocator, type Transports } from "./locate.ts";
 import type { PlannedDevice } from "./plan.ts";

@@ -1,6 +1,6 @@
 // Finds the plugged-in device that the settings refer to, by stable properties (ids, serial number, USB
 // socket) and never by the number that the system assigned this time. Pure.
-import type { DeviceLocation, Driver, Fingerprint } from "./contract.ts";
+import type { DeviceLocation, Driver, Fingerprint } from "./driver-interface.ts";
 import { DeviceFault } from "./faults.ts";
 import type { PlannedDevice } from "./plan.ts";
 import type { FoundPcscReader } from "./transport/pcsc/readers.ts";

@@ -1,6 +1,6 @@
 // The public interface of `devices/`: the drivers, the device plan built from the settings, and the running
 // devices.
-export { findCardForms } from "./card-forms.ts";
+export { findCardForms } from "./card-format-detection.ts";
 export { findCardFormProblem } from "./card-options.ts";
 export type { CashControls, CashPosition, CashReports, CashTaken, Hopper } from "./cash.ts";
 export type {
@@ -10,8 +10,8 @@ export type {
   VendingOutcome,
   VendingReports,
 } from "./cashless.ts";
-export type { DeviceCondition, DeviceKind, DeviceSettings, Timers } from "./contract.ts";
 export type { DispenserControls, DispenserReports } from "./dispenser.ts";
+export type { DeviceCondition, DeviceKind, DeviceSettings, Timers } from "./driver-interface.ts";
 export type { DropReason } from "./drop-reason.ts";
 export type { DeviceFault, DeviceFaultCode } from "./faults.ts";
 export type { PadKey } from "./pad-key.ts";

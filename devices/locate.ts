@@ -1,8 +1,8 @@
 // Finds the hardware that a device's settings describe, and gives its driver a port that reports when the
 // device is lost.
 import { basename } from "node:path";
-import type { DeviceLocation, Driver, LocatePorts, Timers } from "./contract.ts";
 import { chooseDevice, findMatchingPcscReaders } from "./discovery.ts";
+import type { DeviceLocation, Driver, LocatePorts, Timers } from "./driver-interface.ts";
 import { type DeviceFault, toDeviceFault } from "./faults.ts";
 import type { SimulatedHand } from "./transport/hand.ts";
 import type { Hid } from "./transport/hid.ts";

@@ -1,6 +1,6 @@
 // Turns the settings into devices that are ready to be opened, or into messages about what is wrong. Touches
 // no hardware; pure except that it uses zod.
-import type { DeviceSettings, Driver, PreparedDriver } from "./contract.ts";
+import type { DeviceSettings, Driver, PreparedDriver } from "./driver-interface.ts";
 import { listDrivers } from "./registry.ts";
 import { stableNamesFolder } from "./transport/port-path.ts";
 

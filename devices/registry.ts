@@ -1,6 +1,7 @@
 // The list of all drivers. Add new ones here; no driver registers itself.
-import type { Driver } from "./contract.ts";
+
 import { twoLineDisplay } from "./displays/two-lines/driver.ts";
+import type { Driver } from "./driver-interface.ts";
 import { numberPad } from "./keypads/number-pad/driver.ts";
 import { cardDispenser } from "./payments/card-dispenser/driver.ts";
 import { simulatedDispenser } from "./payments/card-dispenser/simulated.ts";

@@ -4,7 +4,6 @@ import { BlockList } from "node:net";
 import { type CardRules, parseCardNumber } from "./card-number.ts";
 import type { CashReports } from "./cash.ts";
 import type { CardPayReports, VendingReports } from "./cashless.ts";
-import type { DeviceCondition, Driver, DriverReports, Timers, Transport } from "./contract.ts";
 import { SupervisedDevice } from "./device-loop.ts";
 import {
   findUnusedDevices,
@@ -13,6 +12,7 @@ import {
   type UnusedDevice,
 } from "./discovery.ts";
 import type { DispenserReports } from "./dispenser.ts";
+import type { DeviceCondition, Driver, DriverReports, Timers, Transport } from "./driver-interface.ts";
 import type { DropReason } from "./drop-reason.ts";
 import type { Transports } from "./locate.ts";
 import type { PadKey } from "./pad-key.ts";

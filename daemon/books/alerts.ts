@@ -8,7 +8,7 @@ import {
   sumAlertsByDevice,
 } from "../domain/alert.ts";
 import { defined } from "../domain/defined.ts";
-import type { BooksFile } from "./books.ts";
+import type { BooksFile } from "./ledger-database.ts";
 
 export interface AlertPage extends AlertCoverage {
   /** Newest first. */

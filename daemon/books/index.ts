@@ -2,10 +2,17 @@
 // writes to it.
 import type { AccountId, BoxId, CommandId, JobId, PaymentId, RowId, TillName } from "../domain/ids.ts";
 import type { JobRow, MoneyRow, Row, TillRow } from "../domain/ledger.ts";
-import { BooksFile } from "./books.ts";
-import type { Takings } from "./days.ts";
-import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./entries.ts";
+import { type EntriesQuery, type Entry, findEntry, searchEntries } from "./entry-search.ts";
+import { BooksFile } from "./ledger-database.ts";
+import {
+  type PauseBetweenSlices,
+  type Verification,
+  type VerifiedBooks,
+  verifyLedger,
+  verifyLedgerInSlices,
+} from "./ledger-verification.ts";
 import { countPayments, listPaymentIds, type PaymentIdQuery } from "./payments.ts";
+import type { Takings } from "./period-totals.ts";
 import {
   type AccountSum,
   type ArchiveRow,
@@ -30,20 +37,13 @@ import {
 } from "./queries.ts";
 import { type NumberedRow, readRowsToReview } from "./review.ts";
 import type { TimelineQuery, TimelineRow } from "./timeline.ts";
-import {
-  type PauseBetweenSlices,
-  type Verification,
-  type VerifiedBooks,
-  verifyLedger,
-  verifyLedgerInSlices,
-} from "./verify.ts";
 
-export { ErasedPeople, findFieldsDueForDeletion, hashUserIdentifiers } from "./due-words.ts";
-export { Keeper, type Outbox } from "./keeper.ts";
-export { anonymizeActionId } from "./personal-words.ts";
+export { Keeper, type Outbox } from "./ledger-writer.ts";
+export { ErasedPeople, findFieldsDueForDeletion, hashUserIdentifiers } from "./personal-data-expiry.ts";
+export { anonymizeActionId } from "./personal-fields.ts";
 export { LedgerReader, type LedgerSearches } from "./reading.ts";
 export { BookReview } from "./review.ts";
-export { Verifier } from "./verifier.ts";
+export { Verifier } from "./verification-timer.ts";
 export { sortInAccountOrder } from "./waiting-rows.ts";
 export type {
   AccountSum,

@@ -1,7 +1,7 @@
 // Finds credited payments in the ledger. A payment's id begins with its time, so the index of row ids lists
 // them in order.
 import { type PaymentId, paymentCreditCommandId, type UserId, userAccount } from "../domain/ids.ts";
-import type { BooksFile } from "./books.ts";
+import type { BooksFile } from "./ledger-database.ts";
 
 export interface PaymentIdQuery {
   /** Bounds of the ids, which may be prefixes: `from` is included, `before` is not. */

@@ -3,8 +3,8 @@
 import { defined } from "../domain/defined.ts";
 import { type UserId, userAccount, uuidTimeOf } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
-import type { BooksFile } from "./books.ts";
-import { maxClockSkewMs } from "./due-words.ts";
+import type { BooksFile } from "./ledger-database.ts";
+import { maxClockSkewMs } from "./personal-data-expiry.ts";
 
 /** Enough for years of printing; more would be of no use in an export that people read. */
 const maxRows = 50_000;

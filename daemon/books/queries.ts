@@ -21,9 +21,15 @@ import type { JobFacts } from "../domain/report.ts";
 import { type SavingFilter, savingCauses } from "../domain/saving.ts";
 import { splitSearchWords } from "../domain/search-text.ts";
 import { tillAccount } from "../domain/till.ts";
-import type { BooksFile } from "./books.ts";
-import { getFieldProof, listStoredActionIds } from "./personal-words.ts";
-import { formatDumpLine, initialChainHash, type StoredRow, toCanonicalJson, toHashedText } from "./rows.ts";
+import {
+  formatDumpLine,
+  initialChainHash,
+  type StoredRow,
+  toCanonicalJson,
+  toHashedText,
+} from "./hash-chain.ts";
+import type { BooksFile } from "./ledger-database.ts";
+import { getFieldProof, listStoredActionIds } from "./personal-fields.ts";
 import { isOrderChargeSql } from "./schema.ts";
 import { jobEndConditions } from "./timeline.ts";
 

@@ -5,18 +5,18 @@ import { parentPort, workerData } from "node:worker_threads";
 import type { ReportResult, SumsQuery, TransactionsQuery } from "../domain/report.ts";
 import { isFault } from "../runtime/faults.ts";
 import { listAlerts, sumDeviceAlerts } from "./alerts.ts";
-import { BooksFile } from "./books.ts";
-import { listPrintedPaper, sumTakings } from "./days.ts";
+import { BooksFile } from "./ledger-database.ts";
+import { listPrintedPaper, sumTakings } from "./period-totals.ts";
 import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./person-rows.ts";
 import { findEndedJobs, listReceiptRows, sumUserUsage } from "./queries.ts";
-import { ReportSumsFile } from "./report-sums.ts";
+import { ReportSumsFile } from "./report-cache.ts";
 import {
   computeReport,
   computeTransactionsReport,
   findLastPrintTimes,
   sumLateJobs,
   sumLateTransactions,
-} from "./reports.ts";
+} from "./report-queries.ts";
 import { runRuleTrial } from "./rule-trial.ts";
 import { readTimeline } from "./timeline.ts";
 

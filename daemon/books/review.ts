@@ -4,8 +4,8 @@ import type { BookMistake } from "../domain/book-mistakes.ts";
 import { type RowId, receiptCorrectionCommandId, vatCorrectionCommandId } from "../domain/ids.ts";
 import { type AuditRow, isMoneyRow, isPosted, type Row } from "../domain/ledger.ts";
 import { vatRuleSet } from "../domain/vat.ts";
-import type { BooksFile } from "./books.ts";
-import type { Entry } from "./entries.ts";
+import type { Entry } from "./entry-search.ts";
+import type { BooksFile } from "./ledger-database.ts";
 import { TillReview } from "./till-review.ts";
 import { isIncomingPayment, VatReview } from "./vat-review.ts";
 

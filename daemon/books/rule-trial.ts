@@ -1,7 +1,7 @@
 // Dry-runs a new print rule against past jobs from the ledger, newest first.
 import type { JobRow } from "../domain/ledger.ts";
 import { type RuleTrial, type TrialQuery, tryRule } from "../domain/rule-trial.ts";
-import type { BooksFile } from "./books.ts";
+import type { BooksFile } from "./ledger-database.ts";
 
 /**
  * Reading this many jobs takes a few seconds. It is about a month at a large university, which is a large

@@ -1,8 +1,8 @@
 // Encrypts the document title in ledger rows on disk. The row's salts are encrypted along with the title,
 // because with them the title could be guessed from its hash.
 import type { TitleSeal } from "../runtime/title-seal.ts";
-import { isSalted, type KeptRow } from "./personal-words.ts";
-import { toCanonicalJson } from "./rows.ts";
+import { toCanonicalJson } from "./hash-chain.ts";
+import { isSalted, type KeptRow } from "./personal-fields.ts";
 
 /**
  * Serialises a row for the disk with its title encrypted. Unsalted rows stay in plain text because their hash

@@ -2,7 +2,7 @@
 // refunds and corrections.
 import { type PrinterName, type UserId, userAccount } from "../domain/ids.ts";
 import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "../domain/ledger.ts";
-import type { BooksFile } from "./books.ts";
+import type { BooksFile } from "./ledger-database.ts";
 
 export interface TimelineQuery {
   readonly user: UserId;

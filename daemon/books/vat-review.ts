@@ -13,7 +13,7 @@ import {
   vatOfPayOut,
 } from "../domain/taxed-credit.ts";
 import { listVat, type Vat, vatBetween, vatIn } from "../domain/vat.ts";
-import type { Entry } from "./entries.ts";
+import type { Entry } from "./entry-search.ts";
 
 /** The VAT rate on payments from ledger row `seq` onwards. */
 interface RatePeriod {

@@ -10,12 +10,12 @@ import { declareDead } from "../offline/index.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Cluster } from "./cluster.ts";
+import { buildClusterView } from "./cluster-status-view.ts";
 import type { Engine } from "./engine.ts";
 import { createInvitations } from "./invitations.ts";
 import type { JoinTokens } from "./join-token-expiry.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
 import { sumHeldCredit } from "./removed-boxes.ts";
-import { buildClusterView } from "./view.ts";
 
 export interface BoxesServiceParts {
   readonly box: BoxId;

@@ -17,7 +17,7 @@ import type { Actor } from "../domain/ledger.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { offlinePolicy } from "../offline/index.ts";
 import type { Log } from "../runtime/log.ts";
-import { ownFeatureLevel } from "../state/levels.ts";
+import { ownFeatureLevel } from "../state/feature-levels.ts";
 import type { ClusterAccess } from "./engine.ts";
 import { readCa, writeIdentity } from "./identity-files.ts";
 

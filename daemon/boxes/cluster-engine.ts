@@ -25,7 +25,7 @@ import type { KnownBox, StoredRole } from "./box-role.ts";
 import { startCommandRouting } from "./command-routing.ts";
 import type { ClusterAccess, Engine, Link } from "./engine.ts";
 import { buildEtcdMember } from "./etcd-member.ts";
-import { type Health, Neighbours } from "./neighbours.ts";
+import { type Health, Neighbours } from "./health-polling.ts";
 
 export interface ClusteredParts {
   readonly data: string;

@@ -1,8 +1,8 @@
 // The interface through which features see and change the cluster. `boxes-service.ts` implements it.
 import type { InvitedBox } from "../domain/box.ts";
 import type { ClusterView } from "../domain/cluster-view.ts";
-import type { Halt } from "../domain/cut-off.ts";
 import type { Actor } from "../domain/ledger.ts";
+import type { Halt } from "../domain/offline-status.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { Language } from "../words/index.ts";
 

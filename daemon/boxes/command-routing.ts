@@ -17,7 +17,7 @@ import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { tokenHash } from "../runtime/secrets.ts";
 import { type Command, isIdempotent, type Outcome } from "../state/commands.ts";
-import type { Stamp } from "../state/view.ts";
+import type { Stamp } from "../state/transaction-view.ts";
 import type { DecisionParts, Propose } from "./engine.ts";
 
 interface Parts {

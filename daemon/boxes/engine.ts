@@ -17,14 +17,14 @@ import {
   type StoreStatus,
 } from "../../cluster/index.ts";
 import type { BoxRole } from "../domain/box.ts";
-import type { Halt } from "../domain/cut-off.ts";
 import type { BoxId } from "../domain/ids.ts";
+import type { Halt } from "../domain/offline-status.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { Command, Outcome } from "../state/commands.ts";
-import type { Stamp } from "../state/view.ts";
+import type { Stamp } from "../state/transaction-view.ts";
 import type { StoredRole } from "./box-role.ts";
-import type { Neighbours } from "./neighbours.ts";
+import type { Neighbours } from "./health-polling.ts";
 
 /** Decision function for the executor (`daemon/state/decide/`). */
 export type Decide = (command: Command, read: ReadKey, stamp: Stamp) => Decision<Outcome>;

@@ -2,10 +2,10 @@
 // can be rolled back only until then.
 import type { FollowedProjection } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
+import { checkStoreLevel } from "../box-id.ts";
 import { getUpgradeStatus } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import { checkStoreLevel } from "../identity.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { keys } from "../state/keys.ts";

@@ -3,8 +3,8 @@
 // first fetches them from a voter's ledger.
 import { type Peers, type Replica, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
-import type { CopyPosition } from "../books/books.ts";
 import type { Books, Outbox } from "../books/index.ts";
+import type { CopyPosition } from "../books/ledger-database.ts";
 import { defined } from "../domain/defined.ts";
 import type { Row } from "../domain/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";

@@ -25,7 +25,7 @@ import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import { ownFeatureLevel } from "../state/levels.ts";
+import { ownFeatureLevel } from "../state/feature-levels.ts";
 import { findOwnHost, findOwnPeerAddress } from "./addresses.ts";
 import { type StoredRole, writeRole } from "./box-role.ts";
 import type { ClusterAccess } from "./engine.ts";

@@ -1,11 +1,11 @@
 // Frees the allowances and open reservations of a box that was removed or declared dead.
 import type { FollowedProjection } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
-import { type Allowance, outstandingAllowance } from "../domain/allowance.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isHeld } from "../domain/job.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { type Money, money } from "../domain/money.ts";
+import { type Allowance, outstandingAllowance } from "../domain/offline-allowance.ts";
 import { isQuotaAccount } from "../domain/quota.ts";
 import type { Reservation } from "../domain/reservation.ts";
 import { declareDead } from "../offline/index.ts";

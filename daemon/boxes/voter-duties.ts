@@ -3,7 +3,7 @@ import type { Accounting } from "../accounting.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import { runEvery } from "../runtime/schedule.ts";
+import { runEvery } from "../runtime/periodic-tasks.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { ClusterAccess } from "./engine.ts";
 import type { MembershipChanges } from "./membership-changes.ts";

@@ -7,7 +7,7 @@ import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
-import { isClockOff, type NeighbourStatus } from "./neighbours.ts";
+import { isClockOff, type NeighbourStatus } from "./health-polling.ts";
 
 export interface StandInParts {
   readonly box: BoxId;

@@ -3,7 +3,7 @@
 import type { AlertFacts } from "../domain/alert.ts";
 import { dateAt } from "../domain/calendar.ts";
 import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
-import { schoolMembers, schoolPrinters, type SchoolRole } from "./school.ts";
+import { type SchoolRole, schoolMembers, schoolPrinters } from "./school.ts";
 
 export interface PrintedDocument {
   readonly what: "printed";

@@ -15,8 +15,8 @@ import {
 import type { Job, JobSource } from "../domain/job.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { money } from "../domain/money.ts";
+import { dailyTakingsLimit } from "../domain/observer-takings-limit.ts";
 import { isRefusal } from "../domain/refusal.ts";
-import { dailyTakingsLimit } from "../domain/takings.ts";
 import { noAmounts } from "../domain/till.ts";
 import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";

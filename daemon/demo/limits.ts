@@ -2,8 +2,8 @@
 import type { PrinterName, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { money } from "../domain/money.ts";
+import type { Rule } from "../domain/print-rule.ts";
 import type { Quota } from "../domain/quota.ts";
-import type { Rule } from "../domain/rule.ts";
 import type { PastBox } from "./past-box.ts";
 
 const zone = "Europe/Paris";

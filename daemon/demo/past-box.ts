@@ -12,7 +12,7 @@ import { newSalt, type Random, uuidv7 } from "../runtime/random.ts";
 import { openSecrets, type Secrets } from "../runtime/secrets.ts";
 import type { Command, CommandName, Outcome } from "../state/commands.ts";
 import { decideOnKeys } from "../state/decide/on-keys.ts";
-import type { Stamp } from "../state/view.ts";
+import type { Stamp } from "../state/transaction-view.ts";
 
 type SuccessfulOutcome<N extends CommandName> = Exclude<Outcome<N>, { readonly refused: unknown }>;
 

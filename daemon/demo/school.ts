@@ -1,7 +1,7 @@
 // The fictional school of the demo: its users, printers, prices and held jobs.
 import type { CopierName, TerminalName } from "../domain/ids.ts";
 import { money } from "../domain/money.ts";
-import type { Capabilities } from "../domain/printing.ts";
+import type { Capabilities } from "../domain/printer-capabilities.ts";
 import type { DemoPage } from "./documents.ts";
 
 export type SchoolRole = "pupil" | "teacher" | "office";

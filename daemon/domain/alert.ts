@@ -1,7 +1,7 @@
 // Device alerts: a stopped printer, a low supply, or a printer or box that does not answer. The ledger
 // records one row when an alert begins and one when it ends.
 import type { BoxId } from "./ids.ts";
-import type { Supply } from "./printing.ts";
+import type { Supply } from "./printer-supply.ts";
 
 export const alertCauses = ["jam", "paper", "stopped", "supply", "offline"] as const;
 export type AlertCause = (typeof alertCauses)[number];

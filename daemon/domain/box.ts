@@ -44,8 +44,8 @@ export interface BoxRecord {
    */
   readonly keys?: Readonly<Record<string, string>>;
   /**
-   * The feature level that the box's software supports (`daemon/state/levels.ts`), as the box last reported
-   * it.
+   * The feature level that the box's software supports (`daemon/state/feature-levels.ts`), as the box last
+   * reported it.
    */
   readonly level?: number;
   /** Total overdraft that all users together may run up at this box during one outage. None if absent. */

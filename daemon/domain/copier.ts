@@ -1,7 +1,7 @@
 // Copiers beside terminals: how their pages are counted, and which functions a card unlocks.
 import type { BoxId, CopierName, PriceName, PrinterName, TerminalName } from "./ids.ts";
 import type { Money } from "./money.ts";
-import type { SizeClass } from "./paper.ts";
+import type { SizeClass } from "./paper-size.ts";
 
 /**
  * How a copier's pages are counted: by its SNMP counters, by its own user codes, or by its coin-box

@@ -2,7 +2,7 @@
 // result.
 import { assert } from "./bug.ts";
 import type { DriverSettings } from "./driver-file.ts";
-import { mediaSize, type PaperSize, type SizeClass } from "./paper.ts";
+import { mediaSize, type PaperSize, type SizeClass } from "./paper-size.ts";
 import type { PrintOptions } from "./print-options.ts";
 
 /**
@@ -57,7 +57,7 @@ export const passThroughFormats: readonly DocumentFormat[] = [
   "application/vnd.hp-PCLXL",
 ];
 
-export type { SizeClass } from "./paper.ts";
+export type { SizeClass } from "./paper-size.ts";
 
 export interface Page {
   readonly color: boolean;
@@ -134,7 +134,7 @@ export type PackedFacts = Omit<DocumentFacts, "pages"> & {
 
 /**
  * Extra facts about a document that may go to the printer unconverted, because its queue is raw or is tied to
- * a printer driver (see `daemon/domain/original.ts`).
+ * a printer driver (see `daemon/domain/driver-passthrough.ts`).
  */
 export interface OriginalFacts {
   /** Name of the queue's driver; absent for a raw queue. */

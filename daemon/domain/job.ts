@@ -3,7 +3,7 @@
 import type { Actor } from "./actor.ts";
 import { defined } from "./defined.ts";
 import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
-import type { HoldPeriod } from "./hold-period.ts";
+import type { HoldPeriod } from "./hold-until.ts";
 import type { BoxId, JobId, OrderId, PrinterName, QueueName, ReservationId, UserId } from "./ids.ts";
 import type { JobFieldValues } from "./job-field.ts";
 import type { RefusalCode } from "./refusal.ts";
@@ -60,8 +60,8 @@ export interface JobDocument {
   /** Why inspection failed, if it did. The job then stays held. */
   readonly problem?: RefusalCode;
   /**
-   * Set if the same document was sent just before (`daemon/domain/sent-twice.ts`). The job then prints only
-   * if it is selected explicitly.
+   * Set if the same document was sent just before (`daemon/domain/duplicate-job.ts`). The job then prints
+   * only if it is selected explicitly.
    */
   readonly sentTwice?: true;
 }

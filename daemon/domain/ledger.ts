@@ -4,7 +4,6 @@
 import type { Actor } from "./actor.ts";
 import type { Alert } from "./alert.ts";
 import type { DocumentFormat, SizeClass } from "./document.ts";
-import type { Evidence } from "./evidence.ts";
 import type { Grant } from "./grant.ts";
 import type {
   AccountId,
@@ -22,6 +21,7 @@ import type { IdentityStrength, JobSource } from "./job.ts";
 import type { JobFieldValues } from "./job-field.ts";
 import type { Money } from "./money.ts";
 import { findMovement, type MoneyRowKind, type MovementName, type PaymentMeans } from "./movement.ts";
+import type { Evidence } from "./page-count-evidence.ts";
 import type { PriceLine } from "./price.ts";
 import type { CountedUse } from "./quota-usage.ts";
 import type { Refusal } from "./refusal.ts";

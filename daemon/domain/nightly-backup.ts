@@ -1,6 +1,7 @@
 // Nightly backups: when they are made, where they go, and how the last ones ended.
-import { findLastOccurrence } from "./hours.ts";
+
 import type { BoxId } from "./ids.ts";
+import { findLastOccurrence } from "./opening-hours.ts";
 import { hourMs } from "./time-units.ts";
 
 export interface BackupPlan {

@@ -8,7 +8,7 @@ import {
   finishKinds,
   kindOfFinish,
   withFinishes,
-} from "./finishes.ts";
+} from "./finishings.ts";
 import { finishesAt, type OptionCapabilities, type PrintOptions, plainPaper } from "./print-options.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 

@@ -1,7 +1,8 @@
 // Overruns: original driver files for which the printer counted more pages than the box had counted and
 // reserved.
-import type { ExpectedPages } from "./evidence.ts";
+
 import type { JobId, PrinterName, UserId } from "./ids.ts";
+import type { ExpectedPages } from "./page-count-evidence.ts";
 
 export interface Overrun {
   readonly job: JobId;

@@ -23,7 +23,7 @@ interface ValueOfKind {
 type FieldKind = keyof ValueOfKind;
 
 interface FieldRules {
-  /** The feature level from which the field may be written (`daemon/state/levels.ts`). */
+  /** The feature level from which the field may be written (`daemon/state/feature-levels.ts`). */
   readonly level: number;
   /** `person` lets people also change the field themselves, in the portal. Only text fields support this. */
   readonly changedBy: "operator" | "person";

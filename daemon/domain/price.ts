@@ -16,10 +16,10 @@ import {
   tallyOfCopy,
 } from "./document.ts";
 import type { DriverOption } from "./driver-file.ts";
-import { type FinishKind, finishesOf, kindOfFinish } from "./finishes.ts";
+import { type FinishKind, finishesOf, kindOfFinish } from "./finishings.ts";
 import type { PriceName, PrinterName } from "./ids.ts";
 import { applyPermille, type Money, money, zero } from "./money.ts";
-import { isLarge, largeSizes } from "./paper.ts";
+import { isLarge, largeSizes } from "./paper-size.ts";
 import type { Savings } from "./saving.ts";
 import { foldForSearch } from "./search-text.ts";
 

@@ -8,7 +8,7 @@ import {
   finishByNumber,
   finishesOf,
   resolveFinish,
-} from "./finishes.ts";
+} from "./finishings.ts";
 
 /** In the order of IPP's `orientation-requested`, which numbers them from 3. */
 export const orientations = ["portrait", "landscape", "reverse-landscape", "reverse-portrait"] as const;

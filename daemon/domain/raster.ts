@@ -1,7 +1,7 @@
 // The rasters that a printer takes, and whether a client's raster is one of them. Covers PWG raster (PWG
 // 5102.4), Apple raster and PCLm.
 import type { RasterFacts, Sides } from "./document.ts";
-import type { Capabilities, SheetBack } from "./printing.ts";
+import type { Capabilities, SheetBack } from "./printer-capabilities.ts";
 
 /** The two formats that the box reads and writes itself. */
 export type RasterFormat = "image/pwg-raster" | "image/urf";

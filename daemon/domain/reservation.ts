@@ -1,6 +1,7 @@
 // A reservation is the money set aside for one attempt to print a job, together with the prices at that time.
 // The job is charged at these prices, even if they have changed since.
 import type { PackedFacts, Ticket } from "./document.ts";
+import type { OriginalPlan } from "./driver-passthrough.ts";
 import {
   type AccountId,
   type BoxId,
@@ -11,7 +12,6 @@ import {
 } from "./ids.ts";
 import type { Actor } from "./ledger.ts";
 import type { Money } from "./money.ts";
-import type { OriginalPlan } from "./original.ts";
 import type { Quote, UserPrices } from "./price.ts";
 import type { QuotaUnit } from "./quota.ts";
 import type { Attribution } from "./quota-usage.ts";

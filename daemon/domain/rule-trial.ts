@@ -1,9 +1,9 @@
 // Computes the savings from print rules, for one release or for a dry run of a new rule on recent prints.
 import { defined } from "./defined.ts";
 import { type PackedFacts, packCounts, plainTicket, type Ticket } from "./document.ts";
-import { toLocalTime } from "./hours.ts";
 import type { PrinterName } from "./ids.ts";
 import type { JobReport, JobRow } from "./ledger.ts";
+import { toLocalTime } from "./opening-hours.ts";
 import { type PriceProfile, pricesFor, quoteDocument } from "./price.ts";
 import {
   type Rule,
@@ -13,7 +13,7 @@ import {
   runRules,
   withDuplex,
   withMonochrome,
-} from "./rule.ts";
+} from "./print-rule.ts";
 import { type Saving, type Savings, savingOf } from "./saving.ts";
 
 /**

@@ -1,6 +1,7 @@
 // Scans: the scanners that they come from, where they go, and why one has not arrived there yet.
+
+import { type GroupedPrinter, judgeRight, type PrinterFunction, type Rights } from "./access-right.ts";
 import type { ScannerName, TerminalName } from "./ids.ts";
-import { type GroupedPrinter, judgeRight, type PrinterFunction, type Rights } from "./right.ts";
 import { foldForSearch } from "./search-text.ts";
 
 /** Destination of a scan: its owner's web portal, mail address, or folder on a file server. */

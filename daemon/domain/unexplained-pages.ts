@@ -9,8 +9,8 @@ import {
   countingWays,
   type JobPaper,
   maxCounterLagMs,
-} from "./life-count.ts";
-import { largeSizes } from "./paper.ts";
+} from "./lifetime-counter.ts";
+import { largeSizes } from "./paper-size.ts";
 
 /** How far the counter advanced between two readings. Times are in ms since 1970. */
 export interface CountedInterval {

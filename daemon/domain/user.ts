@@ -1,9 +1,8 @@
 // A user, their secrets, sessions and locks.
-import type { BoxId, ProviderName, SourceName, UserId } from "./ids.ts";
-import type { NoticeChoices, NoticeEvent } from "./message.ts";
+import type { SourceName, UserId } from "./ids.ts";
 import type { Money } from "./money.ts";
 import type { PersonProfile } from "./person-fields.ts";
-import { hourMs } from "./time-units.ts";
+import type { NoticeChoices, NoticeEvent } from "./user-notification.ts";
 
 /** Roles that give access to other users' data. Users need no role for their own. */
 export const roles = [
@@ -147,86 +146,3 @@ export interface UserCard {
 /** Whether a card has not expired. */
 export const isCardValid = ({ endsAt }: Pick<UserCard, "endsAt">, now: number): boolean =>
   endsAt === undefined || now < endsAt;
-
-/** A browser in which a user signed in. */
-export interface BrowserSession {
-  /** Hash of the session token, so that reading the record does not allow using the session. */
-  readonly id: string;
-  readonly user: UserId;
-  readonly createdAt: number;
-  /** Time of the last request, updated at most once an hour. */
-  readonly seenAt: number;
-  readonly address: string;
-  /** User-Agent of the browser. */
-  readonly agent: string;
-  /**
-   * Set to a non-voting box if only that box verified the password. No other box then accepts the session.
-   */
-  readonly onlyAt?: BoxId;
-  /** The identity provider at which the user signed in; `ticket` is the hash of its session id. */
-  readonly provider?: ProviderName;
-  readonly ticket?: string;
-  /** The user's `returns` count when the session began. */
-  readonly returns?: number;
-}
-
-/** A session expires after 12 idle hours, and after 30 days in any case. */
-const sessionIdleTimeoutMs = 12 * hourMs;
-const maxSessionAgeMs = 30 * 24 * hourMs;
-export const sessionTouchIntervalMs = hourMs;
-
-/**
- * Whether a browser session began after the user last left the organisation and came back. Earlier sessions
- * are invalid.
- */
-export const isSessionOfCurrentStay = (session: BrowserSession, user: User): boolean =>
-  session.returns === user.returns;
-
-/** Whether a session has expired. Setting the clock back does not extend it. */
-export const isSessionExpired = ({ createdAt, seenAt }: BrowserSession, now: number): boolean =>
-  Math.abs(now - seenAt) >= sessionIdleTimeoutMs || Math.abs(now - createdAt) >= maxSessionAgeMs;
-
-/** Failed attempts within a sliding window. Replicated, so that a restart does not reset them. */
-export interface Lock {
-  /** Times of wrong tries, ms since 1970, oldest first; never more than the limit. */
-  readonly tries: readonly number[];
-}
-
-export interface TryLimit {
-  readonly most: number;
-  readonly withinMs: number;
-}
-
-export const triesPerAccount: TryLimit = { most: 5, withinMs: 15 * 60_000 };
-export const triesPerReader: TryLimit = { most: 20, withinMs: 15 * 60_000 };
-export const triesPerBox: TryLimit = { most: 100, withinMs: 60 * 60_000 };
-
-/**
- * Returns the attempts within the window. Those far in the future are ignored, so that setting the clock back
- * a day does not lock users out for a day.
- */
-const triesWithin = (lock: Lock | undefined, { withinMs }: TryLimit, now: number): readonly number[] =>
-  (lock?.tries ?? []).filter((at) => Math.abs(now - at) < withinMs);
-
-/** Returns when the lockout ends, in ms since 1970, or undefined if another attempt is allowed now. */
-export function lockedUntil(lock: Lock | undefined, limit: TryLimit, now: number): number | undefined {
-  const recent = triesWithin(lock, limit, now);
-  const oldest = recent.at(-limit.most);
-  return oldest === undefined ? undefined : oldest + limit.withinMs;
-}
-
-/** Adds a wrong try to a lock, keeping only the tries that still count for its limit. */
-export const withWrongTry = (lock: Lock | undefined, limit: TryLimit, now: number): Lock => ({
-  ...lock,
-  tries: [...triesWithin(lock, limit, now), now].slice(-limit.most),
-});
-
-/**
- * Number of digits that a code needs in order to sign a user in without a login or card: 4 + ⌈log10(users)⌉.
- */
-export const requiredCodeDigits = (users: number): number => 4 + Math.ceil(Math.log10(Math.max(1, users)));
-
-/** One extra digit, so that today's codes stay long enough with ten times as many users. */
-const spareDigits = 1;
-/** Length of a new code for this many users: the required digits plus one. */
-export const newCodeDigits = (users: number): number => requiredCodeDigits(users) + spareDigits;

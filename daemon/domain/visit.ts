@@ -1,8 +1,8 @@
 // A visit: a person without an account sends documents, pays, and prints them with a code. It ends after an
 // hour, with all of its documents.
 
+import { requiredCodeDigits } from "./sign-in-code-length.ts";
 import { minuteMs } from "./time-units.ts";
-import { requiredCodeDigits } from "./user.ts";
 
 /**
  * How long a visit lasts. It is two minutes short of an hour, since closing the visitor's account and

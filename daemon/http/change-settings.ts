@@ -2,10 +2,10 @@
 import { formatSettingValue, type Setting } from "../../config/index.ts";
 import type { Core } from "../core.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import type { SettingProblem, SettingState, SettingsChange } from "../settings.ts";
+import type { SettingProblem, SettingState, SettingsChange } from "../layered-settings.ts";
 import { type Language, say } from "../words/index.ts";
 import { type SettingText, settingProblem, settingText, settingValueText } from "../words/settings.ts";
-import { refuseFields } from "./problems.ts";
+import { refuseFields } from "./error-responses.ts";
 
 /** Changes settings. If that fails, returns a refusal with a localised message for each invalid field. */
 export async function changeSettings(

@@ -5,10 +5,11 @@ import type { Core } from "../core.ts";
 import type { CommandId, TerminalName } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import type { BrowserSession, User } from "../domain/user.ts";
+import type { BrowserSession } from "../domain/session-lifetime.ts";
+import type { User } from "../domain/user.ts";
 import type { Language } from "../words/index.ts";
-import type { ActSize } from "./approvals/act-size.ts";
-import type { Browser } from "./browsers.ts";
+import type { ActSize } from "./approvals/request-size.ts";
+import type { Browser } from "./cookies-and-csrf.ts";
 import type { HandlerAnswer, HandlerInput, Route } from "./route.ts";
 
 export type Call<R> = HandlerInput<R> &

@@ -4,7 +4,8 @@ import type { RefusalCode } from "../domain/refusal.ts";
 import { faults } from "../words/faults.ts";
 import { type Language, say } from "../words/index.ts";
 import { refusalHttpStatus, refusals } from "../words/refusals.ts";
-import { cookieName, csrfHeader } from "./browsers.ts";
+import { cookieName, csrfHeader } from "./cookies-and-csrf.ts";
+import { type AccessProblemCode, accessProblemStatus, problemType } from "./error-responses.ts";
 import type {
   ApiDocument,
   Content,
@@ -15,7 +16,6 @@ import type {
   Schema,
   SecurityScheme,
 } from "./openapi-document.ts";
-import { type AccessProblemCode, accessProblemStatus, problemType } from "./problems.ts";
 import { note, type Route, type RouteAudience } from "./route.ts";
 import { documentedSchemas } from "./schemas/described.ts";
 import { subjects } from "./schemas/subjects.ts";

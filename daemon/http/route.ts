@@ -1,7 +1,7 @@
 // The declaration of an API route: who may call it, its input and its response. The server, the clients'
 // types and the OpenAPI description are derived from these declarations.
 import type { z } from "zod";
-import type { Permission } from "../domain/permissions.ts";
+import type { Permission } from "../domain/role-permissions.ts";
 import type { Language } from "../words/index.ts";
 import type { Subject } from "./schemas/subjects.ts";
 

@@ -7,15 +7,12 @@ import { withBrowserToken } from "../accounting.ts";
 import type { Core } from "../core.ts";
 import { defined } from "../domain/defined.ts";
 import type { CommandId } from "../domain/ids.ts";
-import type { Permission } from "../domain/permissions.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
+import type { Permission } from "../domain/role-permissions.ts";
 import { yieldToEventLoop } from "../runtime/event-loop.ts";
 import { holdIfApprovalNeeded } from "./approvals/hold-back.ts";
-import { createBrowser, passesCsrfCheck, withSessionToken } from "./browsers.ts";
-import { refuseWithoutProof } from "./fresh-proof.ts";
-import { type Call, type FileAnswer, toEndpoint } from "./handler.ts";
-import { setupPath } from "./pages.ts";
-import { actorOf, mayUseRoute, type Principal } from "./principal.ts";
+import { actorOf, mayUseRoute, type Principal } from "./caller-authentication.ts";
+import { createBrowser, passesCsrfCheck, withSessionToken } from "./cookies-and-csrf.ts";
 import {
   accessProblem,
   faultProblem,
@@ -23,9 +20,12 @@ import {
   type Problem,
   problemType,
   refusalProblem,
-} from "./problems.ts";
+} from "./error-responses.ts";
+import { type Call, type FileAnswer, toEndpoint } from "./handler.ts";
+import { restrictToScope } from "./operator-scope.ts";
+import { setupPath } from "./pages.ts";
+import { refuseWithoutProof } from "./reauthentication.ts";
 import type { PathParams, Route, RouteAudience } from "./route.ts";
-import { restrictToScope } from "./scope.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
 
 /**

@@ -2,18 +2,22 @@
 // which can spend it even while cut off from the cluster. The box requests one when a user with limited
 // credit signs in or sends a job. It returns the allowance when that is unused or recalled.
 import { availableCredit } from "../domain/account.ts";
-import { type Allowance, computeAllowanceIncrease, outstandingAllowance } from "../domain/allowance.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
 import { type Money, money, zero } from "../domain/money.ts";
+import {
+  type Allowance,
+  computeAllowanceIncrease,
+  outstandingAllowance,
+} from "../domain/offline-allowance.ts";
 import { computeQuotaAllowanceIncrease, isQuotaAccount } from "../domain/quota.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { activityOf } from "../state/activities.ts";
-import { computeCurrentCredit } from "../state/credit.ts";
+import { computeCurrentCredit } from "../state/current-credit.ts";
 import { type Key, keys, type RecordOf } from "../state/keys.ts";
-import { quotaAccountAt, quotaAccountOf, quotaLimitsFor } from "../state/quotas.ts";
-import type { View } from "../state/view.ts";
-import { type Copy, type Online, type ReadText, readEpoch } from "./copy.ts";
+import { quotaAccountAt, quotaAccountOf, quotaLimitsFor } from "../state/remaining-quota.ts";
+import type { View } from "../state/transaction-view.ts";
+import { type Copy, type Online, type ReadText, readEpoch } from "./cluster-interface.ts";
 import type { LocalCredit } from "./local-credit.ts";
 import type { LocalExecutor } from "./local-executor.ts";
 import type { Overlay } from "./overlay.ts";

@@ -1,8 +1,9 @@
 // Tracks the credit set aside for this box (its allowances), using the box's own journal. What was spent or
 // given back is never read from the replica of the state, which may lag.
-import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/allowance.ts";
+
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
+import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/offline-allowance.ts";
 import type { Hold } from "../domain/reservation.ts";
 import type { JournalEntry } from "../state/journal.ts";
 

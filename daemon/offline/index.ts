@@ -2,19 +2,19 @@
 // the state.
 import { join } from "node:path";
 import type { JournalFact } from "../state/journal.ts";
+import { Offline } from "./command-router.ts";
 import { Holdings } from "./holdings.ts";
 import { Journal } from "./journal.ts";
 import { openJournalDirectory } from "./journal-files.ts";
 import type { EntryTexts } from "./journal-lines.ts";
-import { Offline } from "./offline.ts";
 import type { OfflineParts } from "./parts.ts";
 import { PendingPayments } from "./pending-payments.ts";
 import { ReceiptNumbers } from "./receipt-numbers.ts";
 
-export { declareDead } from "./dead-boxes.ts";
-export type { Offline } from "./offline.ts";
+export type { Offline } from "./command-router.ts";
+export { declareDead } from "./dead-box-cleanup.ts";
+export { offlinePolicy } from "./overdraft-policy.ts";
 export { haltOf } from "./parts.ts";
-export { offlinePolicy } from "./policy.ts";
 
 export interface OfflineOptions extends Omit<OfflineParts, "journal" | "asked" | "receipts"> {
   /** The box's `data/journal` directory. */

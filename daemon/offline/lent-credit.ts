@@ -4,7 +4,7 @@
 import { type AccountId, userAccount } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { type Command, offlineRuleOf } from "../state/commands.ts";
-import type { ProposalAnswer } from "./copy.ts";
+import type { ProposalAnswer } from "./cluster-interface.ts";
 import { recallAllAllowances, recallAllowances } from "./recalls.ts";
 import type { ReservingParts } from "./remote-reservation.ts";
 

@@ -1,15 +1,15 @@
 // Computes the credit that a user can spend at this box. Credit set aside for other boxes is never available.
 // While this box is cut off from the cluster, only the credit set aside for it (its allowance) is available.
 import { type Account, availableCredit } from "../domain/account.ts";
-import type { Allowance } from "../domain/allowance.ts";
 import type { AccountId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
+import type { Allowance } from "../domain/offline-allowance.ts";
 import { isQuotaAccount } from "../domain/quota.ts";
 import { keys } from "../state/keys.ts";
-import type { OfflineContext, ReadText, Text } from "./copy.ts";
+import type { OfflineContext, ReadText, Text } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";
-import type { OfflineOverdraft } from "./offline-overdraft.ts";
-import type { OfflinePolicy } from "./policy.ts";
+import type { OfflinePolicy } from "./overdraft-policy.ts";
+import type { OfflineOverdraft } from "./overdraft-usage.ts";
 
 /**
  * The credit set aside for this box, and the overdraft that it has granted while offline. The figures reflect

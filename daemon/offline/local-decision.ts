@@ -2,20 +2,20 @@
 // result, so the cluster books it without deciding again.
 import type { Account } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
+import { computeSettlement } from "../domain/final-charge.ts";
 import { type BoxId, reservationId, userAccount } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import { money } from "../domain/money.ts";
 import { countingOf, type Printer } from "../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Hold, Reservation } from "../domain/reservation.ts";
-import { computeSettlement } from "../domain/settlement.ts";
 import type { User } from "../domain/user.ts";
 import { type Command, type Outcome, offlineRuleOf } from "../state/commands.ts";
 import type { JournaledWithAmounts, PlainAct } from "../state/decide/command-table.ts";
 import type { JournalFact } from "../state/journal.ts";
 import { keys } from "../state/keys.ts";
-import type { Stamp } from "../state/view.ts";
-import type { Decide, ReadText } from "./copy.ts";
+import type { Stamp } from "../state/transaction-view.ts";
+import type { Decide, ReadText } from "./cluster-interface.ts";
 import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
 
 export interface LocalDecision {

@@ -7,13 +7,13 @@ import { refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Command, Outcome } from "../state/commands.ts";
 import type { JournalEntry, JournalFact } from "../state/journal.ts";
-import { type Copy, type Decide, readEpoch } from "./copy.ts";
+import { type Copy, type Decide, readEpoch } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";
 import { type ChainPosition, chainEntries } from "./journal-lines.ts";
 import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
 import { decideOffline } from "./local-decision.ts";
-import { OfflineOverdraft } from "./offline-overdraft.ts";
+import { OfflineOverdraft } from "./overdraft-usage.ts";
 import type { Overlay } from "./overlay.ts";
 
 export interface LocalExecutorParts {

@@ -3,7 +3,13 @@
 // later books the entries.
 import { isRefusal } from "../domain/refusal.ts";
 import type { DrainPosition, JournalEntry } from "../state/journal.ts";
-import { type KeyChange, type OfflineContext, type ReadText, readEpoch, type Text } from "./copy.ts";
+import {
+  type KeyChange,
+  type OfflineContext,
+  type ReadText,
+  readEpoch,
+  type Text,
+} from "./cluster-interface.ts";
 import { isSummedKey, RecordDelta } from "./summed-records.ts";
 
 interface OverlayValue {

@@ -1,17 +1,17 @@
 // The dependencies of `daemon/offline/`, and the status that it reports.
 
-import type { Halt } from "../domain/cut-off.ts";
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
 import type { Money } from "../domain/money.ts";
+import type { Halt } from "../domain/offline-status.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { JournalFact } from "../state/journal.ts";
-import type { Copy, Decide, Online } from "./copy.ts";
+import type { Copy, Decide, Online } from "./cluster-interface.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";
 import type { Quarantine } from "./journal-records.ts";
+import type { OfflinePolicy } from "./overdraft-policy.ts";
 import type { PendingPayments } from "./pending-payments.ts";
-import type { OfflinePolicy } from "./policy.ts";
 import type { ReceiptNumbers } from "./receipt-numbers.ts";
 
 export interface OfflineParts {

@@ -1,10 +1,11 @@
 // Asks other boxes to give back the credit that a user has set aside for them (allowances), when this box
 // needs that credit. Waits briefly for it to come back.
-import { type Allowance, outstandingAllowance } from "../domain/allowance.ts";
+
 import type { AccountId, BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
+import { type Allowance, outstandingAllowance } from "../domain/offline-allowance.ts";
 import type { Clock } from "../runtime/clock.ts";
-import type { Copy, Online } from "./copy.ts";
+import type { Copy, Online } from "./cluster-interface.ts";
 
 export interface RecallParts {
   readonly box: BoxId;

@@ -5,7 +5,7 @@ import type { TillName } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { parseReceiptSequence } from "../domain/till.ts";
 import type { Command, CommandName } from "../state/commands.ts";
-import type { ProposalAnswer } from "./copy.ts";
+import type { ProposalAnswer } from "./cluster-interface.ts";
 import type { JournalFiles } from "./journal-files.ts";
 
 const fileName = "receipts.json";

@@ -8,7 +8,7 @@ import type { ReservationAnswer } from "../domain/reservation.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Command } from "../state/commands.ts";
 import { keys } from "../state/keys.ts";
-import type { Copy, Decide, Online, ProposalAnswer } from "./copy.ts";
+import type { Copy, Decide, Online, ProposalAnswer } from "./cluster-interface.ts";
 import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
 import type { Overlay } from "./overlay.ts";
 import { recallAllowances } from "./recalls.ts";

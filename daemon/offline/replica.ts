@@ -12,7 +12,7 @@ import {
   type OfflineContext,
   readEpoch,
   type Text,
-} from "./copy.ts";
+} from "./cluster-interface.ts";
 import { accountIdOfKey, type LocalCredit, type LocalHoldings } from "./local-credit.ts";
 import type { Overlay } from "./overlay.ts";
 

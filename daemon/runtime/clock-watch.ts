@@ -16,7 +16,7 @@ import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "./clock.ts";
 import { replaceFile } from "./files.ts";
 import type { Log } from "./log.ts";
-import { runEvery, type ScheduledTask } from "./schedule.ts";
+import { runEvery, type ScheduledTask } from "./periodic-tasks.ts";
 
 /** The operating system's time information. */
 export interface MachineTime {

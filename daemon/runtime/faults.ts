@@ -47,7 +47,7 @@ export class Fault extends Error {
 
 /**
  * Creates the Fault for a printer that is off, not on the network, or at a blocked address (see
- * daemon/runtime/outgoing/guard.ts).
+ * daemon/runtime/outgoing/address-guard.ts).
  */
 export function createUnreachableFault(message: string, cause?: unknown): Fault {
   const isForbidden = (cause as { readonly code?: string } | undefined)?.code === "ERR_IP_BLOCKED";

@@ -6,9 +6,9 @@ import { chmod, mkdir, open, readdir, readFile, rename } from "node:fs/promises"
 import { join } from "node:path";
 import type { Clock } from "./clock.ts";
 import { Fault } from "./faults.ts";
-import { createHasher, type HashCost } from "./hashing.ts";
+import { createHasher, type HashCost } from "./password-hashing.ts";
 import type { Random } from "./random.ts";
-import { createSealing } from "./sealing.ts";
+import { createSealing } from "./text-encryption.ts";
 
 export interface Secrets {
   /** 32 bytes: wraps the keys of spooled documents. */

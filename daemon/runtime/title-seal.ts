@@ -4,7 +4,7 @@ import { createHmac, createSecretKey, hkdfSync, type KeyObject } from "node:cryp
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Random, systemRandom } from "./random.ts";
-import { createSealing, type Sealing } from "./sealing.ts";
+import { createSealing, type Sealing } from "./text-encryption.ts";
 
 /** Matches a title field in JSON. String contents cannot match, because their quotes are escaped. */
 const plainTitlePattern = /"title":"((?:[^"\\]|\\.)+)"/g;

@@ -1,11 +1,17 @@
 // Determines which activities a user may charge prints to (their own, or all of the site's), and searches
 // them.
+
+import {
+  type ActivityChoice,
+  everyActivity,
+  hasActivityChoice,
+  type Unit,
+} from "../domain/organisational-unit.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import { type ActivityChoice, everyActivity, hasActivityChoice, type Unit } from "../domain/unit.ts";
 import type { User } from "../domain/user.ts";
 import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
-import type { View } from "./view.ts";
+import type { View } from "./transaction-view.ts";
 
 /**
  * Says whether a user may charge prints to an activity. It must be one of the user's own activities, or any

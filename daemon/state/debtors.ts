@@ -3,7 +3,7 @@ import { type Account, debtOf } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
 import type { UserId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
-import { isWithinReach, type Reach } from "../domain/permissions.ts";
+import { isWithinReach, type Reach } from "../domain/role-permissions.ts";
 import type { User } from "../domain/user.ts";
 
 export const debtorStandings = ["left", "guest", "present"] as const;

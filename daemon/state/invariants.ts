@@ -1,10 +1,10 @@
 // Invariants of the state at every revision. Checked at start, by the simulator after every step, and by
 // `quoin doctor`.
 import { availableCredit } from "../domain/account.ts";
-import { outstandingAllowance } from "../domain/allowance.ts";
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import { findUnbalancedCurrency, isPosted, type Row } from "../domain/ledger.ts";
+import { outstandingAllowance } from "../domain/offline-allowance.ts";
 import { isQuotaAccount } from "../domain/quota.ts";
 import { isJournalled } from "../domain/reservation.ts";
 import { keys, type Prefix, type Records } from "./keys.ts";

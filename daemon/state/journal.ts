@@ -1,18 +1,19 @@
 // The journal of a box that is cut off. Entries are stored and hashed, so their format never changes.
+
+import type { Settlement } from "../domain/final-charge.ts";
 import type { AccountId, ReservationId, UserId } from "../domain/ids.ts";
 import type { Money } from "../domain/money.ts";
 import type { Reservation } from "../domain/reservation.ts";
-import type { Settlement } from "../domain/settlement.ts";
 import type { CommandOf, JournaledWithAmounts, PlainAct } from "./decide/command-table.ts";
-import type { CreditCommands } from "./decide/credit.ts";
 import type { JobCommands } from "./decide/jobs.ts";
 import type { NotificationCommands } from "./decide/notifications.ts";
-import type { ReleaseCommands } from "./decide/release.ts";
+import type { ReleaseCommands } from "./decide/reserve.ts";
+import type { SignInCommands } from "./decide/sessions-and-lockout.ts";
 import type { SettlementCommands } from "./decide/settle.ts";
-import type { SignInCommands } from "./decide/sign-in.ts";
 import type { SignInProviderCommands } from "./decide/sign-in-providers.ts";
 import type { TillCountCommands } from "./decide/till-counts.ts";
 import type { TillCommands } from "./decide/tills.ts";
+import type { CreditCommands } from "./decide/top-ups-and-corrections.ts";
 
 /** The command tables that contain commands which a box can decide while cut off. */
 type OfflineCommands = CreditCommands &

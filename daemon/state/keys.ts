@@ -1,8 +1,8 @@
 // Every key of the store and the record it holds. Values are JSON; readers keep fields they do not know.
 
+import type { Rights } from "../domain/access-right.ts";
 import type { Account } from "../domain/account.ts";
 import type { AlertDevice, OpenAlert } from "../domain/alert.ts";
-import type { Allowance } from "../domain/allowance.ts";
 import type { ApiKey } from "../domain/api-key.ts";
 import type { ApprovalRule, LargeAct } from "../domain/approval.ts";
 import type { BoxRecord, JoinToken } from "../domain/box.ts";
@@ -35,41 +35,44 @@ import type {
 import type { Job } from "../domain/job.ts";
 import type { JobField } from "../domain/job-field.ts";
 import type { Row } from "../domain/ledger.ts";
-import type { Incident, MailOrder } from "../domain/mail-order.ts";
-import type { Message, NoticeDefaults } from "../domain/message.ts";
+import type { Incident, MailOrder } from "../domain/mail-queue.ts";
 import type { Money } from "../domain/money.ts";
 import type { BackupSecrets, NightlyBackup } from "../domain/nightly-backup.ts";
-import type { PrintRoom, PrintRoomOrder } from "../domain/order.ts";
+import type { DayTakings } from "../domain/observer-takings-limit.ts";
+import type { Allowance } from "../domain/offline-allowance.ts";
+import type { Unit, UnitKind } from "../domain/organisational-unit.ts";
 import type { Overrun } from "../domain/overrun.ts";
-import type { Payment, PaymentContract, RefundRequest } from "../domain/payment.ts";
+import type { Payment, PaymentContract } from "../domain/payment.ts";
 import type { PaymentFinding } from "../domain/payment-finding.ts";
+import type { Retention } from "../domain/personal-data-retention.ts";
 import type { PriceProfile } from "../domain/price.ts";
+import type { PrintRoom, PrintRoomOrder } from "../domain/print-room-order.ts";
+import type { RuleBook } from "../domain/print-rule.ts";
 import type { Printer, Queue, Terminal, TerminalScreen } from "../domain/printing.ts";
 import type { PushAddress } from "../domain/push-address.ts";
 import type { Quota, QuotaOwner } from "../domain/quota.ts";
 import type { QuotaUsage } from "../domain/quota-usage.ts";
 import type { ReaderProfiles } from "../domain/reader-profile.ts";
+import type { RefundRequest } from "../domain/refund-request.ts";
 import type { ReportMail } from "../domain/report-mail.ts";
 import type { Reservation, Resolution } from "../domain/reservation.ts";
-import type { Retention } from "../domain/retention.ts";
-import type { Rights } from "../domain/right.ts";
-import type { RuleBook } from "../domain/rule.ts";
 import type { Scanning } from "../domain/scan.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import type { Source, SourceRun } from "../domain/source.ts";
-import type { DayTakings } from "../domain/takings.ts";
+import type { BrowserSession } from "../domain/session-lifetime.ts";
+import type { Lock } from "../domain/sign-in-lockout.ts";
 import type { TaxedCredit } from "../domain/taxed-credit.ts";
 import type { Till, TillState } from "../domain/till.ts";
-import type { Unit, UnitKind } from "../domain/unit.ts";
-import type { BrowserSession, Lock, User } from "../domain/user.ts";
+import type { User } from "../domain/user.ts";
+import type { Message, NoticeDefaults } from "../domain/user-notification.ts";
+import type { Source, SourceRun } from "../domain/user-source.ts";
 import type { VatRule } from "../domain/vat.ts";
 import type { Voucher, VoucherBatch } from "../domain/voucher.ts";
 import type { Webhook } from "../domain/webhook.ts";
 
 export interface Meta {
   /**
-   * Feature level that all boxes support (`daemon/state/levels.ts`); a box with older code must not read or
-   * change this state. Never lowered. Defaults to 1.
+   * Feature level that all boxes support (`daemon/state/feature-levels.ts`); a box with older code must not
+   * read or change this state. Never lowered. Defaults to 1.
    */
   readonly level?: number;
   readonly incarnation: string;

@@ -5,9 +5,9 @@ import { type Account, ownBalance, spendableCredit } from "../domain/account.ts"
 import { defined } from "../domain/defined.ts";
 import { type UserId, userAccount } from "../domain/ids.ts";
 import { normalizeEmail } from "../domain/login.ts";
-import { isWithinReach, type Reach } from "../domain/permissions.ts";
+import { everyActivity, type UnitKind } from "../domain/organisational-unit.ts";
+import { isWithinReach, type Reach } from "../domain/role-permissions.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import { everyActivity, type UnitKind } from "../domain/unit.ts";
 import type { User } from "../domain/user.ts";
 import { Debtors } from "./debtors.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";

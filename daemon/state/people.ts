@@ -1,6 +1,6 @@
 // Builds the user index from the state in the background, and keeps it up to date as records change.
 import { defined } from "../domain/defined.ts";
-import { userAccount, type UserId } from "../domain/ids.ts";
+import { type UserId, userAccount } from "../domain/ids.ts";
 import { keys } from "./keys.ts";
 import { accountOwnerOf, PeopleIndex, peopleColumns } from "./people-index.ts";
 import type { StateReader } from "./reader.ts";

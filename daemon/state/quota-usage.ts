@@ -10,9 +10,9 @@ import {
   quotaUnits,
 } from "../domain/quota.ts";
 import type { PeriodUse, QuotaUsage } from "../domain/quota-usage.ts";
+import { featureLevelOf, quotaUsageFrom } from "./feature-levels.ts";
 import { keys } from "./keys.ts";
-import { featureLevelOf, quotaUsageFrom } from "./levels.ts";
-import type { View } from "./view.ts";
+import type { View } from "./transaction-view.ts";
 
 type Records = Pick<View, "get">;
 

@@ -1,5 +1,5 @@
 // The interface through which queries read this box's copy of the state.
-import type { ConversionEngine } from "../domain/conversion.ts";
+import type { ConversionEngine } from "../domain/conversion-plan.ts";
 import type { Domains } from "../domain/login.ts";
 import type { JobIndex } from "./job-index.ts";
 import type { Key, Prefix, RecordOf, Records } from "./keys.ts";

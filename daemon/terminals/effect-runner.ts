@@ -10,9 +10,9 @@ import type { User } from "../domain/user.ts";
 import { ReservationClosed } from "../printing/jobs/release.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
-import type { Effect, Input, Problem } from "./states.ts";
-import type { TerminalService } from "./terminal-service.ts";
-import type { OtherPrinter, Person, PricedOffer, PriceQuery } from "./visit.ts";
+import type { OtherPrinter, Person, PricedOffer, PriceQuery } from "./job-selection.ts";
+import type { Effect, Input, Problem } from "./states-and-timeouts.ts";
+import type { TerminalService } from "./terminal-service-interface.ts";
 
 /** The effects that the terminal's service handles; the terminal handles the others itself. */
 export type ServiceEffect = Exclude<

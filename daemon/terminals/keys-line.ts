@@ -3,7 +3,7 @@ import { unreachable } from "../domain/bug.ts";
 import type { Money } from "../domain/money.ts";
 import { say } from "../words/index.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
-import { choicesOnPage } from "./states.ts";
+import { choicesOnPage } from "./states-and-timeouts.ts";
 import { priceText, type Viewer } from "./viewer.ts";
 
 /**

@@ -1,10 +1,7 @@
 // Handles keypad keys on the job list. The screens for messages, refusals and price changes handle keys the
 // same way, so that pressing 1 and then # means the first document whatever the screen shows. Pure.
-import { isSentTwice } from "../domain/sent-twice.ts";
-import { signOutWithChange } from "./change-moves.ts";
-import { isDigit } from "./sign-in-moves.ts";
-import type { State, StateNamed, TerminalKey } from "./states.ts";
-import type { Transition } from "./transition.ts";
+import { isSentTwice } from "../domain/duplicate-job.ts";
+import { signOutWithChange } from "./coin-change-transitions.ts";
 import {
   chosenRows,
   nextPage,
@@ -15,7 +12,10 @@ import {
   shownRows,
   toggleRow,
   type UserSession,
-} from "./visit.ts";
+} from "./job-selection.ts";
+import { isDigit } from "./sign-in-transitions.ts";
+import type { State, StateNamed, TerminalKey } from "./states-and-timeouts.ts";
+import type { Transition } from "./transition.ts";
 
 /** Deselects all jobs in the job list. */
 export const clearSelection = (visit: UserSession): UserSession => selectRows(visit, () => false);

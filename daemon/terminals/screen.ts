@@ -1,20 +1,20 @@
 // A terminal's screen as data, from which text screens, two-line displays and the browser all draw. Pure
 // JSON, with no secret and no digit of a code.
 import type { ColorMode, PageLayout, Sides } from "../domain/document.ts";
-import type { Finishing } from "../domain/finishes.ts";
+import type { Finishing } from "../domain/finishings.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
 import type { Lock } from "../domain/job.ts";
-import type { Message } from "../domain/message.ts";
 import type { Money } from "../domain/money.ts";
 import type { OptionName } from "../domain/option-choices.ts";
 import type { RuledChange } from "../domain/price.ts";
-import type { OmittedOption } from "../domain/printing.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { RuleEffect } from "../domain/rule-effect.ts";
-import type { Progress } from "../printing/printers/drivers/contract.ts";
+import type { OmittedOption } from "../domain/ticket-adaptation.ts";
+import type { Message } from "../domain/user-notification.ts";
+import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
 import type { AwayBox } from "../words/away.ts";
-import type { Problem } from "./states.ts";
-import type { NearestPrinter } from "./visit.ts";
+import type { NearestPrinter } from "./job-selection.ts";
+import type { Problem } from "./states-and-timeouts.ts";
 
 /** The signed-in user. `credit` is absent for users with unlimited credit. */
 export interface Header {

@@ -2,38 +2,17 @@
 
 import { defined } from "../domain/defined.ts";
 import { layoutOf } from "../domain/document.ts";
+import { isSentTwice } from "../domain/duplicate-job.ts";
 import type { PrinterName } from "../domain/ids.ts";
 import { lockOf } from "../domain/job.ts";
 import { money } from "../domain/money.ts";
-import { formatPageRanges } from "../domain/ranges.ts";
+import { formatPageRanges } from "../domain/page-ranges.ts";
 import { lacksOnlyColorRight } from "../domain/refusal.ts";
 import { parseEffect } from "../domain/rule-effect.ts";
-import { isSentTwice } from "../domain/sent-twice.ts";
+import { isSaleCovered } from "./card-sale-transitions.ts";
 import { sanitizeText } from "./cell-text.ts";
-import { confirmsByCard } from "./list-moves.ts";
-import { choicesPage, chosenOptions, listOptionChoices } from "./option-moves.ts";
-import { mayStop } from "./release-moves.ts";
-import { isSaleCovered } from "./sale-moves.ts";
-import type {
-  BackgroundPrint,
-  EndedView,
-  Header,
-  Options,
-  ProgressView,
-  RowView,
-  Screen,
-  ScreenOf,
-} from "./screen.ts";
-import {
-  type PrintRun,
-  type RunJobOutcome,
-  readingMs,
-  type SignedInState,
-  type State,
-  type StateNamed,
-  type TerminalSession,
-} from "./states.ts";
-import { hasColor, hasSeveralPages, listFinishings, mayPrintTwoSided, pageCountOf } from "./ticket-moves.ts";
+import { choicesPage, chosenOptions, listOptionChoices } from "./finishing-transitions.ts";
+import { confirmsByCard } from "./job-list-transitions.ts";
 import {
   affordableRows,
   chosenRows,
@@ -55,7 +34,34 @@ import {
   stopReasonsOf,
   totalPriceOf,
   type UserSession,
-} from "./visit.ts";
+} from "./job-selection.ts";
+import {
+  hasColor,
+  hasSeveralPages,
+  listFinishings,
+  mayPrintTwoSided,
+  pageCountOf,
+} from "./print-option-transitions.ts";
+import { mayStop } from "./printing-transitions.ts";
+import type {
+  BackgroundPrint,
+  EndedView,
+  Header,
+  Options,
+  ProgressView,
+  RowView,
+  Screen,
+  ScreenOf,
+} from "./screen.ts";
+import {
+  type PrintRun,
+  type RunJobOutcome,
+  readingMs,
+  type SignedInState,
+  type State,
+  type StateNamed,
+  type TerminalSession,
+} from "./states-and-timeouts.ts";
 
 /**
  * Returns a title for a screen that others can see: only its first letter, if the user hides their titles.

@@ -22,16 +22,17 @@
 import { unreachable } from "../domain/bug.ts";
 import { defined } from "../domain/defined.ts";
 import type { PrinterName, TerminalName } from "../domain/ids.ts";
-import { changeMoves } from "./change-moves.ts";
-import { applyCoinInput, isCoinInput } from "./coin-moves.ts";
-import { copyMoves } from "./copy-moves.ts";
-import { choosingMoves, pendingConfirmationOf } from "./list-moves.ts";
-import { messageMoves } from "./message-moves.ts";
-import { optionMoves } from "./option-moves.ts";
-import { payingMoves } from "./paying-moves.ts";
-import { applyToBackgroundRuns, isDeserted, releasingMoves } from "./release-moves.ts";
-import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./sale-moves.ts";
-import { signingInMoves } from "./sign-in-moves.ts";
+import { payingMoves } from "./bank-card-transitions.ts";
+import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./card-sale-transitions.ts";
+import { changeMoves } from "./coin-change-transitions.ts";
+import { applyCoinInput, isCoinInput } from "./coin-transitions.ts";
+import { copyMoves } from "./copier-transitions.ts";
+import { optionMoves } from "./finishing-transitions.ts";
+import { choosingMoves, pendingConfirmationOf } from "./job-list-transitions.ts";
+import { messageMoves } from "./message-transitions.ts";
+import { ticketMoves } from "./print-option-transitions.ts";
+import { applyToBackgroundRuns, isDeserted, releasingMoves } from "./printing-transitions.ts";
+import { signingInMoves } from "./sign-in-transitions.ts";
 import {
   automaticResultMs,
   cardPayMs,
@@ -51,10 +52,9 @@ import {
   stopGiveUpMs,
   type TerminalSession,
   unlockMs,
-} from "./states.ts";
-import { ticketMoves } from "./ticket-moves.ts";
+} from "./states-and-timeouts.ts";
 import { Transition, type TransitionTable } from "./transition.ts";
-import { unlockingMoves } from "./unlock-moves.ts";
+import { unlockingMoves } from "./unlock-transitions.ts";
 
 const transitions: TransitionTable = {
   ...signingInMoves,

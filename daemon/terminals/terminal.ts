@@ -1,17 +1,17 @@
 // The thin imperative shell around a terminal's state machine: feeds it cards and keys, runs its effects and
 // its timer, and publishes its screen. It makes no decisions itself.
 
-import type { CutOff } from "../domain/cut-off.ts";
 import { defined } from "../domain/defined.ts";
 import type { QueueName } from "../domain/ids.ts";
+import type { CutOff } from "../domain/offline-status.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { EffectRunner, type EffectRunnerParts } from "./effect-runner.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
 import { newSession, stepSession } from "./session.ts";
 import { buildScreen } from "./session-screen.ts";
-import type { Effect, Input, TerminalKey, TerminalSession } from "./states.ts";
-import type { CoinSlot, OpenCopier } from "./terminal-service.ts";
+import type { Effect, Input, TerminalKey, TerminalSession } from "./states-and-timeouts.ts";
+import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
 
 export interface TerminalHandle {
   /**

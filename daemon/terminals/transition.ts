@@ -1,6 +1,7 @@
 // One step of a terminal's state machine: collects and numbers its effects, and signs users in and out. Pure.
 import type { JobId } from "../domain/ids.ts";
 import type { Money } from "../domain/money.ts";
+import { listPriceQueries, newUserSession, type Person, type UserSession } from "./job-selection.ts";
 import type {
   CurrentRelease,
   Effect,
@@ -13,8 +14,7 @@ import type {
   StateNamed,
   TerminalKey,
   TerminalSession,
-} from "./states.ts";
-import { listPriceQueries, newUserSession, type Person, type UserSession } from "./visit.ts";
+} from "./states-and-timeouts.ts";
 
 /** Part of the transition table: state × input → next state. */
 export type TransitionTable<S extends StateName = StateName> = {

@@ -1,8 +1,8 @@
 // The language, currency and time zone of whoever views a screen, and the phrases that text screens and
 // two-line displays share. Pure.
 import type { PageLayout } from "../domain/document.ts";
-import type { Message } from "../domain/message.ts";
 import { type Money, money } from "../domain/money.ts";
+import type { Message } from "../domain/user-notification.ts";
 import { type AwayBox, unreachableBoxText } from "../words/away.ts";
 import { faultSentence } from "../words/faults.ts";
 import { formatMoney, formatTime } from "../words/format.ts";
@@ -13,7 +13,7 @@ import { refusalSentence } from "../words/refusals.ts";
 import { standstillSentence } from "../words/standstill.ts";
 import { sanitizeText } from "./cell-text.ts";
 import type { BackgroundPrint, EndedView, RowView } from "./screen.ts";
-import type { Problem } from "./states.ts";
+import type { Problem } from "./states-and-timeouts.ts";
 
 export interface Viewer {
   readonly language: Language;

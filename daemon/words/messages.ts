@@ -1,8 +1,8 @@
 // Builds the text of a notification to a user. Pure.
 import { driverOptions } from "../domain/driver-file.ts";
-import type { Message } from "../domain/message.ts";
 import { money } from "../domain/money.ts";
 import { type RefusalCode, refuse } from "../domain/refusal.ts";
+import type { Message } from "../domain/user-notification.ts";
 import { formatMoney, formatTime } from "./format.ts";
 import { type Language, say } from "./index.ts";
 import { refusalSentence } from "./refusals.ts";

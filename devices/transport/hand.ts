@@ -1,6 +1,6 @@
 // A simulated person's hand, which swipes cards, presses keys and inserts coins on command. It is the
 // "hardware" of the simulated drivers.
-import type { Ports, SimulatedActs } from "../contract.ts";
+import type { Ports, SimulatedActs } from "../driver-interface.ts";
 import type { DropReason } from "../drop-reason.ts";
 import type { PadKey } from "../pad-key.ts";
 

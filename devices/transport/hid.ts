@@ -2,7 +2,7 @@
 // loaded only when the first HID device is looked for. Nothing here grabs the device: a udev rule
 // (`image/udev/`) keeps its keystrokes from the console, while hidraw still receives them.
 import type * as nodeHid from "node-hid";
-import type { HidDevice } from "../contract.ts";
+import type { HidDevice } from "../driver-interface.ts";
 import { DeviceFault } from "../faults.ts";
 import type { FoundPort } from "./port.ts";
 import { checkDeviceAccess } from "./port-path.ts";

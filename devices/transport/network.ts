@@ -1,7 +1,7 @@
 // The transport for network readers: the box opens a TCP connection, and the reader writes to it as to a
 // serial line.
 import { createConnection } from "node:net";
-import type { Closable } from "../contract.ts";
+import type { Closable } from "../driver-interface.ts";
 import { DeviceFault } from "../faults.ts";
 import type { ClosedAddresses } from "./closed-addresses.ts";
 

@@ -2,7 +2,7 @@
 // serial device is opened. It does not report every lost line, so the path of an open line is checked every 2
 // s.
 import type * as serialport from "serialport";
-import type { SerialLine, SerialSettings, Timers } from "../contract.ts";
+import type { SerialLine, SerialSettings, Timers } from "../driver-interface.ts";
 import { DeviceFault } from "../faults.ts";
 import type { FoundPort } from "./port.ts";
 import { checkDeviceAccess, deviceIdentityOf } from "./port-path.ts";

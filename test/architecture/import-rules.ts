@@ -173,7 +173,7 @@ const featureRules: readonly IForbiddenRuleType[] = [
     name: "handlers-start-no-timer",
     comment: "A handler answers a request. Start periodic work in the feature's index.ts or in a service.",
     from: { path: handlerFiles },
-    to: { path: "^daemon/runtime/schedule\\.ts$" },
+    to: { path: "^daemon/runtime/periodic-tasks\\.ts$" },
   },
 ];
 

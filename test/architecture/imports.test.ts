@@ -178,10 +178,10 @@ const planted: Readonly<Record<string, PlantedImports>> = {
   },
   "handlers-start-no-timer": {
     forbidden: [
-      valueImport("daemon/features/jobs/handlers.ts", "daemon/runtime/schedule.ts"),
-      valueImport("daemon/features/jobs/handlers/list.ts", "daemon/runtime/schedule.ts"),
+      valueImport("daemon/features/jobs/handlers.ts", "daemon/runtime/periodic-tasks.ts"),
+      valueImport("daemon/features/jobs/handlers/list.ts", "daemon/runtime/periodic-tasks.ts"),
     ],
-    allowed: [valueImport("daemon/features/jobs/index.ts", "daemon/runtime/schedule.ts")],
+    allowed: [valueImport("daemon/features/jobs/index.ts", "daemon/runtime/periodic-tasks.ts")],
   },
   "servers-are-independent": {
     forbidden: [

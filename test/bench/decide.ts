@@ -3,12 +3,12 @@
 import { plainTicket } from "../../daemon/domain/document.ts";
 import type { JobId } from "../../daemon/domain/ids.ts";
 import { currencyUnit, money } from "../../daemon/domain/money.ts";
+import type { Rule } from "../../daemon/domain/print-rule.ts";
 import type { QuotaOwner } from "../../daemon/domain/quota.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../daemon/domain/reservation.ts";
-import type { Rule } from "../../daemon/domain/rule.ts";
 import { decide } from "../../daemon/state/decide/index.ts";
-import { View } from "../../daemon/state/view.ts";
+import { View } from "../../daemon/state/transaction-view.ts";
 import {
   amelie,
   asAmelie,

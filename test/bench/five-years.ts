@@ -15,15 +15,15 @@ import { openAccount } from "../../daemon/domain/account.ts";
 import { type BoxId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
 import { openQuotaAccount, quotaAccount, quotaUnits } from "../../daemon/domain/quota.ts";
 import type { User } from "../../daemon/domain/user.ts";
-import { removeLeavers } from "../../daemon/features/privacy/leavers.ts";
+import { trimStore } from "../../daemon/expired-record-cleanup.ts";
+import { removeLeavers } from "../../daemon/features/privacy/leaver-removal.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { createLog } from "../../daemon/runtime/log.ts";
 import { newSalt, systemRandom } from "../../daemon/runtime/random.ts";
 import type { Command, Outcome } from "../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../daemon/state/decide/on-keys.ts";
 import { type Key, keys, type Meta } from "../../daemon/state/keys.ts";
-import type { Stamp } from "../../daemon/state/view.ts";
-import { trimStore } from "../../daemon/trimming.ts";
+import type { Stamp } from "../../daemon/state/transaction-view.ts";
 import { newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 

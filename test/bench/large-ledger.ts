@@ -3,8 +3,8 @@
 // indexes are built afterwards, which is fastest in SQLite.
 import { hash } from "node:crypto";
 import type { SQLInputValue } from "node:sqlite";
-import { BooksFile } from "../../daemon/books/books.ts";
-import { toCanonicalJson } from "../../daemon/books/rows.ts";
+import { toCanonicalJson } from "../../daemon/books/hash-chain.ts";
+import { BooksFile } from "../../daemon/books/ledger-database.ts";
 import { insertReportSql } from "../../daemon/books/schema.ts";
 
 export interface LargeLedger {

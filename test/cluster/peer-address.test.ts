@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as x509 from "@peculiar/x509";
+import { nodeDnsName } from "../../cluster/certificate-authority.ts";
 import type { EtcdMember } from "../../cluster/etcd-member.ts";
 import {
   buildRevocationList,
@@ -17,7 +18,6 @@ import {
   votersDnsName,
 } from "../../cluster/index.ts";
 import { openMembership } from "../../cluster/membership.ts";
-import { nodeDnsName } from "../../cluster/pki.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { runMember } from "../fakes/etcd.ts";
 import { freePort } from "../fakes/free-port.ts";

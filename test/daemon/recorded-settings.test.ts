@@ -6,11 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import type { BoxId } from "../../daemon/domain/ids.ts";
-import type { NoticeDefaults } from "../../daemon/domain/message.ts";
 import { money } from "../../daemon/domain/money.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
+import type { NoticeDefaults } from "../../daemon/domain/user-notification.ts";
+import { readSettings } from "../../daemon/layered-settings.ts";
 import { recordNotices, recordSettingsChanges, type SettingsRecord } from "../../daemon/recorded-settings.ts";
-import { readSettings } from "../../daemon/settings.ts";
 import { ManualClock } from "../fakes/clock.ts";
 import { discardingLog } from "./printing/spool-fixture.ts";
 

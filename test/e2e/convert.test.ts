@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { enumeration, integer, keyword } from "../../daemon/ipp-protocol/build.ts";
 import type { Attribute } from "../../daemon/ipp-protocol/message.ts";
-import { sniffFormat } from "../../daemon/printing/documents/sniff.ts";
+import { sniffFormat } from "../../daemon/printing/documents/format-detection.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { grainyPdf } from "../fixtures/pdf-documents.ts";

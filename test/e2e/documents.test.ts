@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { sniffFormat } from "../../daemon/printing/documents/sniff.ts";
+import { sniffFormat } from "../../daemon/printing/documents/format-detection.ts";
 import { fixture } from "../fixtures/make.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";

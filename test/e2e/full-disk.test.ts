@@ -6,7 +6,7 @@ import { open, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { sniffFormat } from "../../daemon/printing/documents/sniff.ts";
+import { sniffFormat } from "../../daemon/printing/documents/format-detection.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { startFakePrinter } from "../fakes/printer.ts";

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { decodeJoinToken, type JoinRefusal, joinCluster, type Token } from "../../cluster/index.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
-import { ownFeatureLevel } from "../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../daemon/state/feature-levels.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";

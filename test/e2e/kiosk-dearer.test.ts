@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { readingMs, sameCardMs } from "../../daemon/terminals/states.ts";
+import { readingMs, sameCardMs } from "../../daemon/terminals/states-and-timeouts.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { messageReadMs } from "../../daemon/terminals/states.ts";
+import { messageReadMs } from "../../daemon/terminals/states-and-timeouts.ts";
 import { printJob, until } from "./box-process.ts";
 import {
   fetchUser,

@@ -8,7 +8,7 @@ import { Registration } from "../../daemon/features/people/registration.ts";
 import { Visits } from "../../daemon/features/people/visits.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { Log } from "../../daemon/runtime/log.ts";
-import { Mailer } from "../../daemon/runtime/mail/mailer.ts";
+import { Mailer } from "../../daemon/runtime/mail/outgoing-mail-queue.ts";
 import { systemRandom as random, uuidv7 } from "../../daemon/runtime/random.ts";
 import type { Secrets } from "../../daemon/runtime/secrets.ts";
 import type { BoxParts } from "./api-parts.ts";

@@ -1,6 +1,6 @@
 // A fake USB bus with node-hid's interface. Devices can be plugged in, unplugged and send reports; reports
 // are buffered while nothing listens, as in the kernel.
-import type { HidDevice } from "../../devices/contract.ts";
+import type { HidDevice } from "../../devices/driver-interface.ts";
 import { DeviceFault } from "../../devices/faults.ts";
 import type { FoundHidPort, Hid } from "../../devices/transport/hid.ts";
 import type { PcProx } from "./pcprox.ts";

@@ -2,7 +2,7 @@
 // addresses configured.
 
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { Guard } from "../../daemon/runtime/outgoing/guard.ts";
+import { Guard } from "../../daemon/runtime/outgoing/address-guard.ts";
 import {
   createHttpClient,
   type HttpClient,

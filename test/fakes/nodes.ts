@@ -1,5 +1,5 @@
 // Starts cluster nodes for transport tests: one CA, and a certificate and a loopback listener for each node.
-import { type KnownNode, openPeers, type Peers } from "../../cluster/peers.ts";
+
 import {
   fingerprintOf,
   type KeyAndCertificate,
@@ -8,7 +8,8 @@ import {
   type NodeIdentity,
   type SigningTools,
   signCertificate,
-} from "../../cluster/pki.ts";
+} from "../../cluster/certificate-authority.ts";
+import { type KnownNode, openPeers, type Peers } from "../../cluster/peer-server.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 

@@ -22,10 +22,10 @@ import {
 } from "../../daemon/ipp-protocol/build.ts";
 import { jobStates, operations } from "../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp-protocol/message.ts";
+import { sniffFormat } from "../../daemon/printing/documents/format-detection.ts";
+import { inspectDefaults } from "../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../../daemon/printing/documents/inspect/pwg.ts";
-import { inspectDefaults } from "../../daemon/printing/documents/inspect/settings.ts";
 import { createUrfDecoder } from "../../daemon/printing/documents/inspect/urf.ts";
-import { sniffFormat } from "../../daemon/printing/documents/sniff.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { counterOf, type Engine, type FakeJob, type FakeTicket, type Quirks } from "./printer-engine.ts";
 

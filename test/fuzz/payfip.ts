@@ -3,8 +3,8 @@
 
 import { paymentId } from "../../daemon/domain/ids.ts";
 import { judgePayment } from "../../daemon/domain/payment.ts";
-import { fromMinorUnits } from "../../daemon/features/payments/amounts.ts";
-import { ProviderRefused } from "../../daemon/features/payments/provider.ts";
+import { fromMinorUnits } from "../../daemon/features/payments/minor-units.ts";
+import { ProviderRefused } from "../../daemon/features/payments/provider-interface.ts";
 import { payfip } from "../../daemon/features/payments/providers/payfip.ts";
 import { answerWith, fault, payfipClient } from "../fakes/payments/payfip-server.ts";
 import { Chance } from "./chance.ts";

@@ -1,6 +1,6 @@
 // Fuzzes the responses of polled card readers. An accepted card number must appear in the response, and an
 // intact response must yield the card.
-import type { Sighting } from "../../devices/card-field.ts";
+import type { Sighting } from "../../devices/card-debounce.ts";
 import { decodeCard, decodeTimes } from "../../devices/readers/keyboard-wedge/pcprox-codec.ts";
 import { decodeProximityAtr, decodeUid } from "../../devices/readers/pcsc/codec.ts";
 import { decodeResponse, decodeSearch } from "../../devices/readers/serial-line/twn4-codec.ts";

@@ -35,7 +35,7 @@ export const plants: Readonly<Record<string, Plant>> = {
     instead: "const compares: { key: string; revision: Revision }[] = [];",
   },
   "what went to a printer before a crash counts as never sent": {
-    file: "daemon/printing/jobs/recovery.ts",
+    file: "daemon/printing/jobs/crash-recovery.ts",
     line: "else if (record?.reservation === reservation.id) await this.#settle(reservation, record);",
     instead:
       "else if (record?.reservation === reservation.id && record.handle === '') await this.#settle(reservation, record);",
@@ -63,25 +63,25 @@ export const plants: Readonly<Record<string, Plant>> = {
     instead: "view.put(keys.account(id), freed);",
   },
   "a payment that was also made elsewhere is booked again": {
-    file: "daemon/state/decide/booking.ts",
+    file: "daemon/state/decide/offline-entry-booking.ts",
     line: "if (id === undefined || isDone(view, id, past)) return;",
     instead: "if (id === undefined) return;",
     by: cuts,
   },
   "a document is forgotten by a restart": {
-    file: "daemon/printing/jobs/leftovers.ts",
+    file: "daemon/printing/jobs/spool-recovery.ts",
     line: 'if (accounting.query({ name: "job", id })) return "live";',
     instead: 'if (accounting.query({ name: "job", id })) return "ended";',
     by: ["a box is restarted", ...crashes],
   },
   "a copy of the ledger leaves out every twentieth revision": {
-    file: "cluster/projection.ts",
+    file: "cluster/local-replica.ts",
     line: "this.#waiting.push(changes);",
     // Spare the first 500 revisions, so that the boxes can join.
     instead: "if (changes.revision < 500 || changes.revision % 20 !== 0) this.#waiting.push(changes);",
   },
   "a journal is booked from wherever it is sent": {
-    file: "daemon/state/decide/drain.ts",
+    file: "daemon/state/decide/offline-journal-booking.ts",
     line: "if (entry.sequence > drained + 1) break;",
     instead: "if (entry.sequence % 3 === 0) { [drained, head] = [entry.sequence, entry.hash]; continue; }",
     by: cuts,

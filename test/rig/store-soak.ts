@@ -2,9 +2,9 @@
 // same upkeep as on a box. The etcd's database file must grow only to the size that the live keys need.
 
 import { EtcdClient } from "../../cluster/etcd-client.ts";
+import { createStoreFile } from "../../cluster/etcd-database-file.ts";
 import { defaultStoreBytes } from "../../cluster/etcd-member.ts";
 import { type StateStore, StoreUpkeep } from "../../cluster/index.ts";
-import { createStoreFile } from "../../cluster/store-file.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { startEtcd } from "../fakes/etcd.ts";
 

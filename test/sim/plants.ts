@@ -8,8 +8,8 @@ import {
 import type { CommandId, JobId } from "../../daemon/domain/ids.ts";
 import type { Money } from "../../daemon/domain/money.ts";
 import { type Refusal, refuse } from "../../daemon/domain/refusal.ts";
+import type { RecoveryDeps } from "../../daemon/printing/jobs/crash-recovery.ts";
 import type { LeftoverState } from "../../daemon/printing/jobs/intake.ts";
-import type { RecoveryDeps } from "../../daemon/printing/jobs/recovery.ts";
 import type { Releases } from "../../daemon/printing/jobs/release.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { Command, Outcome } from "../../daemon/state/commands.ts";

@@ -1,7 +1,12 @@
 // A simulated printer that keeps printing while the box is down, and logs what it really printed.
-import type { Evidence } from "../../daemon/domain/evidence.ts";
+
 import type { ReservationId } from "../../daemon/domain/ids.ts";
-import type { PrinterDevice, PrintOrder, Progress } from "../../daemon/printing/printers/drivers/contract.ts";
+import type { Evidence } from "../../daemon/domain/page-count-evidence.ts";
+import type {
+  PrinterDevice,
+  PrintOrder,
+  Progress,
+} from "../../daemon/printing/printers/drivers/driver-interface.ts";
 import { Fault } from "../../daemon/runtime/faults.ts";
 import type { BoxLifetime, SimTime } from "./clock.ts";
 import type { Chance } from "./random.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { say } from "../../daemon/words/index.ts";
-import { describeUndoFailures } from "../../webui/admin/parts/outcome.ts";
+import { describeUndoFailures } from "../../webui/admin/parts/bulk-result.ts";
 
 test("an undo that was refused for one job names it; one that brought back everything says nothing", () => {
   const words: Parameters<typeof describeUndoFailures>[0] = {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { nextMonday, parseLocalTime, startOfNextDay } from "../../webui/shared/zone.ts";
+import { nextMonday, parseLocalTime, startOfNextDay } from "../../webui/shared/time-zone.ts";
 import { isSweep } from "../runner/sweeps.ts";
 
 const iso = (at: number | undefined): string | undefined =>

@@ -4,7 +4,7 @@ import { IconCloudOff } from "@tabler/icons-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { CurrencyContext, PrinterTitlesContext, TimeZoneContext, useWords } from "../shared/words.tsx";
-import { isUnbound, useBinding } from "./binding.ts";
+import { ConnectionNotice } from "./connecting-notice.tsx";
 import { Countdown } from "./countdown.tsx";
 import cover from "./cover.module.css";
 import { KioskHeader } from "./header.tsx";
@@ -12,11 +12,11 @@ import { useHelp } from "./help.tsx";
 import { createPress, PressProvider, useKeyboard } from "./keys.ts";
 import css from "./kiosk.module.css";
 import { useLiveScreen } from "./live.ts";
+import { isUnbound, useBinding } from "./pairing.ts";
 import { TerminalPrintersProvider } from "./printers.tsx";
 import { CurrentScreen } from "./screen.tsx";
 import { type KioskScreen, type KioskView, stageOf } from "./screens.ts";
 import { Simulation, useSimulation } from "./simulation.tsx";
-import { ConnectionNotice } from "./waiting.tsx";
 
 const HelpPanel = lazyComponent(() => import("./help-panel.tsx").then((file) => file.default));
 

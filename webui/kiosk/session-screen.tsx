@@ -12,7 +12,7 @@ import { QuestionScreen } from "./question.tsx";
 import { ResultScreen } from "./result.tsx";
 import type { KioskScreen, SignInState } from "./screens.ts";
 
-const SecretScreen = lazyComponent(() => import("./secret.tsx").then((file) => file.default));
+const SecretScreen = lazyComponent(() => import("./unlock-document.tsx").then((file) => file.default));
 
 export type SessionState = Exclude<KioskScreen, SignInState | { readonly state: "countdown" }>;
 

@@ -9,7 +9,7 @@ import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { keepFocusProps } from "./controls.tsx";
 import { usePress } from "./keys.ts";
-import { OutputTray } from "./paper.tsx";
+import { OutputTray } from "./simulated-output-tray.tsx";
 import css from "./strip.module.css";
 import { useWording } from "./wording.ts";
 

@@ -8,14 +8,14 @@ import { useSession, useSignOut } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";
 import { SignedInBrowsers } from "./browsers.tsx";
 import { MyCards } from "./cards.tsx";
+import { CodeAndPin } from "./code-and-pin.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 import { CreditSummary } from "./credit.tsx";
 import { MyData } from "./my-data.tsx";
-import { NotificationSettings } from "./notices.tsx";
+import { NotificationSettings } from "./notification-preferences.tsx";
 import { PasswordForm } from "./password.tsx";
 import { Profile } from "./profile.tsx";
-import { CodeAndPin } from "./secrets.tsx";
-import { SecondFactorSection } from "./two-steps.tsx";
+import { SecondFactorSection } from "./second-factor-section.tsx";
 import { InsecureContextHint } from "./untrusted.tsx";
 import { Usage } from "./usage.tsx";
 

@@ -11,7 +11,6 @@ import { sanitizeName } from "../shared/names.ts";
 import { ErrorAlert, ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
 import { useToast } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
-import { JobThumbnail } from "./first-page.tsx";
 import {
   formatPrinterLabel,
   type PrinterPlace,
@@ -20,6 +19,7 @@ import {
   useChosenPrinter,
   wrappingButtonProps,
 } from "./printer-choice.tsx";
+import { JobThumbnail } from "./thumbnail.tsx";
 import classes from "./waiting.module.css";
 
 /** Loaded lazily, because the option fields are as large a download as the rest of the page. */

@@ -16,7 +16,7 @@ import { useWords } from "../shared/words.tsx";
 import { helpByTab } from "./help.ts";
 import { Messages, useMessages } from "./messages.tsx";
 import classes from "./portal.module.css";
-import { WaitingJobs } from "./waiting.tsx";
+import { WaitingJobs } from "./waiting-jobs.tsx";
 
 const MyAccountPage = lazySection(() => import("./account.tsx").then((file) => file.MyAccountPage));
 const HistoryPage = lazySection(() => import("./history.tsx").then((file) => file.HistoryPage));

@@ -3,7 +3,7 @@
 import { type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
 import { newIdempotencyKey, Problem, UnreachableError } from "./api.ts";
-import { withProof } from "./proof.ts";
+import { withProof } from "./reauthentication.ts";
 
 /** Returns a mutation that refetches all queries when it ends, whether it succeeded or not. */
 export function useAction<Input = void, Result = unknown>(

@@ -5,8 +5,8 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { callApi } from "./api.ts";
 import { CopyField } from "./copy-field.tsx";
-import { withProof } from "./proof.ts";
 import Code from "./qr-code.tsx";
+import { withProof } from "./reauthentication.ts";
 import { ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 

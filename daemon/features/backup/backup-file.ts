@@ -10,12 +10,12 @@ import type { BackupSnapshot, JournalPosition } from "../../boxes/backup-moment.
 import { clusterCaFiles } from "../../boxes/identity-files.ts";
 import { recoveryKeyPath } from "../../domain/backup.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { ownSettingsFileName } from "../../layered-settings.ts";
 import { replaceFile, syncDirectory } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
-import { ownSettingsFileName } from "../../settings.ts";
 import { isCertificateFile } from "../network/index.ts";
 import { type Authority, fingerprintOf, signBackupHash } from "./authority.ts";
-import { saltBytes, sealBackup } from "./seal.ts";
+import { saltBytes, sealBackup } from "./backup-encryption.ts";
 
 /**
  * The file format version. Increase it when older versions would misread the file. Format 1 was neither

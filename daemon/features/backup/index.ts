@@ -3,8 +3,8 @@
 import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
 import { createBackups, createBackupWriter, createNightlyBackups } from "./backups.ts";
-import { createRestores, type RestoreParts } from "./restores.ts";
 import type { BackupService } from "./service.ts";
+import { createRestores, type RestoreParts } from "./uploaded-restore.ts";
 
 export { handlers } from "./handlers.ts";
 export {

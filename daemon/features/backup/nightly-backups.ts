@@ -15,23 +15,23 @@ import {
   listExpiredBackups,
   type NightlyBackup,
 } from "../../domain/nightly-backup.ts";
+import { daysAgo } from "../../domain/personal-data-retention.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { daysAgo } from "../../domain/retention.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { forgetBackup } from "../privacy/index.ts";
-import type { BackupResult } from "./backup-file.ts";
 import {
   type BackupFolder,
   createLocalBackupFolder,
   createSharedBackupFolder,
   type FolderFailure,
   hashFile,
-} from "./folders.ts";
+} from "./backup-destinations.ts";
+import type { BackupResult } from "./backup-file.ts";
 import { verifyBackup } from "./restore/verify-backup.ts";
 
 export interface NightlyBackupsParts {

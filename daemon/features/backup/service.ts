@@ -6,7 +6,7 @@ import type { Refusal } from "../../domain/refusal.ts";
 import type { SignInService } from "../sign-in/index.ts";
 import type { BackupResult } from "./backup-file.ts";
 import type { NightlyBackups } from "./nightly-backups.ts";
-import type { Restores } from "./restores.ts";
+import type { Restores } from "./uploaded-restore.ts";
 
 export interface BackupService extends Pick<SignInService, "signIn"> {
   /** Writes a backup into a new file. Without a passphrase, its key is written beside it. */

@@ -2,8 +2,8 @@
 
 import type { InvitedBox } from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";
-import { suggestUnusedName } from "../../domain/free-name.ts";
 import { isName } from "../../domain/ids.ts";
+import { suggestUnusedName } from "../../domain/unused-name.ts";
 
 const headerWords: ReadonlySet<string> = new Set(["name", "nom", "box", "boîtier", "boitier"]);
 const maxPlaceLength = 100;

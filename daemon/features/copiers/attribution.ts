@@ -7,10 +7,10 @@ import {
   type TrialResult,
 } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
+import type { CopierRecord, CounterSnapshot, UnbookedPages } from "./copier-state-file.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import { addSides, type MadePages, pagesMadeBetween, type SizeRule } from "./made-pages.ts";
 import { findLayoutByName } from "./makers/registry.ts";
-import type { CopierRecord, CounterSnapshot, UnbookedPages } from "./record.ts";
 import { filterUnsettledSessions, findSessionForPages } from "./sessions.ts";
 
 /** A reading of a copier's counters, with what is known about that copier. */

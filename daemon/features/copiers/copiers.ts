@@ -10,22 +10,22 @@ import { deviceOf } from "../../domain/printing.ts";
 import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { Guard } from "../../runtime/outgoing/guard.ts";
+import type { Guard } from "../../runtime/outgoing/address-guard.ts";
 import type { Random } from "../../runtime/random.ts";
 import {
   CopierPoint,
   type CopierPointParts,
   type CopierSessionHandle,
   type CopierUser,
-} from "./copier-point.ts";
-import type { CopierMaker } from "./makers/contract.ts";
+} from "./copier-controller.ts";
+import { CopierFile } from "./copier-state-file.ts";
+import type { CopierMaker } from "./makers/maker-interface.ts";
 import { findMakerByName } from "./makers/registry.ts";
 import { createCoinBoxMeter } from "./meters/coin-box.ts";
-import type { CopierMeter } from "./meters/contract.ts";
+import type { CopierMeter } from "./meters/meter-interface.ts";
 import { withCounterReports } from "./meters/reporting.ts";
 import { type CopierPanel, createSimulatedMeter } from "./meters/simulated.ts";
 import { createSnmpMeter, proposeMaker } from "./meters/snmp.ts";
-import { CopierFile } from "./record.ts";
 
 export interface CopiersParts {
   readonly data: string;

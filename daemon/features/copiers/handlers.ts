@@ -9,7 +9,7 @@ import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import { say } from "../../words/index.ts";
 import { exportCodes } from "./codes/code-list.ts";
 import { importCounters } from "./codes/counter-import.ts";
-import type { CopierPoint } from "./copier-point.ts";
+import type { CopierPoint } from "./copier-controller.ts";
 import { coinBoxWirings } from "./meters/coin-box.ts";
 import { resolveProfile } from "./profile-choice.ts";
 import { copierProfiles } from "./profiles.ts";

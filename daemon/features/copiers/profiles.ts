@@ -9,7 +9,7 @@ import {
   type ProfileProof,
 } from "../../domain/copier.ts";
 import { codeMakers, findCodeMaker } from "./codes/registry.ts";
-import type { CounterLayout } from "./makers/contract.ts";
+import type { CounterLayout } from "./makers/maker-interface.ts";
 import { copierMakers, findLayoutByName, findMakerByName } from "./makers/registry.ts";
 import { coinBoxWirings } from "./meters/coin-box.ts";
 

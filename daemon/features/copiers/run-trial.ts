@@ -3,9 +3,9 @@ import type { Core } from "../../core.ts";
 import type { Copier } from "../../domain/copier.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { fullCopierTrialFrom } from "../../state/levels.ts";
-import type { CopierPoint } from "./copier-point.ts";
-import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./trial.ts";
+import { fullCopierTrialFrom } from "../../state/feature-levels.ts";
+import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./copier-calibration.ts";
+import type { CopierPoint } from "./copier-controller.ts";
 
 interface TrialOptions extends Omit<TrialRequest, "clock"> {
   readonly by: Actor;

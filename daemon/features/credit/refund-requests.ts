@@ -5,10 +5,10 @@ import { defined } from "../../domain/defined.ts";
 import type { JobId, ReservationId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
-import type { RefundRequest } from "../../domain/payment.ts";
-import { orderOfCharge, priceOfPages } from "../../domain/refund.ts";
+import { orderOfCharge, priceOfPages } from "../../domain/refund-amount.ts";
+import type { RefundRequest } from "../../domain/refund-request.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { chargesOfJob } from "./refunds.ts";
+import { chargesOfJob } from "./job-refund-lookup.ts";
 import type { MyRefundRequestView, RefundRequestView } from "./routes/refund-requests.ts";
 
 export const toMyRequestView = (

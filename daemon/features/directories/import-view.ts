@@ -2,7 +2,7 @@
 
 import { type Language, say } from "../../words/index.ts";
 import type { ImportPreview as ImporterPreview } from "./import/importer.ts";
-import type { RefusedRow } from "./import/plan.ts";
+import type { RefusedRow } from "./import/user-import-plan.ts";
 import type { ImportPreview } from "./routes/imports.ts";
 
 export const maxShownRows = 1000;

@@ -6,17 +6,17 @@ import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import { AccountImporter } from "./import/account-importer.ts";
-import { ImportRecords } from "./import/import-records.ts";
 import { PeopleImporter } from "./import/importer.ts";
 import { SchoolYear } from "./import/school-year.ts";
+import { ImportRecords } from "./import/undo-records.ts";
 import { ImportedPins } from "./imported-pins.ts";
 import type { DirectoriesService } from "./service.ts";
-import { SourceRuns } from "./sources/runs.ts";
+import { SourceRuns } from "./sources/sync-runner.ts";
 
 export { handlers } from "./handlers.ts";
 export { forEachConcurrently } from "./import/concurrency.ts";
+export { createPasswordDirectories } from "./ldap-password-check.ts";
 export type { DirectoriesService } from "./service.ts";
-export { createPasswordDirectories } from "./source-directories.ts";
 export { describeSourceProblem } from "./source-view.ts";
 export { deriveUserId } from "./sources/person-id.ts";
 

@@ -5,7 +5,7 @@ import type { AccountImporter } from "./import/account-importer.ts";
 import type { PeopleImporter } from "./import/importer.ts";
 import type { SchoolYear } from "./import/school-year.ts";
 import type { ImportedPins } from "./imported-pins.ts";
-import type { SourceRuns } from "./sources/runs.ts";
+import type { SourceRuns } from "./sources/sync-runner.ts";
 
 export interface DirectoriesService {
   readonly importer: Pick<PeopleImporter, "preview" | "run" | "past" | "undo">;

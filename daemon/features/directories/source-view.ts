@@ -2,14 +2,13 @@
 // problems.
 
 import { defined } from "../../domain/defined.ts";
-import type { Source, SourceRun } from "../../domain/source.ts";
+import type { Source, SourceRun } from "../../domain/user-source.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
 import type { DirectoriesContext } from "./service.ts";
-import { directoryOptions } from "./sources/directory-options.ts";
+import { directoryOptions } from "./sources/ldap-settings.ts";
 import { listOptions } from "./sources/list-options.ts";
-import type { RunPreview } from "./sources/runs.ts";
 import type { CheckedPerson, PersonProblem } from "./sources/source-person.ts";
 import {
   isSourceProblem,
@@ -17,6 +16,7 @@ import {
   type SourceProblemCode,
   sourceProblems,
 } from "./sources/source-problem.ts";
+import type { RunPreview } from "./sources/sync-runner.ts";
 
 const maxNames = 100;
 const maxRefusedRows = 1_000;

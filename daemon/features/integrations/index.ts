@@ -1,8 +1,8 @@
 // Integrations with other programs: API keys and webhooks; and the rule for approvals.
 import type { StartupCore } from "../../core.ts";
 import type { IntegrationsService } from "./service.ts";
-import { createWebhookClient, findReceiverProblem } from "./webhooks/client.ts";
 import { WebhookDeliveries } from "./webhooks/deliveries.ts";
+import { createWebhookClient, findReceiverProblem } from "./webhooks/signed-request.ts";
 
 export { handlers } from "./handlers.ts";
 export type { IntegrationsService } from "./service.ts";

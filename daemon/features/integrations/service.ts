@@ -1,7 +1,7 @@
 // The dependencies that the API key, webhook and approval handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
-import type { PostWebhook } from "./webhooks/client.ts";
+import type { PostWebhook } from "./webhooks/signed-request.ts";
 
 export interface IntegrationsService {
   readonly postWebhook: PostWebhook;

@@ -7,11 +7,11 @@ import { type PageLayout, type Ticket, withLayout } from "../../domain/document.
 import type { PrinterName, QueueName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { type ChosenPaper, selectablePapers } from "../../domain/paper.ts";
-import { parseRanges } from "../../domain/ranges.ts";
+import { parseRanges } from "../../domain/page-ranges.ts";
+import { type ChosenPaper, selectablePapers } from "../../domain/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
-import { changeJobOptions } from "./print-options.ts";
+import { changeJobOptions } from "./print-options-view.ts";
 import type { myJobRoutes } from "./routes/my-jobs.ts";
 
 type JobChanges = Call<(typeof myJobRoutes)["PATCH /api/v1/me/jobs/{job}"]>["body"];

@@ -1,16 +1,16 @@
 // Lists the printers for a held job, each with its price or the reason why it cannot print the job.
 
 import type { Core } from "../../core.ts";
+import { listOmissions } from "../../domain/driver-passthrough.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Money } from "../../domain/money.ts";
-import { listOmissions } from "../../domain/original.ts";
 import type { Quote } from "../../domain/price.ts";
-import { listOmittedOptions } from "../../domain/printing.ts";
 import { isRefusal, lacksOnlyColorRight, type Refusal } from "../../domain/refusal.ts";
 import { toEffectField } from "../../domain/rule-effect.ts";
+import { listOmittedOptions } from "../../domain/ticket-adaptation.ts";
 import { printerDisplayName, printerTitleOf } from "../../http/printer-titles.ts";
-import { mayKeepColor } from "../../printing/jobs/colors.ts";
+import { mayKeepColor } from "../../printing/jobs/color-exemption.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusals.ts";

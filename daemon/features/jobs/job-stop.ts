@@ -7,7 +7,7 @@ import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";
 import type { StoppedView } from "../../http/schemas/shapes.ts";
-import type { StopRequest } from "../../printing/jobs/stops.ts";
+import type { StopRequest } from "../../printing/jobs/stop-printing.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Language } from "../../words/index.ts";
 import { stoppedSentence } from "../../words/stopped.ts";

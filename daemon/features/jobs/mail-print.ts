@@ -8,16 +8,16 @@ import { money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { isFault } from "../../runtime/faults.ts";
-import { fetchMail } from "../../runtime/mail/received/mailbox.ts";
+import { type MailResolver, verifyMailSender } from "../../runtime/mail/received/dmarc-check.ts";
+import { fetchMail } from "../../runtime/mail/received/imap-mailbox.ts";
 import {
   type MailOrigin,
   parseReceivedMail,
   type ReceivedDocument,
   type ReceivedMail,
 } from "../../runtime/mail/received/received-mail.ts";
-import { type MailResolver, verifyMailSender } from "../../runtime/mail/received/sender-proof.ts";
 import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { formatMoney } from "../../words/format.ts";
 import { type Language, languageOf, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusals.ts";

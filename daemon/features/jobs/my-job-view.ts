@@ -2,20 +2,20 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { layoutOf, tallyOfCopy } from "../../domain/document.ts";
-import { finishings } from "../../domain/finishes.ts";
+import { isSentTwice } from "../../domain/duplicate-job.ts";
+import { finishings } from "../../domain/finishings.ts";
 import { hasStrength, isHeld, type Job } from "../../domain/job.ts";
 import { findMissingJobField } from "../../domain/job-field.ts";
-import { type ChosenPaper, mediaSize, selectablePapers } from "../../domain/paper.ts";
-import { listOfferedFinishings } from "../../domain/printing.ts";
-import { formatPageRanges } from "../../domain/ranges.ts";
+import { hasActivityChoice } from "../../domain/organisational-unit.ts";
+import { formatPageRanges } from "../../domain/page-ranges.ts";
+import { type ChosenPaper, mediaSize, selectablePapers } from "../../domain/paper-size.ts";
+import { listOfferedFinishings } from "../../domain/printer-capabilities.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { isSentTwice } from "../../domain/sent-twice.ts";
-import { hasActivityChoice } from "../../domain/unit.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import type { Language } from "../../words/index.ts";
 import { printersForJob } from "./job-printers.ts";
 import { buildJobView, toJobFieldView } from "./job-view.ts";
-import { listJobOptions } from "./print-options.ts";
+import { listJobOptions } from "./print-options-view.ts";
 import type { MyJobView } from "./routes/my-jobs.ts";
 import type { JobsContext } from "./service.ts";
 

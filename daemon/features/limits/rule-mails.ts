@@ -2,8 +2,8 @@
 // sends them.
 import type { Core } from "../../core.ts";
 import type { Job } from "../../domain/job.ts";
+import type { Rule } from "../../domain/print-rule.ts";
 import type { Reservation } from "../../domain/reservation.ts";
-import type { Rule } from "../../domain/rule.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { formatMoney } from "../../words/format.ts";

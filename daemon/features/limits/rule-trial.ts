@@ -1,7 +1,7 @@
 // Tries a print rule on the jobs of the last thirty days.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { Rule } from "../../domain/rule.ts";
+import type { Rule } from "../../domain/print-rule.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { ruleRoutes } from "./routes/rules.ts";
 

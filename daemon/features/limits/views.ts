@@ -1,10 +1,10 @@
 // Converts quotas, access rights and print rules to the form that the API returns.
 import type { Core } from "../../core.ts";
+import type { GroupRights } from "../../domain/access-right.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
+import type { RuleBook } from "../../domain/print-rule.ts";
 import type { Quota, QuotaLine, QuotaOwner } from "../../domain/quota.ts";
-import type { GroupRights } from "../../domain/right.ts";
-import type { RuleBook } from "../../domain/rule.ts";
 import type { Language } from "../../words/index.ts";
 import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
 import type { RulesView } from "./routes/rules.ts";

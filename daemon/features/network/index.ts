@@ -3,24 +3,24 @@
 import type { StartupCore } from "../../core.ts";
 import { announcedEndpoint, type ListenAddresses } from "../../listen-addresses.ts";
 import { type Addresses, isExternalHost } from "../../runtime/addresses.ts";
-import { Certificates } from "./certificates/certificates.ts";
-import { openNetwork } from "./network.ts";
+import { Certificates } from "./certificates/certificate-selection.ts";
+import { createSiteNetwork } from "./network-api-adapter.ts";
+import { openNetwork } from "./network-changes.ts";
 import { publicAddresses } from "./public-addresses.ts";
 import type { NetworkService } from "./service.ts";
-import { createSiteNetwork } from "./site-network.ts";
 
 export { describeAcmeProblem } from "./certificate-view.ts";
+export { type Authority, buildPrinterProfile } from "./certificates/apple-profile.ts";
 export { loadOrCreateAuthority, type ServerCertificateParts } from "./certificates/authority.ts";
 export { CertificateFiles, isCertificateFile } from "./certificates/certificate-files.ts";
-export type { Certificates } from "./certificates/certificates.ts";
-export { coversHost, replaceUrlHost } from "./certificates/names.ts";
-export { type Authority, buildPrinterProfile } from "./certificates/profile.ts";
+export type { Certificates } from "./certificates/certificate-selection.ts";
+export { coversHost, replaceUrlHost } from "./certificates/host-names.ts";
+export { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "./dns-sd-check.ts";
 export { handlers } from "./handlers.ts";
 export { toClockView } from "./network-view.ts";
 export { publicOrigin } from "./public-origin.ts";
 export type { NetworkService } from "./service.ts";
 export { addHstsHeader, addTrustRoutes } from "./trust.ts";
-export { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "./zone-check.ts";
 
 interface NetworkNeeds {
   readonly listen: ListenAddresses;

@@ -3,7 +3,7 @@
 import { defined } from "../../domain/defined.ts";
 import type { ListenAddresses } from "../../listen-addresses.ts";
 import { type Addresses, pageAddress } from "../../runtime/addresses.ts";
-import { replaceUrlHost } from "./certificates/names.ts";
+import { replaceUrlHost } from "./certificates/host-names.ts";
 
 /**
  * Returns the box's addresses as shown to users. If the web server listens on all interfaces, the machine's

@@ -2,8 +2,8 @@
 
 import type { Core } from "../../core.ts";
 import type { Addresses } from "../../runtime/addresses.ts";
-import type { Certificates } from "./certificates/certificates.ts";
-import type { SiteNetwork } from "./site-network.ts";
+import type { Certificates } from "./certificates/certificate-selection.ts";
+import type { SiteNetwork } from "./network-api-adapter.ts";
 
 export interface NetworkService {
   readonly certificates: Pick<

@@ -5,7 +5,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type Language, say } from "../../words/index.ts";
 import { publicOrigin } from "../network/index.ts";
 import type { TrialRequest } from "./contract-trial.ts";
-import type { TrialNote } from "./provider.ts";
+import type { TrialNote } from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";
 import type { ContractTrialView } from "./routes/contracts.ts";
 import type { PaymentsContext } from "./service.ts";

@@ -11,7 +11,7 @@ import type {
   ProviderTools,
   StartedPayment,
   TrialNote,
-} from "./provider.ts";
+} from "./provider-interface.ts";
 
 /**
  * A request to test a payment contract. If it comes from a box running an older version, it has only

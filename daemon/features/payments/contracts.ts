@@ -8,7 +8,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { HandlerInput } from "../../http/route.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { isSafeAddress } from "../sign-in/index.ts";
-import type { PaymentProvider, ProviderCredentials } from "./provider.ts";
+import type { PaymentProvider, ProviderCredentials } from "./provider-interface.ts";
 import { findPaymentProvider, paymentProviders } from "./registry.ts";
 import type { contractRoutes } from "./routes/contracts.ts";
 

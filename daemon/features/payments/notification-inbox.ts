@@ -7,7 +7,7 @@ import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { type DurableFolder, type FolderParts, openDurableFolder } from "./folder.ts";
-import type { NotificationResult, PaymentNotification } from "./provider.ts";
+import type { NotificationResult, PaymentNotification } from "./provider-interface.ts";
 import type { LoggedReport } from "./report-log.ts";
 
 /**

@@ -18,11 +18,11 @@ import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { HttpClient } from "../../runtime/outgoing/http-client.ts";
+import { runEvery } from "../../runtime/periodic-tasks.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { runEvery } from "../../runtime/schedule.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { Language } from "../../words/index.ts";
-import { Bookkeeper } from "./bookkeeper.ts";
+import { reviewPayments } from "./chargeback-polling.ts";
 import { type TrialOutcome, type TrialRequest, testContract } from "./contract-trial.ts";
 import type { FolderParts } from "./folder.ts";
 import {
@@ -30,9 +30,10 @@ import {
   isProviderFailure,
   NotificationHandler,
   type ProviderAccess,
-} from "./notification-handler.ts";
+} from "./notification-booking.ts";
 import { type InboxBacklog, NotificationInbox } from "./notification-inbox.ts";
-import { PaymentNotifications } from "./notifications.ts";
+import { PaymentNotifications } from "./notification-receiver.ts";
+import { Bookkeeper } from "./payment-booking.ts";
 import { PaymentRecords, type RecordParts } from "./payment-records.ts";
 import {
   type CheckoutRequest,
@@ -41,10 +42,9 @@ import {
   type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
-} from "./provider.ts";
+} from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";
 import { PaymentReportLog } from "./report-log.ts";
-import { reviewPayments } from "./reviews.ts";
 
 export interface PaymentStart {
   readonly user: UserId;

@@ -12,8 +12,8 @@ import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import type { Language } from "../../words/index.ts";
 import type { PaymentDifferenceView, StatementComparison } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
-import { compareStatement, type StatementLine } from "./statement.ts";
-import { readStatement } from "./statement-file.ts";
+import { readStatement } from "./statement-parser.ts";
+import { compareStatement, type StatementLine } from "./statement-reconciliation.ts";
 
 /**
  * Maximum status requests to the provider in one comparison. Remaining payments are left to the regular

@@ -1,5 +1,5 @@
 // All payment providers, keyed by the name stored in contracts.
-import type { PaymentProvider } from "./provider.ts";
+import type { PaymentProvider } from "./provider-interface.ts";
 import { payfip } from "./providers/payfip.ts";
 import { payzen } from "./providers/payzen.ts";
 import { stripe } from "./providers/stripe.ts";

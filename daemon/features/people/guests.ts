@@ -9,7 +9,7 @@ import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { assignUserCode, randomDigits } from "./codes.ts";
+import { assignUserCode, randomDigits } from "./sign-in-code-generator.ts";
 
 interface GuestParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;

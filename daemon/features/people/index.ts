@@ -2,20 +2,20 @@
 
 import type { StartupCore } from "../../core.ts";
 import type { SignInService } from "../sign-in/index.ts";
-import { CardBinding } from "./card-binding.ts";
-import { CardClaims } from "./card-claims.ts";
-import { CardReading } from "./card-reading.ts";
-import { startClosingEndedUsers } from "./closing.ts";
+import { startClosingEndedUsers } from "./account-closing.ts";
+import { CardClaims } from "./card-conflicts.ts";
+import { CardBinding } from "./card-enrolment-at-terminal.ts";
+import { CardReading } from "./card-enrolment-from-web.ts";
 import { Registration } from "./registration.ts";
 import type { PeopleService } from "./service.ts";
 import { Visits } from "./visits.ts";
 
-export type { CardBinding } from "./card-binding.ts";
-export type { CardReading } from "./card-reading.ts";
-export { closeUser } from "./closing.ts";
-export { randomDigits } from "./codes.ts";
+export { closeUser } from "./account-closing.ts";
+export type { CardBinding } from "./card-enrolment-at-terminal.ts";
+export type { CardReading } from "./card-enrolment-from-web.ts";
 export { handlers } from "./handlers.ts";
 export type { PeopleService } from "./service.ts";
+export { randomDigits } from "./sign-in-code-generator.ts";
 export type { Visits } from "./visits.ts";
 
 interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {

@@ -6,14 +6,15 @@ import type { Accounting } from "../../accounting.ts";
 import type { BoxId, UserId } from "../../domain/ids.ts";
 import { isLogin, normalizeEmail, normalizeLogin } from "../../domain/login.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { triesPerAccount, triesPerReader, type User } from "../../domain/user.ts";
+import { triesPerAccount, triesPerReader } from "../../domain/sign-in-lockout.ts";
+import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { Mailer } from "../../runtime/mail/mailer.ts";
+import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { SignInAttempts } from "../../sign-in-attempts.ts";
+import { SignInAttempts } from "../../sign-in-rate-limit.ts";
 import { type Language, say } from "../../words/index.ts";
-import { randomDigits } from "./codes.ts";
+import { randomDigits } from "./sign-in-code-generator.ts";
 
 interface RegistrationParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;

@@ -3,8 +3,8 @@
 import type { Core } from "../../core.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { SessionService, SignInService } from "../sign-in/index.ts";
-import type { CardClaims } from "./card-claims.ts";
-import type { CardReading } from "./card-reading.ts";
+import type { CardClaims } from "./card-conflicts.ts";
+import type { CardReading } from "./card-enrolment-from-web.ts";
 import type { Registration } from "./registration.ts";
 import type { Visits } from "./visits.ts";
 

@@ -1,8 +1,8 @@
 // Builds the API's views of sites, groups, departments and activities.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
+import type { UnitView as UnitWithMembers } from "../../domain/organisational-unit.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
-import type { UnitView as UnitWithMembers } from "../../domain/unit.ts";
 import type { UnitDetails, UnitView } from "./routes/units.ts";
 
 export function buildUnitDetails(core: Core, found: UnitWithMembers): UnitDetails {

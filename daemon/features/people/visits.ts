@@ -7,15 +7,16 @@ import { defined } from "../../domain/defined.ts";
 import type { BoxId, QueueName, UserId } from "../../domain/ids.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { triesPerBox, triesPerReader, type User } from "../../domain/user.ts";
+import { triesPerBox, triesPerReader } from "../../domain/sign-in-lockout.ts";
+import type { User } from "../../domain/user.ts";
 import { maxVisits, visitDigits } from "../../domain/visit.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { newSalt, type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { SignInAttempts } from "../../sign-in-attempts.ts";
+import { SignInAttempts } from "../../sign-in-rate-limit.ts";
 import { type Language, say } from "../../words/index.ts";
-import { randomDigits } from "./codes.ts";
+import { randomDigits } from "./sign-in-code-generator.ts";
 
 interface VisitsParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;

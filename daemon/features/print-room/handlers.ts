@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { OrderId } from "../../domain/ids.ts";
-import { isOpenOrder, noPrintRoom, type PrintRoomOrder } from "../../domain/order.ts";
+import { isOpenOrder, noPrintRoom, type PrintRoomOrder } from "../../domain/print-room-order.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";

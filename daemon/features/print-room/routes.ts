@@ -1,7 +1,7 @@
 // Orders of the print room: placed and accepted by people, quoted and printed by operators.
 import { z } from "zod";
 import type { OrderId } from "../../domain/ids.ts";
-import { orderStates } from "../../domain/order.ts";
+import { orderStates } from "../../domain/print-room-order.ts";
 import { defineRoutes } from "../../http/route.ts";
 import { amount, jobRef, moneyOut, text, time, version } from "../../http/schemas/shapes.ts";
 

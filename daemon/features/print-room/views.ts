@@ -2,7 +2,12 @@
 
 import type { Core } from "../../core.ts";
 import { isHeld } from "../../domain/job.ts";
-import { estimateOrderPrice, isOpenOrder, noPrintRoom, type PrintRoomOrder } from "../../domain/order.ts";
+import {
+  estimateOrderPrice,
+  isOpenOrder,
+  noPrintRoom,
+  type PrintRoomOrder,
+} from "../../domain/print-room-order.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { MyOrderView, OrderView } from "./routes.ts";
 

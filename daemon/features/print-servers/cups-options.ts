@@ -2,8 +2,8 @@
 // common driver names. Pure.
 import { defined } from "../../domain/defined.ts";
 import type { Sides, Ticket } from "../../domain/document.ts";
-import { selectablePapers, sizeOfMedia } from "../../domain/paper.ts";
-import { parseRanges } from "../../domain/ranges.ts";
+import { parseRanges } from "../../domain/page-ranges.ts";
+import { selectablePapers, sizeOfMedia } from "../../domain/paper-size.ts";
 
 /**
  * Option values by name, both in lower case. The desktop backend script adds the driver's defaults under

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { QueueDriver } from "../../domain/queue-driver.ts";
-import { sniffFormat } from "../../printing/documents/sniff.ts";
+import { sniffFormat } from "../../printing/documents/format-detection.ts";
 import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
 
 /**

@@ -1,7 +1,7 @@
 // Redirects a CUPS server's queues through a box, and restores them. Only the device URI changes; names,
 // drivers, options and jobs stay. A queue that the box cannot serve is left alone, with a reason.
 import { join } from "node:path";
-import { producibleFormats } from "../../domain/conversion.ts";
+import { producibleFormats } from "../../domain/conversion-plan.ts";
 import { defined } from "../../domain/defined.ts";
 import { passThroughFormats } from "../../domain/document.ts";
 import { errorMessage } from "../../domain/error-message.ts";

@@ -2,8 +2,8 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { suggestUnusedName } from "../../domain/free-name.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
+import { suggestUnusedName } from "../../domain/unused-name.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import { decodeText } from "../../runtime/text.ts";
 import { type Language, say } from "../../words/index.ts";

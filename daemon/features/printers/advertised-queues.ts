@@ -3,8 +3,12 @@
 import { hostname } from "node:os";
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId } from "../../domain/ids.ts";
-import { type AdvertisedQueue, buildAdvertisement, formatZoneLines } from "../../ipp/server/advertise.ts";
-import { getQueueOffer } from "../../ipp/server/queue-offer.ts";
+import {
+  type AdvertisedQueue,
+  buildAdvertisement,
+  formatZoneLines,
+} from "../../ipp/server/dns-sd-records.ts";
+import { getQueueOffer } from "../../ipp/server/queue-capabilities.ts";
 import type { Printing } from "../../printing/start.ts";
 import { type Addresses, isExternalHost, portOf } from "../../runtime/addresses.ts";
 import { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "../network/index.ts";

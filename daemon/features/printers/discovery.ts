@@ -1,7 +1,7 @@
 // Finds printers that are not set up yet, and suggests a name for each.
 
-import { suggestUnusedName } from "../../domain/free-name.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { suggestUnusedName } from "../../domain/unused-name.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reasonSentence } from "../../words/reasons.ts";
 import type { FoundPrinter } from "./routes/discovery.ts";

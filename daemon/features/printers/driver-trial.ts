@@ -7,11 +7,11 @@ import {
   packFacts,
   plainTicket,
 } from "../../domain/document.ts";
-import { mayPassAsOriginal } from "../../domain/original.ts";
+import { mayPassAsOriginal } from "../../domain/driver-passthrough.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { streamHeldDocument } from "../../printing/documents/convert/printable.ts";
+import { streamHeldDocument } from "../../printing/documents/convert/convert-at-release.ts";
+import { recognizeDocument } from "../../printing/documents/format-detection.ts";
 import { holdDocument } from "../../printing/documents/inspect/held-document.ts";
-import { recognizeDocument } from "../../printing/documents/sniff.ts";
 import type { PrintersService } from "./service.ts";
 
 /** Size limit of a driver's trial file. Three pages of colour raster take a few MB. */

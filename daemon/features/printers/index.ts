@@ -7,8 +7,8 @@ import type { Printing } from "../../printing/start.ts";
 import { type Addresses, portOf } from "../../runtime/addresses.ts";
 import type { Certificates } from "../network/index.ts";
 import { createAdvertisedQueues } from "./advertised-queues.ts";
-import { announceBox } from "./announcement.ts";
-import { chooseSearchInterfaces, createPrinterAccess } from "./printer-access.ts";
+import { announceBox } from "./mdns-announcement.ts";
+import { chooseSearchInterfaces, createPrinterAccess } from "./printer-api-adapter.ts";
 import type { PrintersService } from "./service.ts";
 
 export { buildPersonalUri, listQueueAddresses } from "./addresses.ts";
@@ -16,10 +16,10 @@ export { handlers } from "./handlers.ts";
 export { buildTrustCommands } from "./installers/powershell-script.ts";
 export { addInstallers, findOwnAuthority } from "./installers.ts";
 export { listOverruns } from "./overruns.ts";
-export { parsePriceList } from "./price-list.ts";
+export { parsePriceList } from "./price-list-import.ts";
 export { findPrinterGroup } from "./printer-groups.ts";
 export type { PrintersService } from "./service.ts";
-export { listUnexplainedTotals } from "./unexplained.ts";
+export { listUnexplainedTotals } from "./unexplained-pages-view.ts";
 
 interface PrintersNeeds extends Pick<PrintersService, "addresses"> {
   readonly certificates: Certificates;

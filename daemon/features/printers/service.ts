@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
 import type { NetworkService, ZoneFinding } from "../network/index.ts";
-import type { Discovery, Printers } from "./printer-access.ts";
+import type { Discovery, Printers } from "./printer-api-adapter.ts";
 
 export interface PrintersService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly printers: Printers;

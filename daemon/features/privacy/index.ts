@@ -2,14 +2,14 @@
 // documents.
 
 import type { OpenLedger } from "../../books/ledger-reader.ts";
-import type { EngineAccess } from "../../boxes/cut-off.ts";
 import type { Engine } from "../../boxes/engine.ts";
+import type { EngineAccess } from "../../boxes/offline-adapter.ts";
 import type { StartupCore } from "../../core.ts";
 import type { ScansService } from "../scans/index.ts";
 import { repeatErasures } from "./erasing.ts";
+import { type PrivacyUpkeepParts, startPrivacyUpkeep } from "./expired-data-cleanup.ts";
 import { Privacy } from "./privacy.ts";
 import type { PrivacyService } from "./service.ts";
-import { type PrivacyUpkeepParts, startPrivacyUpkeep } from "./upkeep.ts";
 
 export { forgetBackup, rememberBackup } from "./backup-files.ts";
 export { type ErasedList, erasedListFileName, readErasedList, saveErasedList } from "./erasing.ts";

@@ -3,15 +3,15 @@ import type { Accounting } from "../../accounting.ts";
 import type { LedgerReader } from "../../books/index.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { Actor, Row } from "../../domain/ledger.ts";
+import { daysAfter } from "../../domain/personal-data-retention.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { daysAfter } from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { ScheduledTask } from "../../runtime/schedule.ts";
+import type { ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Language } from "../../words/index.ts";
 import type { Scan } from "../scans/index.ts";
 import { eraseUser, refundRequestsOf, saveErasedList } from "./erasing.ts";
-import { renderPersonalDataPage } from "./person-file.ts";
+import { renderPersonalDataPage } from "./personal-data-export.ts";
 
 export interface PrivacyParts {
   readonly data: string;

@@ -3,6 +3,7 @@ import type { Core } from "../../core.ts";
 import { addDays, type Period, previousPeriod } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import { type PrinterName, type RowId, type UserId, userAccount } from "../../domain/ids.ts";
+import type { UnitKind } from "../../domain/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   isDeviceReport,
@@ -15,7 +16,6 @@ import {
   type SumsQuery,
 } from "../../domain/report.ts";
 import { dayMs } from "../../domain/time-units.ts";
-import type { UnitKind } from "../../domain/unit.ts";
 import type { User } from "../../domain/user.ts";
 import { withCurrentOrFormerUser } from "../../http/find-user.ts";
 import { parseTimestamp } from "../../runtime/clock.ts";
@@ -23,8 +23,8 @@ import { beginningOf, dayAt } from "../../runtime/days.ts";
 import { formatWhen } from "../../words/format.ts";
 import { fill, isKey, type Language, say } from "../../words/index.ts";
 import { jobDetailsOf, toStatementRows } from "../credit/index.ts";
-import { jobReportDefinitions } from "./definitions.ts";
 import { buildDeviceReport, type DeviceReportQuery } from "./device-reports.ts";
+import { jobReportDefinitions } from "./job-report-definitions.ts";
 import { statementTable, transactionsTable } from "./money-tables.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";

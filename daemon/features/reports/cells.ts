@@ -2,7 +2,7 @@
 import { money } from "../../domain/money.ts";
 import { formatCount, formatDecimal, formatMoney, formatWhen } from "../../words/format.ts";
 import { type Language, locales } from "../../words/say.ts";
-import type { ColumnKind } from "./definitions.ts";
+import type { ColumnKind } from "./job-report-definitions.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 
 /** Formats a value according to its column's kind and the reader's language. `null` gives an empty cell. */

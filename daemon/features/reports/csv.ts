@@ -4,7 +4,7 @@
 import { dateOf } from "../../runtime/clock.ts";
 import { escapeCsvCell } from "../../runtime/sheets/csv-cell.ts";
 import { type Language, locales } from "../../words/say.ts";
-import type { ColumnKind } from "./definitions.ts";
+import type { ColumnKind } from "./job-report-definitions.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 
 const separators: Readonly<Record<Language, string>> = { fr: ";", en: "," };

@@ -5,7 +5,7 @@ import { hourMs } from "../../domain/time-units.ts";
 import { type Language, say } from "../../words/index.ts";
 import { standstillSentence } from "../../words/standstill.ts";
 import { supplyName } from "../../words/supplies.ts";
-import type { ReportColumn } from "./definitions.ts";
+import type { ReportColumn } from "./job-report-definitions.ts";
 import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
 
 type DeviceSums = Omit<DeviceAlerts, "device">;

@@ -11,7 +11,7 @@ import {
   type ReportMail,
 } from "../../domain/report-mail.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { type Language, languageOf } from "../../words/index.ts";
 import { findRecipientsByRole, mailLanguageOf } from "../notifications/index.ts";
 import { generateReportFile, reportMediaTypes } from "./files.ts";

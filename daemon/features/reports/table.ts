@@ -16,7 +16,7 @@ import {
 import type { SavingFilter } from "../../domain/saving.ts";
 import { formatDecimal } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import type { ColumnKind, LineContext, ReportDefinition } from "./definitions.ts";
+import type { ColumnKind, LineContext, ReportDefinition } from "./job-report-definitions.ts";
 
 export interface ReportTable {
   readonly title: string;

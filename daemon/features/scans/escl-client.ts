@@ -15,7 +15,7 @@ import {
   type ScanOptions,
 } from "./escl-messages.ts";
 import { findQuirks, type ScannerQuirks } from "./escl-quirks.ts";
-import { ScanCutOff } from "./scan-cut-off.ts";
+import { ScanCutOff } from "./incomplete-scans.ts";
 
 export interface EsclParts {
   readonly clock: Clock;

@@ -2,7 +2,7 @@
 // than the mail-to-print address.
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Scanner } from "../../domain/scan.ts";
-import { sniffFormat } from "../../printing/documents/sniff.ts";
+import { sniffFormat } from "../../printing/documents/format-detection.ts";
 import { parseReceivedMail } from "../../runtime/mail/received/received-mail.ts";
 import type { FaxGateway, FaxOutcome } from "../../runtime/mail/received/smtp-listener.ts";
 import { maySendFaxes } from "./scanners.ts";

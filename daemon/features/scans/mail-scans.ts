@@ -3,8 +3,8 @@
 import type { ScanId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Scanner } from "../../domain/scan.ts";
+import type { SenderProof } from "../../runtime/mail/received/dmarc-check.ts";
 import type { MailOrigin, ReceivedMail } from "../../runtime/mail/received/received-mail.ts";
-import type { SenderProof } from "../../runtime/mail/received/sender-proof.ts";
 import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";
 import type { ScansContext } from "./service.ts";
 

@@ -13,12 +13,12 @@ import { secondMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { Mailer } from "../../runtime/mail/mailer.ts";
+import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
 import { deliverToFolder, type FolderFile, type FolderOutcome } from "../../runtime/outgoing/smb-client.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { type Language, languageOf, say } from "../../words/index.ts";
-import { deliveredScanName, describeCut } from "./scan-cut-off.ts";
+import { deliveredScanName, describeCut } from "./incomplete-scans.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 
 export interface ScanDeliveriesParts {

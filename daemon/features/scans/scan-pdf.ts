@@ -2,7 +2,7 @@
 import { readJpegPicture } from "../../printing/documents/convert/jpeg-pdf.ts";
 import { buildPlacementMatrix } from "../../printing/documents/convert/orientation.ts";
 import { type PicturePage, writePicturesPdf } from "../../printing/documents/convert/pictures-pdf.ts";
-import { ScanCutOff } from "./scan-cut-off.ts";
+import { ScanCutOff } from "./incomplete-scans.ts";
 
 /** Points in an inch. */
 const pointsPerInch = 72;

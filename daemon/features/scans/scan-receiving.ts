@@ -2,7 +2,7 @@
 // completeness from the last.
 import type { DocumentFormat } from "../../domain/document.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { sniffFormat } from "../../printing/documents/sniff.ts";
+import { sniffFormat } from "../../printing/documents/format-detection.ts";
 import type { ArrivingScan } from "./scan-store.ts";
 
 export interface ReceivedScan {

@@ -11,7 +11,7 @@ import type { CutReason, ScanProblem, ScanTarget } from "../../domain/scan.ts";
 import { destroyFile } from "../../printing/spool/disk.ts";
 import { deriveSpoolKeys, type SpoolKeys, sealRecord, unseal } from "../../printing/spool/format.ts";
 import { readDocument } from "../../printing/spool/reader.ts";
-import { SpoolFileSealer } from "../../printing/spool/sealing.ts";
+import { SpoolFileSealer } from "../../printing/spool/spool-encryption.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";

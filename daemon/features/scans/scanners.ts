@@ -1,9 +1,9 @@
 // Lookups for configured scanners, combined with the settings of the copier that has the same name.
 import type { Accounting } from "../../accounting.ts";
+import { type GroupedPrinter, judgeRight } from "../../domain/access-right.ts";
 import type { Copier } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
-import { type GroupedPrinter, judgeRight } from "../../domain/right.ts";
 import {
   chooseDefaultScanTarget,
   listScanTargets,

@@ -10,7 +10,7 @@ import { dayMs, minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";

@@ -11,7 +11,7 @@ import type { Log } from "../../runtime/log.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import { EsclScanner } from "./escl-client.ts";
 import type { ScanOptions } from "./escl-messages.ts";
-import { ScanCutOff } from "./scan-cut-off.ts";
+import { ScanCutOff } from "./incomplete-scans.ts";
 import { streamScanPdf } from "./scan-pdf.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";

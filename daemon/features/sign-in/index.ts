@@ -2,24 +2,24 @@
 
 import type { Engine } from "../../boxes/engine.ts";
 import type { StartupCore } from "../../core.ts";
+import { createSignIn, type SignIn } from "./credential-check.ts";
 import { DirectoryPasswords } from "./directory-passwords.ts";
-import { ProviderSignIn } from "./providers/provider-sign-in.ts";
-import { RecentProofs } from "./recent-proofs.ts";
+import { ProviderSignIn } from "./providers/single-sign-on.ts";
+import { RecentProofs } from "./recent-reauthentication.ts";
 import { serveSignIn, signInAtVoters } from "./remote-sign-in.ts";
 import { SecondFactors } from "./second-factor.ts";
 import type { SignInService } from "./service.ts";
-import { createSignIn, type SignIn } from "./sign-in.ts";
-import { SignedInPeople } from "./signed-in-people.ts";
+import { SignedInPeople } from "./signed-in-addresses.ts";
 
+export type { SignIn } from "./credential-check.ts";
 export type { PasswordDirectories } from "./directory-passwords.ts";
 export { handlers } from "./handlers.ts";
 export { isSafeAddress } from "./providers/protocol.ts";
 export { withoutProtectedRoles } from "./second-factor.ts";
 export type { SessionService, SignInService } from "./service.ts";
 export { buildSessionView, endSessions, openSession } from "./sessions.ts";
-export type { SignIn } from "./sign-in.ts";
 export { addSignInServices, isSignInServiceMessage } from "./sign-in-service-pages.ts";
-export type { SignedInPeople } from "./signed-in-people.ts";
+export type { SignedInPeople } from "./signed-in-addresses.ts";
 
 interface SignInNeeds extends Pick<SignInService, "certificates" | "addresses"> {
   /** The LDAP directories that check the passwords of their people. */

@@ -7,9 +7,9 @@ import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Command } from "../../state/commands.ts";
-import type { ProviderSignIn, ReceivedAnswer } from "./providers/provider-sign-in.ts";
+import type { SignIn } from "./credential-check.ts";
+import type { ProviderSignIn, ReceivedAnswer } from "./providers/single-sign-on.ts";
 import type { SecondFactors } from "./second-factor.ts";
-import type { SignIn } from "./sign-in.ts";
 
 /**
  * The credentials of a sign-in: either a password, or two tokens from an identity provider sign-in. One token

@@ -5,11 +5,12 @@ import type { SecondFactor } from "../../domain/identity-provider.ts";
 import type { BoxId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { triesPerAccount, triesPerBox, type User } from "../../domain/user.ts";
+import { triesPerAccount, triesPerBox } from "../../domain/sign-in-lockout.ts";
+import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { SignInAttempts } from "../../sign-in-attempts.ts";
+import { SignInAttempts } from "../../sign-in-rate-limit.ts";
 import { buildOtpauthUri, findTotpPeriod, fromBase32, toBase32 } from "./totp.ts";
 
 interface SecondFactorsParts {

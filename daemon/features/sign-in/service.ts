@@ -2,12 +2,12 @@
 
 import type { Core } from "../../core.ts";
 import type { NetworkService } from "../network/index.ts";
-import type { ProviderSignIn } from "./providers/provider-sign-in.ts";
-import type { RecentProofs } from "./recent-proofs.ts";
+import type { SignIn } from "./credential-check.ts";
+import type { ProviderSignIn } from "./providers/single-sign-on.ts";
+import type { RecentProofs } from "./recent-reauthentication.ts";
 import type { VoterSignIn } from "./remote-sign-in.ts";
 import type { SecondFactors } from "./second-factor.ts";
-import type { SignIn } from "./sign-in.ts";
-import type { SignedInPeople } from "./signed-in-people.ts";
+import type { SignedInPeople } from "./signed-in-addresses.ts";
 
 export interface SignInService extends Pick<NetworkService, "certificates" | "addresses"> {
   readonly signIn: Pick<SignIn, "byPassword">;

@@ -2,10 +2,11 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { permissionsOf } from "../../domain/permissions.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { isSessionExpired, type User } from "../../domain/user.ts";
-import { type Browser, deriveCsrfToken, needsSecondFactor } from "../../http/browsers.ts";
+import { permissionsOf } from "../../domain/role-permissions.ts";
+import { isSessionExpired } from "../../domain/session-lifetime.ts";
+import type { User } from "../../domain/user.ts";
+import { type Browser, deriveCsrfToken, needsSecondFactor } from "../../http/cookies-and-csrf.ts";
 import { printerTitles } from "../../http/printer-titles.ts";
 import type { SessionView } from "./routes/session.ts";
 import type { SessionService } from "./service.ts";

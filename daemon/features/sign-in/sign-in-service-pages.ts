@@ -2,11 +2,11 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { isName, type ProviderName } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { type BrowserRequest, createBrowser, identifyByCookie } from "../../http/browsers.ts";
-import { mayUseRoute } from "../../http/principal.ts";
+import { mayUseRoute } from "../../http/caller-authentication.ts";
+import { type BrowserRequest, createBrowser, identifyByCookie } from "../../http/cookies-and-csrf.ts";
 import { publicOrigin } from "../network/index.ts";
-import { type ReceivedAnswer, serviceProviderUrls } from "./providers/provider-sign-in.ts";
 import { buildSamlMetadata } from "./providers/saml.ts";
+import { type ReceivedAnswer, serviceProviderUrls } from "./providers/single-sign-on.ts";
 import type { SignInPurpose } from "./providers/state.ts";
 import type { SignInContext } from "./service.ts";
 

@@ -1,6 +1,6 @@
 // Records this box's urgent problems as incidents. The notifications feature then reports them by mail.
-import { type Incident, type IncidentTexts, isIncidentMailDue } from "../../domain/mail-order.ts";
-import { runEvery } from "../../runtime/schedule.ts";
+import { type Incident, type IncidentTexts, isIncidentMailDue } from "../../domain/mail-queue.ts";
+import { runEvery } from "../../runtime/periodic-tasks.ts";
 import { languages, say } from "../../words/index.ts";
 import { listUrgentFindings } from "./findings.ts";
 import type { SystemContext } from "./service.ts";

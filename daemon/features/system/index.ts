@@ -16,7 +16,7 @@ import { openFirstRun } from "./first-run.ts";
 import { watchIncidents } from "./incidents.ts";
 import { createLocaleService } from "./locale.ts";
 import type { SystemService } from "./service.ts";
-import { openSetup } from "./setup.ts";
+import { openSetup } from "./setup-code.ts";
 import { createStatusReader, findDamagedKeys } from "./status.ts";
 import { openDiskKey } from "./updates/disk-key.ts";
 import { startUpdatePolling } from "./updates/server-updates.ts";

@@ -2,7 +2,7 @@
 // pages are not built.
 
 import type { Probes } from "../../http/web-app.ts";
-import { renderPlainHome } from "./home.ts";
+import { renderPlainHome } from "./fallback-home-page.ts";
 import { renderMetrics } from "./metrics.ts";
 import type { SystemContext } from "./service.ts";
 import { buildStatusView } from "./status-view.ts";

@@ -14,7 +14,7 @@ import type { SessionService } from "../sign-in/index.ts";
 import type { TerminalsService } from "../terminals/index.ts";
 import type { FirstRun } from "./first-run.ts";
 import type { LocaleService } from "./locale.ts";
-import type { Setup } from "./setup.ts";
+import type { Setup } from "./setup-code.ts";
 import type { BoxStatus } from "./status.ts";
 import type { DiskKey } from "./updates/disk-key.ts";
 import type { Updates } from "./updates/updates.ts";

@@ -2,10 +2,10 @@
 import { commonSettings } from "../../../config/index.ts";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { NoticeEvent } from "../../domain/message.ts";
 import { currencyUnit } from "../../domain/money.ts";
+import type { NoticeEvent } from "../../domain/user-notification.ts";
 import { describeSetting, isObserver, isShared } from "../../http/change-settings.ts";
-import type { SettingState } from "../../settings.ts";
+import type { SettingState } from "../../layered-settings.ts";
 import type { Language } from "../../words/index.ts";
 import { settingOptionText, settingValueText } from "../../words/settings.ts";
 import type { SettingsView, SettingView } from "./routes/settings.ts";

@@ -12,7 +12,7 @@ import { memoryBytes } from "../../runtime/memory.ts";
 import { findProgram, findSandbox } from "../../runtime/sandbox.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { DeviceCondition } from "../terminals/index.ts";
-import type { SelfTestState } from "./updates/trial.ts";
+import type { SelfTestState } from "./updates/boot-health-check.ts";
 
 export interface StatusParts {
   readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };

@@ -3,10 +3,10 @@
 // drivers.
 import { type Config, readEnvironment } from "../../../config/index.ts";
 import {
-  type DeviceCondition as DriverCondition,
   type DeviceKind,
   type Devices,
   type DevicesParts,
+  type DeviceCondition as DriverCondition,
   type DropReason,
   findCardFormProblem,
   findCardForms,
@@ -20,7 +20,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type DeviceConfig, planTerminals, type TerminalPlan } from "../../terminals/device-plan.ts";
-import type { TerminalKey } from "../../terminals/states.ts";
+import type { TerminalKey } from "../../terminals/states-and-timeouts.ts";
 import { toTerminalKey } from "../../terminals/terminal.ts";
 import type { PaymentDevices } from "../tills/index.ts";
 import { writePickedKeyboards } from "./picked-keyboards.ts";

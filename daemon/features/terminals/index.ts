@@ -14,13 +14,13 @@ import { BoxDevices } from "./devices.ts";
 import { RunningTerminals } from "./running-terminals.ts";
 import type { TerminalsService } from "./service.ts";
 import { createSimulation } from "./simulation.ts";
-import { createTerminalService } from "./terminal-service.ts";
+import { createTerminalService } from "./terminal-backend.ts";
 
 export { listDeviceProblems } from "../../terminals/device-plan.ts";
 export { deviceFacts, deviceFindingCode } from "./device-finding.ts";
 export { addTerminalDevice } from "./device-settings.ts";
 export { handlers } from "./handlers.ts";
-export { isValidPresenceCode } from "./presence-code.ts";
+export { isValidPresenceCode } from "./rotating-qr-code.ts";
 export type { TerminalsService } from "./service.ts";
 export type { DeviceCondition } from "./terminal-access.ts";
 

@@ -5,7 +5,7 @@ import type { Refusal } from "../../domain/refusal.ts";
 import { printerTitleOf, printerTitles } from "../../http/printer-titles.ts";
 import { pageAddress, printAddress } from "../../runtime/addresses.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
-import { currentPresenceCode } from "./presence-code.ts";
+import { currentPresenceCode } from "./rotating-qr-code.ts";
 import type { KioskView } from "./routes/kiosk.ts";
 import type { TerminalsContext } from "./service.ts";
 

@@ -1,17 +1,17 @@
 // Runs the terminals of this box: one session each, started and ended as the operator sets them up, with
 // input from readers and keypads.
 import type { Accounting } from "../../accounting.ts";
-import type { CutOff } from "../../domain/cut-off.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
+import type { CutOff } from "../../domain/offline-status.ts";
 import { displayName, type Queue, type Terminal } from "../../domain/printing.ts";
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { createTerminal, type TerminalHandle } from "../../terminals/terminal.ts";
-import type { TerminalService } from "../../terminals/terminal-service.ts";
+import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
-import { drawTextScreen } from "../../terminals/text.ts";
-import { currentPage, drawTwoLinePages } from "../../terminals/two-lines.ts";
+import { drawTextScreen } from "../../terminals/text-screen.ts";
+import { currentPage, drawTwoLinePages } from "../../terminals/two-line-display.ts";
 import type { Terminals } from "./terminal-access.ts";
 
 export interface RunningTerminalsParts {

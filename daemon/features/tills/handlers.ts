@@ -2,12 +2,11 @@
 
 import { defined } from "../../domain/defined.ts";
 import { takeBackCommandId } from "../../domain/ids.ts";
+import { dailyTakingsLimit } from "../../domain/observer-takings-limit.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { dailyTakingsLimit } from "../../domain/takings.ts";
 import { noAmounts, type Till } from "../../domain/till.ts";
 import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { buildYearArchive } from "./archive.ts";
 import { findPayers } from "./payer-search.ts";
 import { findReceipts, handOutReceipt } from "./receipts.ts";
 import type { routes } from "./routes.ts";
@@ -20,6 +19,7 @@ import {
   toTillResponse,
   toVatRuleView,
 } from "./views.ts";
+import { buildYearArchive } from "./yearly-ledger-archive.ts";
 
 export const handlers: Handlers<typeof routes> = {
   "GET /api/v1/tills": (core) => ({

@@ -3,7 +3,7 @@
 import type { Core } from "../../core.ts";
 
 import { isPeriodOver } from "../../domain/till.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 
 /**
  * How often to check for ended periods, and so the longest delay of a closing if no cashier uses the till

@@ -5,7 +5,7 @@ import type { Actor } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { formatVoucherCode } from "../../domain/voucher.ts";
-import { creditSize } from "../../http/approvals/act-size.ts";
+import { creditSize } from "../../http/approvals/request-size.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Call, Handlers } from "../../http/handler.ts";
 import { say } from "../../words/index.ts";

@@ -12,7 +12,7 @@ import { uuidv7 } from "../../runtime/random.ts";
 import { readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
 import type { Call, Endpoint } from "../handler.ts";
 import type { Route } from "../route.ts";
-import type { ActSize } from "./act-size.ts";
+import type { ActSize } from "./request-size.ts";
 
 /** A request that waits for approval, as this box stores it. */
 export interface StoredAct {

@@ -3,11 +3,11 @@
 import { z } from "zod";
 import { alertCauses } from "../../domain/alert.ts";
 import { layouts } from "../../domain/document.ts";
-import { finishings } from "../../domain/finishes.ts";
-import { noticeEvents } from "../../domain/message.ts";
+import { finishings } from "../../domain/finishings.ts";
 import { paymentMeans } from "../../domain/movement.ts";
-import { omittedOptions } from "../../domain/printing.ts";
+import { omittedOptions } from "../../domain/ticket-adaptation.ts";
 import { closingSpans, tillActs } from "../../domain/till.ts";
+import { noticeEvents } from "../../domain/user-notification.ts";
 import { priceLine } from "./price-line.ts";
 import { moneyOut, optionName, time } from "./shapes.ts";
 

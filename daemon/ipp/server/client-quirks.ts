@@ -3,7 +3,7 @@
 import { isEnded, type JobState } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";
-import type { JobView } from "./print-service.ts";
+import type { JobView } from "./print-service-interface.ts";
 
 interface ClientQuirk {
   /** Matches the User-Agent. Group 1 captures the major version, group 2 the minor. */

@@ -4,7 +4,7 @@ import { pipeline, Readable, type Transform } from "node:stream";
 import { createGunzip, createInflate, createInflateRaw } from "node:zlib";
 import { statuses } from "../../ipp-protocol/codes.ts";
 import { peek } from "../../printing/documents/document-stream.ts";
-import { DocumentError } from "./answer.ts";
+import { DocumentError } from "./responses.ts";
 
 export const compressions = ["none", "gzip", "deflate"] as const;
 export type Compression = (typeof compressions)[number];

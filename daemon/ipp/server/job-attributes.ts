@@ -1,7 +1,7 @@
 // Builds a job's IPP attributes (RFC 8011 §5.3). Callers who may access the job get all of them; others get
 // only its number and state.
 import { impressionsInCopy } from "../../domain/document.ts";
-import { finishesOf } from "../../domain/finishes.ts";
+import { finishesOf } from "../../domain/finishings.ts";
 import { isEnded } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 import {
@@ -20,14 +20,14 @@ import { jobStates } from "../../ipp-protocol/codes.ts";
 import { collationKeywords, finishingNumbers, orientationNumber } from "../../ipp-protocol/finishings.ts";
 import { jobMediaCol, keywordOrName } from "../../ipp-protocol/media.ts";
 import { type Attribute, type Group, tags } from "../../ipp-protocol/message.ts";
-import { truncateUtf8 } from "./answer.ts";
 import { type ClientJobState, stateForClient } from "./client-quirks.ts";
-import type { Call, IppContext } from "./ipp-context.ts";
-import type { JobView } from "./print-service.ts";
+import { mayAccessJob } from "./job-sender.ts";
+import { holdKeywordOf } from "./job-template-reader.ts";
+import type { JobView } from "./print-service-interface.ts";
+import type { Call, IppContext } from "./request-validation.ts";
 import { type AttributeDeclaration, selectAttributes } from "./requested-attributes.ts";
-import { mayAccessJob } from "./sender.ts";
+import { truncateUtf8 } from "./responses.ts";
 import { jobPath, queuePath } from "./target.ts";
-import { holdKeywordOf } from "./ticket.ts";
 
 export interface JobSubject {
   readonly view: JobView;

@@ -3,25 +3,29 @@
 import { isAdministrator } from "../../domain/user.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";
 import type { Message } from "../../ipp-protocol/message.ts";
-import { type IppResponse, isSupportedVersion, okResponse, statusResponse } from "./answer.ts";
-import { trustsNamesFrom } from "./caller.ts";
-import { type Call, type Connection, type IppContext, isCall, parseCall } from "./ipp-context.ts";
-import { cancelJob, cancelJobs, cancelMyJobs, holdJob, releaseJob } from "./operations/changes.ts";
+import { trustsNamesFrom } from "./caller-job-access.ts";
+import {
+  cancelJob,
+  cancelJobs,
+  cancelMyJobs,
+  holdJob,
+  releaseJob,
+} from "./operations/cancel-hold-release.ts";
 import {
   cancelDocument,
   getDocumentAttributes,
   getDocuments,
   setDocumentAttributes,
 } from "./operations/documents.ts";
-import { getJobAttributes, getJobs } from "./operations/jobs.ts";
+import { getJobAttributes, getJobs } from "./operations/get-jobs.ts";
 import * as operator from "./operations/operators.ts";
+import { withDocumentUri } from "./operations/print-uri.ts";
 import {
   getDefaultPrinter,
   getPrinterAttributes,
   getPrinters,
   identifyPrinter,
 } from "./operations/printer.ts";
-import { withDocumentUri } from "./operations/reference.ts";
 import { reprocessJob, resubmitJob } from "./operations/reprint.ts";
 import { setJobAttributes } from "./operations/set-job.ts";
 import { closeJob, createJob, printJob, sendDocument, validateJob } from "./operations/submission.ts";
@@ -35,6 +39,8 @@ import {
   renewSubscription,
 } from "./operations/subscriptions.ts";
 import { needsSignIn } from "./operations/target-job.ts";
+import { type Call, type Connection, type IppContext, isCall, parseCall } from "./request-validation.ts";
+import { type IppResponse, isSupportedVersion, okResponse, statusResponse } from "./responses.ts";
 
 export type Operation = (call: Call, context: IppContext) => IppResponse | Promise<IppResponse>;
 

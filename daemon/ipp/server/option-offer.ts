@@ -1,7 +1,7 @@
 // The trays, paper types, bins, finishes and other options that a queue announces: those that any of its
 // printers has.
 import type { Ticket } from "../../domain/document.ts";
-import { type Finish, finishesOf } from "../../domain/finishes.ts";
+import { type Finish, finishesOf } from "../../domain/finishings.ts";
 import {
   listOfferedFinishes,
   listOfferedValues,

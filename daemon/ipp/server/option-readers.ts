@@ -1,7 +1,7 @@
 // Reads the job attributes for trays, paper types, bins, finishes, orientation, scaling and the order of
 // copies.
 import type { Ticket } from "../../domain/document.ts";
-import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/finishes.ts";
+import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/finishings.ts";
 import type { OptionValues } from "../../domain/option-choices.ts";
 import { orientations, plainPaper } from "../../domain/print-options.ts";
 import { collectionsOf, findAttribute, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
@@ -13,7 +13,7 @@ import {
 } from "../../ipp-protocol/finishings.ts";
 import { mediaBySize } from "../../ipp-protocol/media.ts";
 import { type Attribute, tags, type Value } from "../../ipp-protocol/message.ts";
-import type { QueueOffer } from "./queue-offer.ts";
+import type { QueueOffer } from "./queue-capabilities.ts";
 
 /**
  * The change that an attribute makes to a ticket. `rest` lists the attribute's unsupported values when only

@@ -2,7 +2,7 @@
 // every job, and counting many held jobs each time would be slow.
 import type { QueueName } from "../../domain/ids.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { PrintService } from "./print-service.ts";
+import type { PrintService } from "./print-service-interface.ts";
 
 export interface QueueCount {
   readonly queued: number;

@@ -14,15 +14,15 @@ import { ConnectionLimiter } from "../../runtime/connection-limiter.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Tls } from "../../runtime/tls.ts";
 import { type Language, languageOf } from "../../words/index.ts";
-import { buildResponseMessage, type IppResponse, statusResponse, toErrorResponse } from "./answer.ts";
+import { SignIns } from "./basic-authentication.ts";
 import { Body, ClientGone, type DrainLimits, type PaceLimits } from "./body.ts";
 import { statusForClient } from "./client-quirks.ts";
 import { type UnpackLimits, unpackLimits } from "./compression.ts";
-import type { Connection, IppContext } from "./ipp-context.ts";
 import { type Notify, openNotify } from "./notify/notify.ts";
 import { authChallenge, runOperation } from "./operations.ts";
-import type { PrintService } from "./print-service.ts";
-import { SignIns } from "./sign-ins.ts";
+import type { PrintService } from "./print-service-interface.ts";
+import type { Connection, IppContext } from "./request-validation.ts";
+import { buildResponseMessage, type IppResponse, statusResponse, toErrorResponse } from "./responses.ts";
 
 export interface IppLimits extends PaceLimits {
   readonly connections: number;

@@ -2,14 +2,14 @@
 // only the log records who asked for it.
 import type { PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { type Capabilities, listUnsupportedFeatures } from "../../domain/printing.ts";
+import { type Capabilities, listUnsupportedFeatures } from "../../domain/printer-capabilities.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { type Clock, dateOf } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Delivery } from "../jobs/delivery.ts";
-import type { PrinterDevice, PrintOrder } from "../printers/drivers/contract.ts";
+import type { PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
 import { toPdfString, writeSimplePdf } from "./plain-pdf.ts";
 
 export interface TestPageDeps {

@@ -2,21 +2,21 @@
 // inspected, and releases it if the queue prints without a card. Every step can be repeated after a restart.
 import type { Accounting } from "../../accounting.ts";
 import { type DocumentFacts, packFacts } from "../../domain/document.ts";
-import { isInHoldPeriod } from "../../domain/hold-period.ts";
+import { isSentTwice } from "../../domain/duplicate-job.ts";
+import { isInHoldPeriod } from "../../domain/hold-until.ts";
 import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
 import { firstDocumentOf, isHeld, type Job, type JobDocument, mayRetryInspection } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isPool } from "../../domain/pool.ts";
 import { isPaused, type QueueMode } from "../../domain/printing.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { isSentTwice } from "../../domain/sent-twice.ts";
 import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import { type Clock, localHourAndWeekday } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { DocumentOrder } from "./document-order.ts";
-import type { Pools } from "./pools.ts";
-import { DuplicateDetector } from "./recent-jobs.ts";
+import { DuplicateDetector } from "./duplicate-detection.ts";
+import type { Pools } from "./pool-release.ts";
 import type { Releases, RunningRelease } from "./release.ts";
 
 export interface ArrivalsDeps {

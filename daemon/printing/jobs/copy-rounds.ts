@@ -2,12 +2,12 @@
 // the other. The printer's reports for the rounds are merged into one.
 
 import type { Ticket } from "../../domain/document.ts";
-import type { Evidence } from "../../domain/evidence.ts";
 import { maxCopiesOf, trustedCapabilities } from "../../domain/format-support.ts";
 import type { ReservationId } from "../../domain/ids.ts";
+import type { Evidence } from "../../domain/page-count-evidence.ts";
 import type { Printer } from "../../domain/printing.ts";
 import { isFault } from "../../runtime/faults.ts";
-import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/contract.ts";
+import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
 
 /**
  * The progress of an order that is printed in rounds. Its counts are the printer's, summed over the finished

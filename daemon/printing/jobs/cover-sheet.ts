@@ -10,7 +10,7 @@ import type { Log } from "../../runtime/log.ts";
 import { formatMoment } from "../../words/format.ts";
 import type { Language } from "../../words/index.ts";
 import { toPdfString, writeSimplePdf } from "../documents/plain-pdf.ts";
-import type { PrinterDevice } from "../printers/drivers/contract.ts";
+import type { PrinterDevice } from "../printers/drivers/driver-interface.ts";
 
 export interface CoverSheetDeps {
   readonly accounting: Pick<Accounting, "query">;

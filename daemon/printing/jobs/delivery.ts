@@ -1,16 +1,22 @@
 // Sends jobs to printers, one at a time per printer. A record of the delivery is on disk before the first
 // byte is sent. Stopped printers are watched. Every delivery ends with a report of what was printed
-// (`Evidence`). The policy is in `daemon/printing/jobs/delivery-policy.ts`, the drivers in
+// (`Evidence`). The policy is in `daemon/printing/jobs/stopped-print-policy.ts`, the drivers in
 // `daemon/printing/printers/drivers/`.
-import { type Evidence, judgeEvidence } from "../../domain/evidence.ts";
+
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
+import { type Evidence, judgeEvidence } from "../../domain/page-count-evidence.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "../printers/drivers/contract.ts";
-import { createPrinterQueues } from "../printers/printer-queues.ts";
+import type {
+  JobWatcher,
+  PrinterDevice,
+  PrintOrder,
+  Progress,
+} from "../printers/drivers/driver-interface.ts";
+import { createPrinterQueues } from "../printers/per-printer-scheduler.ts";
 import type { CoverSheets } from "./cover-sheet.ts";
 import {
   applyProgress,
@@ -18,7 +24,7 @@ import {
   decideNextStep,
   defaultDeliveryLimits,
   startDeliveryWatch,
-} from "./delivery-policy.ts";
+} from "./stopped-print-policy.ts";
 import { createStoppedPrinters } from "./stopped-printers.ts";
 
 export interface DeliveryDeps {

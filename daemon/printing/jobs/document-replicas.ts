@@ -8,7 +8,7 @@ import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
-import { runEvery, type ScheduledTask } from "../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { DocumentPeers, DocumentsDeps, RemoteDocuments } from "./remote-documents.ts";
 

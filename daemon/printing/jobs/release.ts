@@ -3,20 +3,20 @@
 // sent. The same reservation is settled, whatever happens in between.
 import type { Accounting } from "../../accounting.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
-import { canceledByUserReason, type Evidence, withStoppedBy } from "../../domain/evidence.ts";
+import { expectedPagesOf } from "../../domain/final-charge.ts";
 import type { BoxId, CommandId, JobId, PrinterName } from "../../domain/ids.ts";
 import { isHeld, type Job, type JobDocument } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
+import { canceledByUserReason, type Evidence, withStoppedBy } from "../../domain/page-count-evidence.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
 import type { Reservation, ReservationAnswer } from "../../domain/reservation.ts";
-import { expectedPagesOf } from "../../domain/settlement.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { SettlementAnswer } from "../../state/decide/settle.ts";
 import { withDamageReport } from "../documents/document-stream.ts";
-import type { PrintOrder, Progress } from "../printers/drivers/contract.ts";
+import type { PrintOrder, Progress } from "../printers/drivers/driver-interface.ts";
 import { withoutDomain } from "../printers/drivers/printer-text.ts";
 import { DocumentOrder } from "./document-order.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";

@@ -17,8 +17,8 @@ import type { Spool } from "../spool/spool.ts";
 import type { LeftoverState } from "./intake.ts";
 
 /**
- * The part of the box-to-box transport (cluster/peers.ts) that is used here. A peer's refusal is thrown as an
- * error with a `code`.
+ * The part of the box-to-box transport (cluster/peer-server.ts) that is used here. A peer's refusal is thrown
+ * as an error with a `code`.
  */
 export interface DocumentPeers {
   serve(

@@ -1,6 +1,6 @@
 // Tells the jobs waiting at a stopped printer why it is stopped, and again whenever the reasons change.
 import type { PrinterName } from "../../domain/ids.ts";
-import type { Progress } from "../printers/drivers/contract.ts";
+import type { Progress } from "../printers/drivers/driver-interface.ts";
 
 export interface StoppedPrinters {
   /** Records the progress of the printer's current job; pass undefined when that job ends. */

@@ -1,6 +1,6 @@
 // Types for a client's submission, and the job that is created from it.
 import type { Ticket } from "../../domain/document.ts";
-import type { HoldPeriod } from "../../domain/hold-period.ts";
+import type { HoldPeriod } from "../../domain/hold-until.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import { type Job, type JobSource, pickCarriedFields, type Sender } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";

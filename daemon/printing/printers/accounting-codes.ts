@@ -5,13 +5,14 @@ import type { Accounting } from "../../accounting.ts";
 import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
 import { ownerOf, type PrinterName, type ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
-import { type Capabilities, displayName } from "../../domain/printing.ts";
+import type { Capabilities } from "../../domain/printer-capabilities.ts";
+import { displayName } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { copierCodeOf } from "./copier-codes.ts";
 import { postScriptCodeLine } from "./drivers/accounting-code.ts";
-import type { PrinterDevice, PrintOrder } from "./drivers/contract.ts";
+import type { PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";
 
 export interface AccountingCodeDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;

@@ -4,13 +4,17 @@
 // shows that both copies printed. Otherwise the box makes the copies itself for this printer.
 
 import type { Ticket } from "../../domain/document.ts";
-import type { Evidence, EvidenceProfile } from "../../domain/evidence.ts";
 import { capabilitiesForFormat } from "../../domain/format-support.ts";
 import type { ReservationId } from "../../domain/ids.ts";
-import { type Capabilities, type Feature, listUnsupportedFeatures } from "../../domain/printing.ts";
+import type { Evidence, EvidenceProfile } from "../../domain/page-count-evidence.ts";
+import {
+  type Capabilities,
+  type Feature,
+  listUnsupportedFeatures,
+} from "../../domain/printer-capabilities.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { writeSimplePdf } from "../documents/plain-pdf.ts";
-import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/contract.ts";
+import type { JobWatcher, PrinterDevice, PrintOrder } from "./drivers/driver-interface.ts";
 
 /** Why calibration failed. `lacks` means that the printer cannot print the test page as required. */
 export type CalibrationFailure =

@@ -4,7 +4,7 @@
 import { type BlockList, connect } from "node:net";
 import { deviceOf, type Printer } from "../../domain/printing.ts";
 import type { Clock } from "../../runtime/clock.ts";
-import type { Guard } from "../../runtime/outgoing/guard.ts";
+import type { Guard } from "../../runtime/outgoing/address-guard.ts";
 
 export interface OpenPort {
   readonly port: number;

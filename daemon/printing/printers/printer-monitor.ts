@@ -2,17 +2,13 @@
 // state.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
-import type { CountingProfile } from "../../domain/evidence.ts";
 import type { BoxId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
+import type { CountingProfile } from "../../domain/page-count-evidence.ts";
 import type { PaperLevel } from "../../domain/paper-level.ts";
-import {
-  type Capabilities,
-  deviceOf,
-  type Printer,
-  type SnmpReader,
-  type Supply,
-} from "../../domain/printing.ts";
+import type { Capabilities } from "../../domain/printer-capabilities.ts";
+import type { Supply } from "../../domain/printer-supply.ts";
+import { deviceOf, type Printer, type SnmpReader } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { authorityOf } from "../../ipp-protocol/client.ts";
 import { Fault, isFault, type PrinterTrouble } from "../../runtime/faults.ts";
@@ -21,10 +17,10 @@ import { type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { Delivery } from "../jobs/delivery.ts";
 import { calibrate } from "./calibration.ts";
-import type { PrinterDevice, Progress } from "./drivers/contract.ts";
+import type { PrinterDevice, Progress } from "./drivers/driver-interface.ts";
 import { type DeviceDeps, openPrinter } from "./drivers/registry.ts";
 import { isHostBased } from "./drivers/usb.ts";
-import type { PageCounts } from "./page-counts.ts";
+import type { PageCounts } from "./hourly-counter-log.ts";
 import { type SnmpUser, unsealSnmpUser } from "./snmp/user.ts";
 
 export interface PrinterCondition {

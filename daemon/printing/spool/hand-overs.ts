@@ -1,6 +1,6 @@
 // Records which box each document was handed to: on disk before any byte is sent, and in memory for queries.
 import type { JobId } from "../../domain/ids.ts";
-import { type HandOver, readHandOver, writeHandOver } from "./deliveries.ts";
+import { type HandOver, readHandOver, writeHandOver } from "./delivery-records.ts";
 import type { DirectorySync } from "./disk.ts";
 
 export const handedSuffix = ".handed";

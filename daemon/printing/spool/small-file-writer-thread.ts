@@ -8,7 +8,7 @@ import { freeBuffer } from "../../runtime/memory.ts";
 import { systemRandom } from "../../runtime/random.ts";
 import { jobFile, writeAllSync } from "./disk.ts";
 import type { SpoolKeys } from "./format.ts";
-import { type SpoolFileHeader, SpoolFileSealer } from "./sealing.ts";
+import { type SpoolFileHeader, SpoolFileSealer } from "./spool-encryption.ts";
 import { type JobFile, WriteAheadLog } from "./write-ahead.ts";
 
 export interface NewFile extends SpoolFileHeader {

@@ -17,7 +17,7 @@ import {
   type SendingRecord,
   writeHandle,
   writeSending,
-} from "./deliveries.ts";
+} from "./delivery-records.ts";
 import {
   DirectorySync,
   destroyFile,
@@ -32,15 +32,15 @@ import {
 } from "./disk.ts";
 import { deriveSpoolKeys, personTag, readSlotSenderTag, type SpoolKeys, slotBytes } from "./format.ts";
 import { HandOvers, handedSuffix } from "./hand-overs.ts";
-import { JobNumbers } from "./numbers.ts";
-import { Pictures, pictureSuffix } from "./pictures.ts";
+import { JobNumbers } from "./job-ids.ts";
 import { readDocument, readHeader, type SpoolHeader } from "./reader.ts";
 import { SmallFileWriter } from "./small-file-writer.ts";
 import { roundUpToBlocks, type SpoolLimits, SpoolQuota } from "./spool-quota.ts";
+import { Pictures, pictureSuffix } from "./thumbnails.ts";
 import { WriteAheadLog } from "./write-ahead.ts";
 import { type SpoolFile, SpoolWriter } from "./writer.ts";
 
-export type { Delivery, SendingRecord } from "./deliveries.ts";
+export type { Delivery, SendingRecord } from "./delivery-records.ts";
 export type { SpoolHeader } from "./reader.ts";
 export type { SpoolLimits } from "./spool-quota.ts";
 export type { SpoolFile } from "./writer.ts";

@@ -21,8 +21,8 @@ import {
   writeAll,
 } from "./disk.ts";
 import type { SpoolKeys } from "./format.ts";
-import { type SpoolFileHeader, SpoolFileSealer } from "./sealing.ts";
 import type { SmallFileWriter } from "./small-file-writer.ts";
+import { type SpoolFileHeader, SpoolFileSealer } from "./spool-encryption.ts";
 import { roundUpToBlocks, type SpoolQuota } from "./spool-quota.ts";
 
 export interface SpoolFile {

@@ -5,7 +5,7 @@ import type { LookupFunction } from "node:net";
 import { getCACertificates } from "node:tls";
 import type { Dispatcher } from "undici";
 import type { Clock } from "../clock.ts";
-import { chooseRoute, type HttpRoute, type RouteParts } from "./http-route.ts";
+import { chooseRoute, type HttpRoute, type RouteParts } from "./proxy-routing.ts";
 import { loadSiteAuthorities } from "./site-authorities.ts";
 
 export interface HttpRequest {

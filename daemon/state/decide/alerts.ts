@@ -4,7 +4,7 @@ import { type Alert, type AlertDevice, isSameAlert, type OpenAlert } from "../..
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, CommandId } from "../../domain/ids.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface AlertCommands {

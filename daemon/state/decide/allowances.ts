@@ -2,21 +2,21 @@
 // that the box can spend it while cut off. Commands grant and recall allowances, but only a box's offline
 // journal spends or returns them.
 import { type Account, availableCredit, withOwedAmount } from "../../domain/account.ts";
+import { type AccountId, type BoxId, ownerOf } from "../../domain/ids.ts";
+import { type Money, money, zero } from "../../domain/money.ts";
 import {
   type Allowance,
   computeAllowanceIncrease,
   openAllowance,
   outstandingAllowance,
-} from "../../domain/allowance.ts";
-import { type AccountId, type BoxId, ownerOf } from "../../domain/ids.ts";
-import { type Money, money, zero } from "../../domain/money.ts";
+} from "../../domain/offline-allowance.ts";
 import { computeQuotaAllowanceIncrease, isQuotaAccount, type QuotaAccount } from "../../domain/quota.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import { quotaAccountAt } from "../quotas.ts";
-import type { Stamp, View } from "../view.ts";
+import { quotaAccountAt } from "../remaining-quota.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { bookDueGrants } from "./grants.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
 
 export interface AllowanceCommands {

@@ -8,11 +8,11 @@ import {
   maxLargeActs,
 } from "../../domain/approval.ts";
 import type { BoxId } from "../../domain/ids.ts";
-import { programActorNames } from "../../domain/permissions.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { programActorNames } from "../../domain/role-permissions.ts";
 import { isAdministrator } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { apiKeyOf } from "./api-keys.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";

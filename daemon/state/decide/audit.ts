@@ -1,7 +1,7 @@
 // The audit log: one row in the ledger for each change that an operator makes.
 import { defined } from "../../domain/defined.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import type { CommandHeader } from "./command-table.ts";
 
 /** Appends an audit row for an operator's action. A cluster-wide counter gives the row its id. */

@@ -1,6 +1,5 @@
 // Decides nightly backups: administrators set the plan, and one box claims each run.
 import { defined } from "../../domain/defined.ts";
-import { timePattern } from "../../domain/hours.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import {
   type BackupFailure,
@@ -12,14 +11,15 @@ import {
   maxBackupsKept,
   type NightlyBackup,
 } from "../../domain/nightly-backup.ts";
+import { timePattern } from "../../domain/opening-hours.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { folderPathPattern } from "../../domain/scan.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { isStale, nextVersion } from "./versions.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 
 export interface BackupCommands {
   /**

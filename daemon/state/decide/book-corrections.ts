@@ -4,9 +4,9 @@ import { receiptCorrectionCommandId, rowId, vatCorrectionCommandId } from "../..
 import { isMoneyRow, isPosted, type Row } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { toRowVatFields } from "../../domain/vat.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 import { findRow } from "./rows.ts";
 
 export interface BookCorrectionCommands {

@@ -3,7 +3,7 @@ import type { CloudAccess, CloudKind } from "../../domain/cloud.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface CloudCommands {

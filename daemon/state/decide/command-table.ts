@@ -2,10 +2,10 @@
 // interface, and their handlers and rules in one table. `command-list.ts` lists all the tables.
 import type { CommandId } from "../../domain/ids.ts";
 import type { Actor, MoneyRow } from "../../domain/ledger.ts";
-import type { Permission } from "../../domain/permissions.ts";
 import type { Refusal } from "../../domain/refusal.ts";
-import type { Stamp, View } from "../view.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { Permission } from "../../domain/role-permissions.ts";
+import type { Stamp, View } from "../transaction-view.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 /** Fields that every command has. */
 export interface CommandHeader<Name = string> {
@@ -42,8 +42,8 @@ export interface CommandEntry<C, Answer, Offline = OfflineRule> {
    */
   readonly decide: (command: C, view: View, stamp: Stamp, past: EarlierRows) => Answer | Refusal;
   /**
-   * Feature level that introduced the command, as a number that never changes (`daemon/state/levels.ts`).
-   * The command is refused until every box has reached that level.
+   * Feature level that introduced the command, as a number that never changes
+   * (`daemon/state/feature-levels.ts`). The command is refused until every box has reached that level.
    */
   readonly level: number;
   /** A fixed rule, or a function if the rule depends on the command's fields. */

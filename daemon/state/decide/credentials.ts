@@ -3,10 +3,11 @@
 import { defined } from "../../domain/defined.ts";
 import type { QueueName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { isCardValid, newCodeDigits, requiredCodeDigits, type User } from "../../domain/user.ts";
+import { newCodeDigits, requiredCodeDigits } from "../../domain/sign-in-code-length.ts";
+import { isCardValid, type User } from "../../domain/user.ts";
+import { featureLevelOf, userProfilesFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, userProfilesFrom } from "../levels.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 

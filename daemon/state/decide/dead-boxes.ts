@@ -3,7 +3,7 @@
 import type { AccountId, BoxId, ReservationId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { releaseAllowance } from "./allowances.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";

@@ -4,10 +4,10 @@ import { type UserId, userAccount } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { moveCredit } from "./movement.ts";
-import { isSameMovement } from "./repeat.ts";
+import { isSameMovement } from "./repeated-commands.ts";
 import { taxPayment } from "./vat.ts";
 
 export interface DebtCommands {

@@ -1,4 +1,6 @@
 // Decides delegations, and who may release another user's job.
+
+import { judgeRight } from "../../domain/access-right.ts";
 import {
   type Delegation,
   isDelegationActive,
@@ -8,12 +10,11 @@ import {
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
-import { hasPermission, isWithinReach, reachOf } from "../../domain/permissions.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { judgeRight } from "../../domain/right.ts";
+import { hasPermission, isWithinReach, reachOf } from "../../domain/role-permissions.ts";
 import { isUserActive, type User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 

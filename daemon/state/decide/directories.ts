@@ -5,19 +5,19 @@ import { defined } from "../../domain/defined.ts";
 import { type BoxId, type SourceName, type UserId, userAccount } from "../../domain/ids.ts";
 import { isLogin, normalizeLogin } from "../../domain/login.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { RunCounts, Source, SourceRun, SyncedFields } from "../../domain/source.ts";
 import type { PersonSource, User } from "../../domain/user.ts";
+import type { RunCounts, Source, SourceRun, SyncedFields } from "../../domain/user-source.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { hasMaxCards } from "./credentials.ts";
 import { withoutEmpty } from "./empty-fields.ts";
 import { wasRemoved } from "./leavers.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 import { alwaysStoredFields, maxLogins, needsUpgrade, setLogins } from "./people.ts";
-import type { EarlierRows } from "./repeat.ts";
-import { isStale, nextVersion } from "./versions.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface DirectoryCommands {
   "set-source": {

@@ -4,10 +4,10 @@ import { type UserId, userAccount } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { bookDueGrants } from "./grants.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
 
 export interface GrantPlanCommands {
   /** Books the regular grants and grant expiries that are due for these users. */

@@ -3,13 +3,13 @@
 import type { CommandId } from "../../domain/ids.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import { type Command, type CommandName, isSignInCommand, type Outcome } from "../commands.ts";
+import { featureLevelOf, ownFeatureLevel } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, ownFeatureLevel } from "../levels.ts";
-import type { Stamp, View } from "../view.ts";
-import { checkObserverAuthority } from "./authority.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
-import { checkOperatorPermission } from "./operators.ts";
-import { type EarlierRows, fingerprintOf, rebuildOutcome } from "./repeat.ts";
+import { checkObserverAuthority } from "./observer-permissions.ts";
+import { checkOperatorPermission } from "./operator-permissions.ts";
+import { type EarlierRows, fingerprintOf, rebuildOutcome } from "./repeated-commands.ts";
 
 /**
  * Returns a command's outcome and leaves its writes in the view. For a refusal, the caller discards all

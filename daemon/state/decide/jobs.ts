@@ -3,7 +3,8 @@ import { mayUndo } from "../../domain/actor.ts";
 import { formatLoggedJobNumber } from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";
 import { maxTicketCopies, type Ticket } from "../../domain/document.ts";
-import type { HoldPeriod } from "../../domain/hold-period.ts";
+import { describeArrival } from "../../domain/driver-passthrough.ts";
+import type { HoldPeriod } from "../../domain/hold-until.ts";
 import type { JobId, QueueName, UserId } from "../../domain/ids.ts";
 import {
   hasStrength,
@@ -16,19 +17,18 @@ import {
   waitingReasons,
 } from "../../domain/job.ts";
 import { checkJobFieldValues, type JobFieldValues, withJobFieldValues } from "../../domain/job-field.ts";
-import { describeArrival } from "../../domain/original.ts";
+import { hasActivityChoice } from "../../domain/organisational-unit.ts";
 import { displayName } from "../../domain/printing.ts";
 import { type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
-import { hasActivityChoice } from "../../domain/unit.ts";
 import { isUserActive } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
-import { endJob, hasJobEnded } from "./ending.ts";
+import { endJob, hasJobEnded } from "./job-ending.ts";
 import { notifyUser, removeJobMessages } from "./notifications.ts";
 import { checkOptionConflicts, checkOptionsLevel } from "./print-options.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface JobCommands {
   /** Stores an accepted job. Idempotent for the same job id. */

@@ -1,16 +1,20 @@
 // Removes users who left long ago from the replicated state. Their ledger rows stay, along with a record that
 // their account was once used.
 import { ownBalance } from "../../domain/account.ts";
+import { checkNoOpenMoney } from "../../domain/erasure-blockers.ts";
 import { type CommandId, type PaymentId, rowId, type UserId, userAccount } from "../../domain/ids.ts";
-import { checkNoOpenMoney } from "../../domain/open-money.ts";
+import {
+  closedUserRetentionDays,
+  daysAfter,
+  defaultRetention,
+} from "../../domain/personal-data-retention.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { closedUserRetentionDays, daysAfter, defaultRetention } from "../../domain/retention.ts";
 import type { User } from "../../domain/user.ts";
 import { type Key, keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { bookDueGrants } from "./grants.ts";
-import type { EarlierRows } from "./repeat.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface LeaverCommands {
   /**

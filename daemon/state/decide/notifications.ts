@@ -1,22 +1,22 @@
 // Writes users' notifications in the same transaction as the event, so that none is lost or duplicated.
 import type { JobId, UserId } from "../../domain/ids.ts";
 import { hasStrength, type IdentityStrength, isHeld } from "../../domain/job.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { User } from "../../domain/user.ts";
 import {
   type Message,
   type NoticeDefaults,
   type NoticeEvent,
   type NoticeLevel,
   withMessage,
-} from "../../domain/message.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { User } from "../../domain/user.ts";
+} from "../../domain/user-notification.ts";
+import { featureLevelOf, mailMessagesFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, mailMessagesFrom } from "../levels.ts";
-import type { Stamp, View } from "../view.ts";
-import { appendRefusal } from "./attempts.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { enqueueNotification } from "./mail-orders.ts";
-import type { EarlierRows } from "./repeat.ts";
+import { enqueueNotification } from "./mail-queue.ts";
+import { appendRefusal } from "./refused-print-rows.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface NotificationCommands {
   /** Sets the default notification preferences. */

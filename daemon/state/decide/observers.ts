@@ -1,10 +1,10 @@
 // Tells observers (boxes without a vote) from voting boxes, and limits the money that an observer may take in
 // per day.
 import { type Money, money } from "../../domain/money.ts";
+import { currentTakings, dailyTakingsLimit } from "../../domain/observer-takings-limit.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { currentTakings, dailyTakingsLimit } from "../../domain/takings.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 
 /** Says whether the box that requests a command is an observer. */
 export const isObserverBox = (view: View, { box }: Pick<Stamp, "box">): boolean =>

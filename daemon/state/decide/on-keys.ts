@@ -3,9 +3,9 @@
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
 import { keys } from "../keys.ts";
-import { type Stamp, View } from "../view.ts";
+import { type Stamp, View } from "../transaction-view.ts";
 import { decide } from "./index.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface DecisionOnKeys {
   readonly outcome: Outcome;

@@ -19,10 +19,10 @@ import {
 } from "../../domain/payment-finding.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { creditPayment, dropFinding, reversePayment } from "./payments.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 import { findRow } from "./rows.ts";
 
 export interface PaymentFindingCommands {

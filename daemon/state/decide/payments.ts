@@ -18,19 +18,19 @@ import type { Payment, PaymentContract, PaymentState } from "../../domain/paymen
 import { findingId, uncreditedKinds } from "../../domain/payment-finding.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
+import { featureLevelOf, reinstatementsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, reinstatementsFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { withoutEmpty } from "./empty-fields.ts";
-import { bookDueGrants } from "./grants.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { clearLowCreditMessages } from "./notifications.ts";
-import { type EarlierRows, isSameMovement } from "./repeat.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
+import { type EarlierRows, isSameMovement } from "./repeated-commands.ts";
 import { taxPayment, taxReversal } from "./vat.ts";
-import { isStale, nextVersion } from "./versions.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
 
 export interface PaymentCommands {

@@ -14,16 +14,16 @@ import {
 } from "../../domain/person-fields.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { RoleScope, User } from "../../domain/user.ts";
+import { featureLevelOf, userProfilesFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, userProfilesFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable, PermissionRule } from "./command-table.ts";
 import { withoutEmpty } from "./empty-fields.ts";
-import { endJob } from "./ending.ts";
-import { endGrantsOf } from "./grants.ts";
-import { isStale, nextVersion } from "./versions.ts";
+import { endGrantsOf } from "./grant-renewal-and-expiry.ts";
+import { endJob } from "./job-ending.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 
 export interface PeopleCommands {
   /** Creates the first administrator. Refused once there is one. */

@@ -1,13 +1,14 @@
 // Validates print options in a job's ticket and in a queue's defaults.
 import type { Ticket } from "../../domain/document.ts";
-import { areCompatible, bindsSheets, finishesOf } from "../../domain/finishes.ts";
+import { areCompatible, bindsSheets, finishesOf } from "../../domain/finishings.ts";
 import { checkOptionValues, hasExactOptions } from "../../domain/option-choices.ts";
-import { defaultCapabilities, type Queue } from "../../domain/printing.ts";
+import { defaultCapabilities } from "../../domain/printer-capabilities.ts";
+import type { Queue } from "../../domain/printing.ts";
 import { defaultTicket } from "../../domain/queue-defaults.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { featureLevelOf, printOptionsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, printOptionsFrom } from "../levels.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 
 /** Refuses options that contradict each other. */
 export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {

@@ -14,13 +14,13 @@ import {
 import type { Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
-import { isOpenOrder, type OrderState, type PrintRoomOrder } from "../../domain/order.ts";
+import { isOpenOrder, type OrderState, type PrintRoomOrder } from "../../domain/print-room-order.ts";
 import type { PrintUse } from "../../domain/quota.ts";
 import { type CountedUse, noUse, type QuotaUse, quotaUseOf } from "../../domain/quota-usage.ts";
 import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
-import { bookDueGrants } from "./grants.ts";
+import type { View } from "../transaction-view.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { notifyUserAlways } from "./notifications.ts";
 import {

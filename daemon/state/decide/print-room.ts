@@ -4,6 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import { type JobId, type OrderId, type UserId, userAccount } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
 import { type Money, zero } from "../../domain/money.ts";
+import { pricesFor, quoteDocument } from "../../domain/price.ts";
 import {
   isOpenOrder,
   maxPrintRoomOptions,
@@ -11,25 +12,24 @@ import {
   type OrderRequest,
   type PrintRoom,
   type PrintRoomOrder,
-} from "../../domain/order.ts";
-import { pricesFor, quoteDocument } from "../../domain/price.ts";
+} from "../../domain/print-room-order.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { activityOf, checkActivityChosen } from "../activities.ts";
 import { keys } from "../keys.ts";
 import { keepsQuotaUsage } from "../quota-usage.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { endJob } from "./ending.ts";
-import { bookDueGrants } from "./grants.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { endJob } from "./job-ending.ts";
 import { validateTicket } from "./jobs.ts";
-import { defaultPrice } from "./prices.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
+import { defaultPrice } from "./price-profiles.ts";
 import { cancelOrder, captureOrder, putOrder } from "./print-room-holds.ts";
 import { buildAttribution } from "./quota-counts.ts";
 import { holdQuotas } from "./quotas.ts";
-import { isStale, nextVersion } from "./versions.ts";
 
 export interface PrintRoomCommands {
   "set-print-room": { input: { room: Omit<PrintRoom, "version"> } & SeenVersion; answer: PrintRoom };

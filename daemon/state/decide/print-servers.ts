@@ -9,10 +9,10 @@ import { type PriceProfile, pricesFor, quoteDocument } from "../../domain/price.
 import type { Printer } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
-import { endJob, findJobEndRow, hasJobEnded } from "./ending.ts";
-import type { EarlierRows } from "./repeat.ts";
+import { endJob, findJobEndRow, hasJobEnded } from "./job-ending.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface PrintServerCommands {
   /** Counts prints that bypassed Quoin, from the log of a print server or a computer. */

@@ -2,24 +2,19 @@
 import type { PrinterAccounting } from "../../domain/accounting-code.ts";
 import { defined } from "../../domain/defined.ts";
 import { isName, type PriceName, type PrinterName, type QueueName } from "../../domain/ids.ts";
-import {
-  type Capabilities,
-  isSameModel,
-  type OpeningHours,
-  type Printer,
-  type SnmpReader,
-} from "../../domain/printing.ts";
+import type { Capabilities } from "../../domain/printer-capabilities.ts";
+import { isSameModel, type OpeningHours, type Printer, type SnmpReader } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { accountingCodesFrom, featureLevelOf, userProfilesFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { accountingCodesFrom, featureLevelOf, userProfilesFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { endAlerts } from "./alerts.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { withoutEmpty } from "./empty-fields.ts";
-import { defaultPrice } from "./prices.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
+import { defaultPrice } from "./price-profiles.ts";
 import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
-import { isStale, nextVersion } from "./versions.ts";
 
 export interface PrinterCommands {
   /**

@@ -1,20 +1,20 @@
 // Decides data retention periods and the erasure of users.
 import type { IdentifierHashes } from "../../domain/erasure.ts";
 import type { PaymentId, UserId } from "../../domain/ids.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
 import {
   defaultRetention,
   maxRetentionDays,
   type Retention,
   retentionKinds,
-} from "../../domain/retention.ts";
+} from "../../domain/personal-data-retention.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { checkLeaverSettled, wasRemoved } from "./leavers.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface PrivacyCommands {
   /** Sets how many days personal data is kept. Omitted kinds stay unchanged. */

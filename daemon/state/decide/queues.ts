@@ -3,15 +3,15 @@ import { isName, type QueueName } from "../../domain/ids.ts";
 import { isPool } from "../../domain/pool.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { featureLevelOf, poolsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, poolsFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { checkOriginals, originalsNote, withPrinterModels } from "./originals.ts";
+import { checkOriginals, originalsNote, withPrinterModels } from "./driver-passthrough.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 import { checkQueueDefaults } from "./print-options.ts";
 import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
-import { isStale, nextVersion } from "./versions.ts";
 
 export interface QueueCommands {
   /**

@@ -18,8 +18,8 @@ import type { QuotaHold } from "../../domain/reservation.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import { quotaUsageOf, storedQuotaAccount } from "../quota-usage.ts";
-import { limitsOfOwner, quotaAccountOf, quotaLimitsFor, zoneOfOwner } from "../quotas.ts";
-import type { View } from "../view.ts";
+import { limitsOfOwner, quotaAccountOf, quotaLimitsFor, zoneOfOwner } from "../remaining-quota.ts";
+import type { View } from "../transaction-view.ts";
 
 const isSameOwner = (a: QuotaOwner, b: QuotaOwner): boolean => keys.quotaUsage(a) === keys.quotaUsage(b);
 

@@ -25,13 +25,13 @@ import {
   quotaAccountOf,
   quotaLimitsFor,
   quotaOf,
-} from "../quotas.ts";
+} from "../remaining-quota.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
-import { isStale, nextVersion } from "./versions.ts";
 
 export interface QuotaCommands {
   /**

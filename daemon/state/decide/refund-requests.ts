@@ -2,15 +2,15 @@
 import { defined } from "../../domain/defined.ts";
 import { type OrderId, type ReservationId, refundCommandId, type UserId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
-import type { RefundRequest } from "../../domain/payment.ts";
+import type { RefundRequest } from "../../domain/refund-request.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { featureLevelOf, pageRefundsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, pageRefundsFrom } from "../levels.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { notifyUserAlways } from "./notifications.ts";
 import { type RefundCommands, refundCharge } from "./refund.ts";
-import { type EarlierRows, fingerprintOf } from "./repeat.ts";
+import { type EarlierRows, fingerprintOf } from "./repeated-commands.ts";
 
 export interface RefundRequestCommands {
   "request-refund": {

@@ -30,19 +30,19 @@ import {
   refundedPages,
   refundedUse,
   unitsOfCharge,
-} from "../../domain/refund.ts";
+} from "../../domain/refund-amount.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { mayPrintFor } from "../activities.ts";
+import { featureLevelOf, pageRefundsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, pageRefundsFrom } from "../levels.ts";
 import { quotaUsageOf } from "../quota-usage.ts";
-import { zoneOfOwner } from "../quotas.ts";
-import type { Stamp, View } from "../view.ts";
+import { zoneOfOwner } from "../remaining-quota.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { findJobEndRow } from "./ending.ts";
+import { findJobEndRow } from "./job-ending.ts";
 import { moveCredit } from "./movement.ts";
 import { countUnreservedQuotaUse, quotasOfAccounts } from "./quota-counts.ts";
-import { type EarlierRows, isSameMovement } from "./repeat.ts";
+import { type EarlierRows, isSameMovement } from "./repeated-commands.ts";
 import { settlementActionId } from "./settle.ts";
 import { taxRefund } from "./vat.ts";
 

@@ -2,8 +2,8 @@
 import type { CommandId, RowId } from "../../domain/ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "../../domain/ledger.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { View } from "../transaction-view.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 
 /**
  * Finds a ledger row, either in the ledger or in the outbox, where new rows wait until they are copied to the

@@ -4,10 +4,10 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { folderPathPattern, maxScanners, type Scanning } from "../../domain/scan.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { isStale, nextVersion } from "./versions.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 
 export interface ScanCommands {
   /** Replaces all scanners and scan destinations at once. */

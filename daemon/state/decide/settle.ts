@@ -6,7 +6,7 @@ import { hasBlankBacks } from "../../domain/blank-backs.ts";
 import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
 import { sidesOf } from "../../domain/document.ts";
-import { canceledByUserReason, type Evidence } from "../../domain/evidence.ts";
+import { computeSettlement, isLockedPrint, type Settlement } from "../../domain/final-charge.ts";
 import { listTakenFromGrants } from "../../domain/grant.ts";
 import {
   type CommandId,
@@ -20,27 +20,27 @@ import {
 import { type Job, waitingReasons } from "../../domain/job.ts";
 import type { JobRow, MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
-import type { PrintRoomOrder } from "../../domain/order.ts";
+import { canceledByUserReason, type Evidence } from "../../domain/page-count-evidence.ts";
+import type { PrintRoomOrder } from "../../domain/print-room-order.ts";
 import { countingOf } from "../../domain/printing.ts";
 import { type Attribution, type CountedUse, quotaUseOf } from "../../domain/quota-usage.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Hold, Reservation, Resolution } from "../../domain/reservation.ts";
 import { savingsOfPart } from "../../domain/saving.ts";
-import { computeSettlement, isLockedPrint, type Settlement } from "../../domain/settlement.ts";
 import type { User } from "../../domain/user.ts";
+import { featureLevelOf, freePaperFrom, saltedRowsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, freePaperFrom, saltedRowsFrom } from "../levels.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { bookAllowanceUse } from "./allowances.ts";
-import { appendStop } from "./attempts.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
-import { endJob, unitsOfJob } from "./ending.ts";
-import { bookDueGrants } from "./grants.ts";
+import { recordOverrun } from "./driver-passthrough.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { endJob, unitsOfJob } from "./job-ending.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { notifyUser } from "./notifications.ts";
-import { recordOverrun } from "./originals.ts";
 import { captureOrder } from "./print-room-holds.ts";
 import { quotasOfAccounts, recordQuotaUse, releaseQuotaHold } from "./quota-counts.ts";
+import { appendStop } from "./refused-print-rows.ts";
 import { raiseAlarm } from "./suspense.ts";
 import { taxCharge } from "./vat.ts";
 

@@ -2,7 +2,7 @@
 // every decision that computes a price checks for conflicts.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandHeader } from "./command-table.ts";
 

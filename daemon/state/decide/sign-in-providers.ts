@@ -9,14 +9,15 @@ import {
 } from "../../domain/identity-provider.ts";
 import type { ProviderName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { BrowserSession, User } from "../../domain/user.ts";
+import type { BrowserSession } from "../../domain/session-lifetime.ts";
+import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { withoutEmpty } from "./empty-fields.ts";
-import { isStale, nextVersion } from "./versions.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 
 export interface SignInProviderCommands {
   "set-provider": {

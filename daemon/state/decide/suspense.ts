@@ -4,7 +4,7 @@ import { type AccountId, suspenseAccount } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import { keys } from "../keys.ts";
-import type { NewRow, View } from "../view.ts";
+import type { NewRow, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandHeader } from "./command-table.ts";
 import { contraLeg } from "./legs.ts";

@@ -1,8 +1,8 @@
 // The state as a whole: its first records, and its restore from a backup.
 import type { BoxId } from "../../domain/ids.ts";
+import { ownFeatureLevel } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { ownFeatureLevel } from "../levels.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { putBox } from "./upgrades.ts";

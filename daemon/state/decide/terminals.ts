@@ -5,11 +5,11 @@ import { type CardForm, maxReaderProfiles, type ReaderProfiles } from "../../dom
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 import { auditChange, invalidName, notFound, versionConflict } from "./setup-changes.ts";
-import { isStale, nextVersion } from "./versions.ts";
 
 export interface TerminalCommands {
   "add-screen": { input: { terminal: TerminalName; hash: string }; answer: { done: true } };

@@ -19,9 +19,9 @@ import {
   type UnclaimedCash,
   withDeposit,
 } from "../../domain/till.ts";
+import { featureLevelOf, floatsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, floatsFrom } from "../levels.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import {
   closeEndedPeriods,

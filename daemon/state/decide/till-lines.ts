@@ -31,7 +31,7 @@ import {
 } from "../../domain/till.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { contraLeg } from "./legs.ts";
 
 /** The fields of a till that are needed to write its lines. */

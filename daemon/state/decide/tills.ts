@@ -5,8 +5,8 @@ import { defined } from "../../domain/defined.ts";
 import { type RowId, type TillName, takeBackCommandId, type UserId, userAccount } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
-import { hasPermission, programActorNames } from "../../domain/permissions.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { hasPermission, programActorNames } from "../../domain/role-permissions.ts";
 import {
   isInDrawer,
   maxRecentReceipts,
@@ -23,14 +23,15 @@ import {
 } from "../../domain/till.ts";
 import { isAdministrator } from "../../domain/user.ts";
 import type { Vat } from "../../domain/vat.ts";
+import { featureLevelOf, reservedReceiptsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf, reservedReceiptsFrom } from "../levels.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { type MovementRequest, moveCreditWithRow } from "./movement.ts";
-import { type EarlierRows, isSameMovement } from "./repeat.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
+import { type EarlierRows, isSameMovement } from "./repeated-commands.ts";
 import { findMoneyRow } from "./rows.ts";
 import {
   inDrawerOfBox,
@@ -41,7 +42,6 @@ import {
   writeTillLine,
 } from "./till-lines.ts";
 import { taxPayOut, taxReversal } from "./vat.ts";
-import { isStale, nextVersion } from "./versions.ts";
 
 export interface TillCommands {
   "set-till": { input: { till: Omit<Till, "version"> } & SeenVersion; answer: Till };

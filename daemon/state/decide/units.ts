@@ -1,13 +1,14 @@
 // Decides the commands that add, change and remove units: sites, groups, departments and activities.
+
+import type { Unit, UnitKind } from "../../domain/organisational-unit.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Unit, UnitKind } from "../../domain/unit.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { withoutEmpty } from "./empty-fields.ts";
-import { isStale, nextVersion } from "./versions.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
 
 export interface UnitCommands {
   /** Adds or changes a site, group, department or activity. An empty string removes a field. */

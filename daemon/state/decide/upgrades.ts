@@ -1,7 +1,7 @@
 // Rolling upgrades: boxes of two versions work together, and new features begin once every box has them.
 import { type BoxRecord, blockingLevelOf } from "../../domain/box.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 
 /**
  * Writes a box's record and updates the count of boxes at each feature level. Every change of a box's record

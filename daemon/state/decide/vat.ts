@@ -15,8 +15,8 @@ import {
 } from "../../domain/taxed-credit.ts";
 import { paymentRateAt, toRowVatFields, vatBetween, vatIn, vatOfRefund } from "../../domain/vat.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
-import type { EarlierRows } from "./repeat.ts";
+import type { View } from "../transaction-view.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
 import { findMoneyRow, findRow } from "./rows.ts";
 
 type RowVat = Pick<MoneyRow, "vat" | "moreVat" | "untaxed" | "prepaid">;

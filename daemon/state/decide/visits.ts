@@ -8,7 +8,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { isCardValid, type User } from "../../domain/user.ts";
 import { maxVisits, visitDigits, visitMs } from "../../domain/visit.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { addCard } from "./credentials.ts";

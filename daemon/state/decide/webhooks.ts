@@ -12,7 +12,7 @@ import {
   webhookLeaseMs,
 } from "../../domain/webhook.ts";
 import { keys } from "../keys.ts";
-import type { Stamp, View } from "../view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 

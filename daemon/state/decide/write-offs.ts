@@ -5,7 +5,7 @@ import { money } from "../../domain/money.ts";
 import { contraAccountOf, movements } from "../../domain/movement.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../view.ts";
+import type { View } from "../transaction-view.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 
 interface RefundedAccount {

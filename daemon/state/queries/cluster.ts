@@ -1,8 +1,8 @@
 // Queries about the boxes of the cluster.
 import type { BoxRecord, JoinToken } from "../../domain/box.ts";
 import type { BoxId } from "../../domain/ids.ts";
+import { featureLevelOf } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import { featureLevelOf } from "../levels.ts";
 import type { QueryTable } from "./query-table.ts";
 
 export interface ClusterQueries {

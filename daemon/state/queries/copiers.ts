@@ -11,16 +11,16 @@ import { defined } from "../../domain/defined.ts";
 import { addToTally, type SizeClass, type Tally } from "../../domain/document.ts";
 import type { CopierName, UserId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
+import { hasActivityChoice } from "../../domain/organisational-unit.ts";
 import { quoteCopies, type UserPrices } from "../../domain/price.ts";
-import { hasActivityChoice } from "../../domain/unit.ts";
 import { isUserActive } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
-import { computeCurrentCredit } from "../credit.ts";
-import { copierNamed, copierPricesFor, mayScan, mayUseCopierFunction } from "../decide/copies.ts";
-import { isCopierOpenAt, judgeCopies } from "../decide/copy-rules.ts";
+import { computeCurrentCredit } from "../current-credit.ts";
+import { copierNamed, copierPricesFor, mayScan, mayUseCopierFunction } from "../decide/copier-charges.ts";
+import { isCopierOpenAt, judgeCopies } from "../decide/copier-rules.ts";
 import { keys } from "../keys.ts";
-import { quotaAccountOf, quotaLimitsFor } from "../quotas.ts";
 import type { StateReader } from "../reader.ts";
+import { quotaAccountOf, quotaLimitsFor } from "../remaining-quota.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
 
 export interface CopierQueries {

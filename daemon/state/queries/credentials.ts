@@ -1,12 +1,7 @@
 // Queries about cards, print codes and personal queue tokens.
 import type { UserId } from "../../domain/ids.ts";
-import {
-  isCardValid,
-  type PrintCode,
-  requiredCodeDigits,
-  type User,
-  type UserCard,
-} from "../../domain/user.ts";
+import { requiredCodeDigits } from "../../domain/sign-in-code-length.ts";
+import { isCardValid, type PrintCode, type User, type UserCard } from "../../domain/user.ts";
 import { keys, type QueueToken } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import { findActiveUser, findFirst, userInScope, usersInScope } from "./people-lookup.ts";

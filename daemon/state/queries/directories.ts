@@ -1,7 +1,7 @@
 // Queries about the sources that users are synced from: directories and imported lists.
 import type { SourceName, UserId } from "../../domain/ids.ts";
-import type { Source, SourceRun } from "../../domain/source.ts";
 import type { User } from "../../domain/user.ts";
+import type { Source, SourceRun } from "../../domain/user-source.ts";
 import { keys } from "../keys.ts";
 import type { QueryTable } from "./query-table.ts";
 

@@ -1,17 +1,17 @@
 // Queries about jobs, their prices and their releases.
-import type { ConversionEngine } from "../../domain/conversion.ts";
+import type { ConversionEngine } from "../../domain/conversion-plan.ts";
 import { type Delegation, isDelegationActive, isShareable } from "../../domain/delegation.ts";
 import type { Ticket } from "../../domain/document.ts";
 import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "../../domain/ids.ts";
 import { isHeld, type Job, mayRetryInspection } from "../../domain/job.ts";
 import type { JobField } from "../../domain/job-field.ts";
 import type { Overrun } from "../../domain/overrun.ts";
-import { hasPermission, isWithinReach, reachOf } from "../../domain/permissions.ts";
 import type { Quote } from "../../domain/price.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Reservation, Resolution } from "../../domain/reservation.ts";
+import { hasPermission, isWithinReach, reachOf } from "../../domain/role-permissions.ts";
 import { hasAdminRightAt } from "../decide/delegations.ts";
-import { priceRelease } from "../decide/pricing.ts";
+import { priceRelease } from "../decide/payer-and-print-checks.ts";
 import type { EndedJob } from "../job-index.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";

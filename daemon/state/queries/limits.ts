@@ -1,14 +1,15 @@
 // Queries about quotas, rights and print rules.
+
+import type { Rights } from "../../domain/access-right.ts";
 import { availableCredit } from "../../domain/account.ts";
-import { outstandingAllowance } from "../../domain/allowance.ts";
 import type { AccountId, UserId } from "../../domain/ids.ts";
+import { outstandingAllowance } from "../../domain/offline-allowance.ts";
+import type { RuleBook } from "../../domain/print-rule.ts";
 import { limitsIn, type Quota, type QuotaLine, type QuotaOwner, spanAt } from "../../domain/quota.ts";
 import { measureOf } from "../../domain/quota-usage.ts";
-import type { Rights } from "../../domain/right.ts";
-import type { RuleBook } from "../../domain/rule.ts";
 import { keys } from "../keys.ts";
-import { quotaAccountOf, quotaLimitsFor, quotaOf } from "../quotas.ts";
 import type { StateReader } from "../reader.ts";
+import { quotaAccountOf, quotaLimitsFor, quotaOf } from "../remaining-quota.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 
 export interface LimitQueries {

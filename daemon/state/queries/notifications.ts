@@ -1,8 +1,8 @@
 // Queries about notifications and incidents.
 import type { UserId } from "../../domain/ids.ts";
-import type { Incident, MailOrder } from "../../domain/mail-order.ts";
-import type { Message, NoticeDefaults } from "../../domain/message.ts";
+import type { Incident, MailOrder } from "../../domain/mail-queue.ts";
 import type { PushAddress } from "../../domain/push-address.ts";
+import type { Message, NoticeDefaults } from "../../domain/user-notification.ts";
 import { keys } from "../keys.ts";
 import type { QueryTable } from "./query-table.ts";
 

@@ -1,7 +1,7 @@
 // Look-ups and scope filters that the queries about people share.
 import type { UserId } from "../../domain/ids.ts";
 import { normalizeEmail, type PeopleByName } from "../../domain/login.ts";
-import { isWithinReach } from "../../domain/permissions.ts";
+import { isWithinReach } from "../../domain/role-permissions.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";

@@ -8,9 +8,9 @@ import {
   normalizeLogin,
   type PeopleByName,
 } from "../../domain/login.ts";
-import type { Reach } from "../../domain/permissions.ts";
+import type { ActivityChoice, UnitKind, UnitView } from "../../domain/organisational-unit.ts";
+import type { Reach } from "../../domain/role-permissions.ts";
 import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
-import type { ActivityChoice, UnitKind, UnitView } from "../../domain/unit.ts";
 import { isUserActive, type User } from "../../domain/user.ts";
 import { listChoices } from "../activities.ts";
 import { keys } from "../keys.ts";

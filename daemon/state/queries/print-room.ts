@@ -1,6 +1,6 @@
 // Queries about the print room and its orders.
 import type { UserId } from "../../domain/ids.ts";
-import type { PrintRoom, PrintRoomOrder } from "../../domain/order.ts";
+import type { PrintRoom, PrintRoomOrder } from "../../domain/print-room-order.ts";
 import { keys } from "../keys.ts";
 import type { QueryTable } from "./query-table.ts";
 

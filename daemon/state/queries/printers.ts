@@ -1,9 +1,9 @@
 // Queries about printers, queues and prices.
 import type { AlertDevice, OpenAlert } from "../../domain/alert.ts";
 import type { PriceName, PrinterName, QueueName } from "../../domain/ids.ts";
-import { mayChangePrinter, maySeePrinter } from "../../domain/permissions.ts";
 import type { PriceProfile } from "../../domain/price.ts";
 import type { Printer, Queue } from "../../domain/printing.ts";
+import { mayChangePrinter, maySeePrinter } from "../../domain/role-permissions.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import { findFirst } from "./people-lookup.ts";

@@ -1,6 +1,6 @@
 // Queries about retention and erasures.
 import type { Erasure } from "../../domain/erasure.ts";
-import { defaultRetention, type Retention } from "../../domain/retention.ts";
+import { defaultRetention, type Retention } from "../../domain/personal-data-retention.ts";
 import { keys } from "../keys.ts";
 import type { QueryTable } from "./query-table.ts";
 

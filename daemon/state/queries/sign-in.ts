@@ -6,7 +6,7 @@ import {
   signInReplayWindowMs,
 } from "../../domain/identity-provider.ts";
 import type { ProviderName, UserId } from "../../domain/ids.ts";
-import type { BrowserSession } from "../../domain/user.ts";
+import type { BrowserSession } from "../../domain/session-lifetime.ts";
 import { keys } from "../keys.ts";
 import type { QueryTable } from "./query-table.ts";
 

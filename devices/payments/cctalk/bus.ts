@@ -1,6 +1,6 @@
 // The serial bus that all ccTalk devices of a terminal share. Sends one request at a time, drops its echo,
 // and retries if no complete reply arrives.
-import type { Timers } from "../../contract.ts";
+import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import type { PaymentFaultCode } from "../faults.ts";
 import { sleep } from "../sleep.ts";

@@ -1,8 +1,8 @@
 // The driver for ccTalk: a coin acceptor, a bill validator and hoppers on one serial line.
 import { z } from "zod";
 import type { CashControls, CashPosition, CashReports } from "../../cash.ts";
-import type { Closable, Ports, Timers } from "../../contract.ts";
 import { defineDriver } from "../../define.ts";
+import type { Closable, Ports, Timers } from "../../driver-interface.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
 import { CctalkBus } from "./bus.ts";
 import { CoinHopper } from "./hopper.ts";

@@ -1,7 +1,7 @@
 // One coin acceptor or bill validator on the bus. It accepts money and reports each coin and note exactly
 // once, using the device's own counters.
 import type { CashPosition, CashTaken } from "../../cash.ts";
-import type { Timers } from "../../contract.ts";
+import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import { sleep } from "../sleep.ts";
 import { faultAt, readTwice } from "./bus.ts";

@@ -1,5 +1,5 @@
 // The serial connection to a Qibixx MDB adapter: sends commands, and waits for the reply lines.
-import type { Ports, SerialLine, Timers } from "../../contract.ts";
+import type { Ports, SerialLine, Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import { emptyLineBuffer, splitAdapterLines } from "./codec.ts";
 

@@ -2,7 +2,7 @@
 // the daemon restarts, so that state is read before anything is sent. The reader is never reset during a
 // sale, because MDB treats a reset after an approval as a successful sale.
 import type { CardPayControls } from "../../cashless.ts";
-import type { Timers } from "../../contract.ts";
+import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
 import { sleep } from "../sleep.ts";
 import { adapterReplyMs, type MdbAdapter } from "./adapter.ts";

@@ -2,7 +2,7 @@
 // its state when the daemon restarts, and cannot be asked for that state. So at startup the driver first
 // waits for the adapter to report how an open sale ended, and then switches the adapter off and on.
 import type { VendingControls, VendingOutcome, VendingReports } from "../../cashless.ts";
-import type { Timers } from "../../contract.ts";
+import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
 import { adapterReplyMs, type MdbAdapter } from "./adapter.ts";
 import { formatMdbAmount, type MachineLine, type MachineState } from "./codec.ts";

@@ -1,6 +1,6 @@
 // Polls an rf IDEAS reader that is in SDK mode. Its configuration is read, never written.
 import { pollCards, type ReaderContext } from "../../card-polling.ts";
-import type { Closable, HidDevice, Timers } from "../../contract.ts";
+import type { Closable, HidDevice, Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import {
   decodeCard,

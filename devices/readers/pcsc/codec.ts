@@ -1,6 +1,6 @@
 // Extracts a card's number at a PC/SC reader, from its ATR or from the response to Get Data (PC/SC part 3).
 // All bytes are hexadecimal strings. Pure.
-import { hexOfBits, type Sighting, sightingOfUid } from "../../card-field.ts";
+import { hexOfBits, type Sighting, sightingOfUid } from "../../card-debounce.ts";
 
 /** The Get Data command for a contactless card's UID. The reader answers it, not the card. */
 export const getUidCommand = "FFCA000000";

@@ -1,10 +1,10 @@
 // The driver for contactless readers that pcscd serves, such as ACS's ACR122U and HID's Omnikey. It reads
 // serial numbers, and writes to no card.
-import type { Sighting } from "../../card-field.ts";
+import type { Sighting } from "../../card-debounce.ts";
 import { readerOptions } from "../../card-options.ts";
 import { closeOnFailure, pollCards } from "../../card-polling.ts";
-import type { InsertedCard, PcscReader } from "../../contract.ts";
 import { defineDriver } from "../../define.ts";
+import type { InsertedCard, PcscReader } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import { decodeProximityAtr, decodeUid, getUidCommand } from "./codec.ts";
 

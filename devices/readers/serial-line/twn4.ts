@@ -1,6 +1,6 @@
 // Polls an ELATEC TWN4 with Simple Protocol firmware, which sends nothing unless it is asked.
 import { pollCards, type ReaderContext } from "../../card-polling.ts";
-import type { Closable, SerialLine, Timers } from "../../contract.ts";
+import type { Closable, SerialLine, Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import {
   decodeResponse,

@@ -3,7 +3,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { getCompileCacheDir } from "node:module";
 import { fileURLToPath } from "node:url";
-import type { Timers } from "../../contract.ts";
+import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import { type CallResponse, type PcscCalls, pcscCodes } from "./messages.ts";
 

@@ -2,7 +2,7 @@
 // reader, and one that lists readers while a search is going on. On a machine without pcscd none is started.
 import { access } from "node:fs/promises";
 import { connect } from "node:net";
-import type { InsertedCard, PcscReader, Timers } from "../../contract.ts";
+import type { InsertedCard, PcscReader, Timers } from "../../driver-interface.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
 import { LibraryProcess } from "./library-process.ts";
 import { pcscCodes, type SlotState } from "./messages.ts";

@@ -2,11 +2,11 @@
 // cluster's leader, while three boxes replicate the state and the ledger. The baseline sends the same
 // transactions straight to the boxes' etcd. Both timings end when every box has copied the transactions.
 import type { DecidedOutcome, StateStore, Transaction } from "../../../cluster/index.ts";
-import type { Health } from "../../../daemon/boxes/neighbours.ts";
+import type { Health } from "../../../daemon/boxes/health-polling.ts";
 import { packFacts, plainTicket } from "../../../daemon/domain/document.ts";
-import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { BoxId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
+import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";

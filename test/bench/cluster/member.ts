@@ -2,10 +2,10 @@
 // certificate-authenticated connections.
 import { decodeJoinToken, joinCluster, openPeers, type Peers, type Token } from "../../../cluster/index.ts";
 import type { KnownBox } from "../../../daemon/boxes/box-role.ts";
-import type { Health } from "../../../daemon/boxes/neighbours.ts";
+import type { Health } from "../../../daemon/boxes/health-polling.ts";
 import type { JoinAnswer } from "../../../daemon/boxes/voter-service.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
 import { freePort } from "../../fakes/free-port.ts";
 

@@ -2,9 +2,9 @@
 // voter, memory use and store.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { nodeDnsName } from "../../../cluster/certificate-authority.ts";
 import { openEtcdStore } from "../../../cluster/etcd-store.ts";
 import { openEmbeddedStore, type StateStore } from "../../../cluster/index.ts";
-import { nodeDnsName } from "../../../cluster/pki.ts";
 import { readIdentity } from "../../../daemon/boxes/identity-files.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";

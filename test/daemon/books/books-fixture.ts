@@ -15,7 +15,7 @@ import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { newSalt, systemRandom } from "../../../daemon/runtime/random.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { Stamp } from "../../../daemon/state/view.ts";
+import type { Stamp } from "../../../daemon/state/transaction-view.ts";
 
 export const incarnation = "i-1";
 export const ann = "u-ann" as UserId;

@@ -2,8 +2,8 @@
 // two departments. A refund is attributed in the same way as the charge that it refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BooksFile } from "../../../daemon/books/books.ts";
-import { computeReport } from "../../../daemon/books/reports.ts";
+import { BooksFile } from "../../../daemon/books/ledger-database.ts";
+import { computeReport } from "../../../daemon/books/report-queries.ts";
 import { type CommandId, refundCommandId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";

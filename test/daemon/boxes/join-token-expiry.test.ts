@@ -8,7 +8,7 @@ import { type BoxRecord, invitationMs, joinTokenMs } from "../../../daemon/domai
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { answerQuery } from "../../../daemon/state/queries.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { box, World } from "../state/world.ts";

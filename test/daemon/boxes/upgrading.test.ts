@@ -6,8 +6,8 @@ import type { RevisionChanges } from "../../../cluster/index.ts";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import { createFeatureLevelCheck, shutDownWhenOutdated } from "../../../daemon/boxes/feature-upgrade.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import type { Meta } from "../../../daemon/state/keys.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
 import { answerQuery, type Query } from "../../../daemon/state/queries.ts";
 import { box, World } from "../state/world.ts";
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
-import type { Health, NeighbourStatus } from "../../../daemon/boxes/neighbours.ts";
+import type { Health, NeighbourStatus } from "../../../daemon/boxes/health-polling.ts";
 import { createVoterReplacement, lostAfterMs } from "../../../daemon/boxes/voter-replacement.ts";
 import type { BoxRecord, BoxRole } from "../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { judgeEvidence } from "../../../daemon/domain/evidence.ts";
+import { judgeEvidence } from "../../../daemon/domain/page-count-evidence.ts";
 
 test("whatever the printer's way of counting, a stopped job is never charged more sides than came out", () => {
   fc.assert(

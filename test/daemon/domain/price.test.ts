@@ -10,7 +10,7 @@ import {
   plainTicket,
   type Ticket,
 } from "../../../daemon/domain/document.ts";
-import { finishings } from "../../../daemon/domain/finishes.ts";
+import { finishings } from "../../../daemon/domain/finishings.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { applyPermille, money, parseMoney, showMoney } from "../../../daemon/domain/money.ts";
 import {

@@ -8,11 +8,8 @@ import {
   plainTicket,
   type Ticket,
 } from "../../../daemon/domain/document.ts";
-import {
-  adaptTicketToPrinter,
-  type Capabilities,
-  listUnsupportedFeatures,
-} from "../../../daemon/domain/printing.ts";
+import { type Capabilities, listUnsupportedFeatures } from "../../../daemon/domain/printer-capabilities.ts";
+import { adaptTicketToPrinter } from "../../../daemon/domain/ticket-adaptation.ts";
 
 const everything: Capabilities = {
   makeModel: "",

@@ -7,7 +7,7 @@ import {
   listRequiredEngines,
   type PrintPlan,
   planPrint,
-} from "../../../daemon/domain/conversion.ts";
+} from "../../../daemon/domain/conversion-plan.ts";
 import {
   type DocumentFormat,
   mergeDocumentSettings,
@@ -17,7 +17,7 @@ import {
   type Ticket,
 } from "../../../daemon/domain/document.ts";
 import { trustedCapabilities } from "../../../daemon/domain/format-support.ts";
-import type { Capabilities } from "../../../daemon/domain/printing.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
 
 const urf = "image/urf";
 const pwg = "image/pwg-raster";

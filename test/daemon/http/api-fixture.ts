@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import type { Role, RoleScope, User } from "../../../daemon/domain/user.ts";
-import { type Api, startApi } from "../../../daemon/http/api.ts";
+import { type Api, startApi } from "../../../daemon/http/api-listeners.ts";
 import { type FakeBox, fakeBox } from "../../fakes/api-box.ts";
 import { webAppOf } from "../../fakes/api-parts.ts";
 

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import { startApi } from "../../../daemon/http/api.ts";
+import { startApi } from "../../../daemon/http/api-listeners.ts";
 import { pagesAreBuilt } from "../../../daemon/http/pages.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { webAppOf } from "../../fakes/api-parts.ts";

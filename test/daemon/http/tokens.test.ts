@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { chmod, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { loadToken, TokenVerifier, wrongTokenLimit } from "../../../daemon/http/principal.ts";
+import { loadToken, TokenVerifier, wrongTokenLimit } from "../../../daemon/http/caller-authentication.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { requestApi, startTestApi } from "./api-fixture.ts";

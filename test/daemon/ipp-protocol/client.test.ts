@@ -15,7 +15,7 @@ import { type IppCallOptions, sendIppRequest } from "../../../daemon/ipp-protoco
 import { encode, MessageReader } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { openTrust } from "../../../daemon/printing/printers/drivers/trust.ts";
+import { openTrust } from "../../../daemon/printing/printers/drivers/certificate-pinning.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";

@@ -9,7 +9,7 @@ import type {
   OperatorService,
   PrintService,
   ServiceEvent,
-} from "../../../daemon/ipp/server/print-service.ts";
+} from "../../../daemon/ipp/server/print-service-interface.ts";
 
 interface MemoryOperators extends Pick<PrintService, "change"> {
   readonly queues: Queue[];

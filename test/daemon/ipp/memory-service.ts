@@ -7,7 +7,8 @@ import type { BoxId, JobId, PriceName, PrinterName, QueueName, UserId } from "..
 import { isEnded, type Job, type JobState, pickCarriedFields } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import { findPersonByName } from "../../../daemon/domain/login.ts";
-import type { Capabilities, Printer, Queue } from "../../../daemon/domain/printing.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
+import type { Printer, Queue } from "../../../daemon/domain/printing.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import type {
@@ -16,10 +17,10 @@ import type {
   JobView,
   PrintService,
   ServiceEvent,
-} from "../../../daemon/ipp/server/print-service.ts";
+} from "../../../daemon/ipp/server/print-service-interface.ts";
 import type { PrinterCondition } from "../../../daemon/printing/printers/printer-monitor.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import type { Answer, Query, QueryName } from "../../../daemon/state/queries.ts";
 import { fullCapabilities, toner } from "./full-capabilities.ts";
 import { memoryOperators } from "./memory-operators.ts";

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
-import type { Capabilities, Queue } from "../../../daemon/domain/printing.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
+import type { Queue } from "../../../daemon/domain/printing.ts";
 import {
   boolean,
   collection,

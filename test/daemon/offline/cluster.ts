@@ -6,12 +6,12 @@ import { type BoxId, type CommandId, userAccount } from "../../../daemon/domain/
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { Changes, Copy, ProposalAnswer } from "../../../daemon/offline/copy.ts";
+import type { Changes, Copy, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import { findViolations } from "../../../daemon/state/invariants.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import type { Stamp } from "../../../daemon/state/view.ts";
+import type { Stamp } from "../../../daemon/state/transaction-view.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { type DurableKeys, emptyKeys, projectionOf, SimStore } from "../../sim/store.ts";
 import { amelie, hall, operator, pages } from "../state/school.ts";

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { defaultConfig } from "../../../config/index.ts";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
-import type { Allowance } from "../../../daemon/domain/allowance.ts";
 import type { BoxId, CommandId, JobId, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
+import type { Allowance } from "../../../daemon/domain/offline-allowance.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
-import type { Changes, ProposalAnswer } from "../../../daemon/offline/copy.ts";
+import type { Changes, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
 import {
   type Offline,
   type OfflineOptions,

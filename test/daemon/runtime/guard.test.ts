@@ -9,7 +9,7 @@ import { type DeviceDeps, openPrinter } from "../../../daemon/printing/printers/
 import { SnmpConnection } from "../../../daemon/printing/printers/snmp/connection.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
-import { Guard } from "../../../daemon/runtime/outgoing/guard.ts";
+import { Guard } from "../../../daemon/runtime/outgoing/address-guard.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 
 const trust = { accept: async () => true, forget: async () => undefined };

@@ -4,15 +4,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
+import { type BoxId, type JobId, userAccount } from "../../../daemon/domain/ids.ts";
+import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
+import { money } from "../../../daemon/domain/money.ts";
 import {
   type Allowance,
   allowancePolicy,
   computeAllowanceIncrease,
   outstandingAllowance,
-} from "../../../daemon/domain/allowance.ts";
-import { type BoxId, type JobId, userAccount } from "../../../daemon/domain/ids.ts";
-import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
-import { money } from "../../../daemon/domain/money.ts";
+} from "../../../daemon/domain/offline-allowance.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { JournalBuilder } from "./journal-builder.ts";

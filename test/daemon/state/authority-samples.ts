@@ -17,7 +17,7 @@ import { money } from "../../../daemon/domain/money.ts";
 import { noAmounts } from "../../../daemon/domain/till.ts";
 import type { CommandName } from "../../../daemon/state/commands.ts";
 import type { AllCommands } from "../../../daemon/state/decide/command-list.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import {
   amelie,
   buildDocumentFacts,

@@ -5,8 +5,8 @@ import { type BoxRecord, joinTokenMs } from "../../../daemon/domain/box.ts";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
 import { box, World } from "./world.ts";
 
 const by: Actor = { kind: "operator", name: "ann" };

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
+import type { RuleAction } from "../../../daemon/domain/print-rule.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import type { RuleAction } from "../../../daemon/domain/rule.ts";
 import { refusalSentence } from "../../../daemon/words/refusals.ts";
 import {
   changeAmelie,

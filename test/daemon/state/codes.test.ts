@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import { requiredCodeDigits } from "../../../daemon/domain/user.ts";
+import { requiredCodeDigits } from "../../../daemon/domain/sign-in-code-length.ts";
 import { JobIndex } from "../../../daemon/state/job-index.ts";
 import type { Key, RecordOf } from "../../../daemon/state/keys.ts";
 import { PeopleIndex } from "../../../daemon/state/people-index.ts";

@@ -12,8 +12,8 @@ import {
 } from "../../../daemon/domain/ids.ts";
 import type { JobRow, MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import type { Rule } from "../../../daemon/domain/rule.ts";
-import type { CopiesAnswer } from "../../../daemon/state/decide/copies.ts";
+import type { Rule } from "../../../daemon/domain/print-rule.ts";
+import type { CopiesAnswer } from "../../../daemon/state/decide/copier-charges.ts";
 import { computeCopierTerms } from "../../../daemon/state/queries/copiers.ts";
 import type { Query } from "../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
-import { type Allowance, outstandingAllowance } from "../../../daemon/domain/allowance.ts";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import {
   type BoxId,
@@ -14,6 +13,7 @@ import {
 } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, type JobRow, type MoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
+import { type Allowance, outstandingAllowance } from "../../../daemon/domain/offline-allowance.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import type { JournalFact } from "../../../daemon/state/journal.ts";

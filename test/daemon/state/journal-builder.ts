@@ -1,5 +1,6 @@
 // Builds in memory the journal that a box writes while it is cut off, entry by entry.
 import { defined } from "../../../daemon/domain/defined.ts";
+import { computeSettlement } from "../../../daemon/domain/final-charge.ts";
 import {
   type BoxId,
   type CommandId,
@@ -13,11 +14,10 @@ import {
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
-import { computeSettlement } from "../../../daemon/domain/settlement.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import type { JournalEntry, JournalFact } from "../../../daemon/state/journal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { View } from "../../../daemon/state/view.ts";
+import { View } from "../../../daemon/state/transaction-view.ts";
 import { amelie, asAmelie, byBox, hall, operator, printedEvidence } from "./school.ts";
 import type { World } from "./world.ts";
 

@@ -13,10 +13,10 @@ import type {
   TerminalName,
   UserId,
 } from "../../../daemon/domain/ids.ts";
-import type { SourceRun } from "../../../daemon/domain/source.ts";
+import type { SourceRun } from "../../../daemon/domain/user-source.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
 import { amelie, buildDocumentFacts, directory, jobOf, operator } from "./school.ts";
 import type { World } from "./world.ts";
 

@@ -10,7 +10,7 @@ import type {
   UserId,
 } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import type { PrintRoomOrder } from "../../../daemon/domain/order.ts";
+import type { PrintRoomOrder } from "../../../daemon/domain/print-room-order.ts";
 import type { CommandName } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import {

@@ -10,7 +10,7 @@ import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
-import { View } from "../../../daemon/state/view.ts";
+import { View } from "../../../daemon/state/transaction-view.ts";
 import { by, debtor, firstOrder, j1, joinCommand, second, third, visitor } from "./kept-fields-fixtures.ts";
 import { samples } from "./kept-fields-samples.ts";
 import {

@@ -1,8 +1,8 @@
 // An independent model of the accounts that predicts the outcome of each command. It sees only outcomes and
 // never reads the state.
 import type { Page } from "../../../daemon/domain/document.ts";
-import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
+import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
 import type { RefusalCode } from "../../../daemon/domain/refusal.ts";
 import {
   costOf,

@@ -5,7 +5,6 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { type Account, spendableCredit } from "../../../daemon/domain/account.ts";
 import { type DocumentFacts, type Page, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
-import type { FinalState } from "../../../daemon/domain/evidence.ts";
 import {
   type CommandId,
   type JobId,
@@ -16,7 +15,8 @@ import {
 } from "../../../daemon/domain/ids.ts";
 import { findUnbalancedCurrency, isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import type { Capabilities } from "../../../daemon/domain/printing.ts";
+import type { FinalState } from "../../../daemon/domain/page-count-evidence.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";

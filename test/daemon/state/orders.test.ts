@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { JobId, OrderId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { estimateOrderPrice, type PrintRoomOrder } from "../../../daemon/domain/order.ts";
+import { estimateOrderPrice, type PrintRoomOrder } from "../../../daemon/domain/print-room-order.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import {

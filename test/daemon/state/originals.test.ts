@@ -10,14 +10,15 @@ import {
   plainTicket,
   type Ticket,
 } from "../../../daemon/domain/document.ts";
-import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { JobId, PrinterName } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
-import type { Message } from "../../../daemon/domain/message.ts";
-import type { Capabilities, Queue } from "../../../daemon/domain/printing.ts";
+import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
+import type { Queue } from "../../../daemon/domain/printing.ts";
 import type { QueueDriver } from "../../../daemon/domain/queue-driver.ts";
 import { isRefusal, type RefusalCode } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
+import type { Message } from "../../../daemon/domain/user-notification.ts";
 import { messageSentence } from "../../../daemon/words/messages.ts";
 import {
   amelie,

@@ -2,9 +2,9 @@
 // reports agree afterwards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BooksFile } from "../../../daemon/books/books.ts";
+import { BooksFile } from "../../../daemon/books/ledger-database.ts";
 import { listJobCharges } from "../../../daemon/books/queries.ts";
-import { computeReport } from "../../../daemon/books/reports.ts";
+import { computeReport } from "../../../daemon/books/report-queries.ts";
 import {
   type CopierName,
   copyReservationId,

@@ -22,7 +22,7 @@ import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { View } from "../../../daemon/state/view.ts";
+import { View } from "../../../daemon/state/transaction-view.ts";
 import {
   acceptTestJob,
   amelie,

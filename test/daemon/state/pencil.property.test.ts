@@ -13,10 +13,10 @@ import {
   refundCommandId,
 } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import type { Capabilities } from "../../../daemon/domain/printing.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
 import { type QuotaOwner, quotaAccount, spanAt } from "../../../daemon/domain/quota.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { computeCurrentCredit } from "../../../daemon/state/credit.ts";
+import { computeCurrentCredit } from "../../../daemon/state/current-credit.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 import {

@@ -9,9 +9,9 @@ import { money } from "../../../daemon/domain/money.ts";
 import { type PriceChange, type PriceProfile, pricesAt } from "../../../daemon/domain/price.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
-import { priceRelease } from "../../../daemon/state/decide/pricing.ts";
+import { priceRelease } from "../../../daemon/state/decide/payer-and-print-checks.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import type { View } from "../../../daemon/state/view.ts";
+import type { View } from "../../../daemon/state/transaction-view.ts";
 import {
   amelie,
   asAmelie,

@@ -1,9 +1,9 @@
 // Tests the prices of print options, printers that lack them, and the defaults that a queue may have.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { planPrint } from "../../../daemon/domain/conversion.ts";
+import { planPrint } from "../../../daemon/domain/conversion-plan.ts";
 import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
-import { allFinishes, finishKinds, kindOfFinish } from "../../../daemon/domain/finishes.ts";
+import { allFinishes, finishKinds, kindOfFinish } from "../../../daemon/domain/finishings.ts";
 import type { PriceName, QueueName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import {
@@ -13,13 +13,10 @@ import {
   rebaseScheduledPrices,
   type UserPrices,
 } from "../../../daemon/domain/price.ts";
-import {
-  type Capabilities,
-  defaultCapabilities,
-  listOmittedOptions,
-} from "../../../daemon/domain/printing.ts";
+import { type Capabilities, defaultCapabilities } from "../../../daemon/domain/printer-capabilities.ts";
 import { defaultTicket, type QueueDefaults } from "../../../daemon/domain/queue-defaults.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
+import { listOmittedOptions } from "../../../daemon/domain/ticket-adaptation.ts";
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { refusalSentence } from "../../../daemon/words/refusals.ts";
 import {

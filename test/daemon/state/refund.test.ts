@@ -5,8 +5,8 @@ import {
   type CommandId,
   type JobId,
   type PriceName,
-  refundCommandId,
   type ReservationId,
+  refundCommandId,
   type UserId,
 } from "../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../daemon/domain/ledger.ts";
@@ -15,7 +15,7 @@ import { refuse } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { View } from "../../../daemon/state/view.ts";
+import { View } from "../../../daemon/state/transaction-view.ts";
 import {
   acceptTestJob,
   amelie,

@@ -9,7 +9,7 @@ import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { View } from "../../../daemon/state/view.ts";
+import { View } from "../../../daemon/state/transaction-view.ts";
 import {
   acceptTestJob,
   amelie,

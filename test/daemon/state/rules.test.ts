@@ -5,9 +5,9 @@ import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { JobId, PrinterName } from "../../../daemon/domain/ids.ts";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
+import { matchesWildcard, type Rule } from "../../../daemon/domain/print-rule.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
-import { matchesWildcard, type Rule } from "../../../daemon/domain/rule.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import {
   acceptTestJob,

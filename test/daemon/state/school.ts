@@ -1,7 +1,6 @@
 // A small school for tests: a printer, a queue, prices, and the user Amélie with five euros.
 import { defined } from "../../../daemon/domain/defined.ts";
 import { type DocumentFacts, packFacts, plainTicket } from "../../../daemon/domain/document.ts";
-import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type {
   CommandId,
   JobId,
@@ -14,6 +13,7 @@ import type {
 } from "../../../daemon/domain/ids.ts";
 import type { IdentityStrength, Job } from "../../../daemon/domain/job.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
+import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
 import type { QueueMode } from "../../../daemon/domain/printing.ts";
 import { box, World } from "./world.ts";
 

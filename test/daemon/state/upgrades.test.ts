@@ -7,8 +7,8 @@ import { boxOutOfUseMs, getUpgradeStatus } from "../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import type { Meta } from "../../../daemon/state/keys.ts";
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
 import { box, World } from "./world.ts";
 
 const by: Actor = { kind: "operator", name: "ann" };

@@ -5,10 +5,10 @@ import type { Row } from "../../../daemon/domain/ledger.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
-import type { EarlierRows } from "../../../daemon/state/decide/repeat.ts";
+import type { EarlierRows } from "../../../daemon/state/decide/repeated-commands.ts";
 import { findViolations } from "../../../daemon/state/invariants.ts";
 import type { Prefix, Records } from "../../../daemon/state/keys.ts";
-import { View } from "../../../daemon/state/view.ts";
+import { View } from "../../../daemon/state/transaction-view.ts";
 
 export const box = "box-1" as BoxId;
 

@@ -1,13 +1,13 @@
 // Tests buying a card at an in-memory terminal: the screens, the effect of each key, and refunds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
+import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import type { TerminalService } from "../../../daemon/terminals/terminal-service.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";

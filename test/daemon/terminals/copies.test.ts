@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { money } from "../../../daemon/domain/money.ts";
 import { formatKeysLine } from "../../../daemon/terminals/keys-line.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
-import { readingMs } from "../../../daemon/terminals/states.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text.ts";
+import { readingMs } from "../../../daemon/terminals/states-and-timeouts.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
 import { buildJob, people } from "./sample-users.ts";
 import { press, TerminalSimulation } from "./terminal-simulation.ts";
 

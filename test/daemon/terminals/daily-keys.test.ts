@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
-import type { Message } from "../../../daemon/domain/message.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
+import type { Message } from "../../../daemon/domain/user-notification.ts";
+import type { Person, PricedOffer } from "../../../daemon/terminals/job-selection.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
 import {
   inactivityMs,
@@ -13,8 +14,7 @@ import {
   readingMs,
   type StateName,
   type TerminalKey,
-} from "../../../daemon/terminals/states.ts";
-import type { Person, PricedOffer } from "../../../daemon/terminals/visit.ts";
+} from "../../../daemon/terminals/states-and-timeouts.ts";
 import { buildJob, messageOf, people, priceOf } from "./sample-users.ts";
 import { TerminalSimulation } from "./terminal-simulation.ts";
 

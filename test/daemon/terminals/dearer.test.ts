@@ -2,12 +2,12 @@
 // accepts the price.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
+import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
 import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";

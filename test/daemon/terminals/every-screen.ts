@@ -1,12 +1,12 @@
 // Samples of every terminal screen with the longest texts, for tests of the code that renders screens.
 import { layouts } from "../../../daemon/domain/document.ts";
-import { finishings } from "../../../daemon/domain/finishes.ts";
+import { finishings } from "../../../daemon/domain/finishings.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../../../daemon/domain/ids.ts";
-import { noticeEvents } from "../../../daemon/domain/message.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { type RefusalCode, refuse } from "../../../daemon/domain/refusal.ts";
+import { noticeEvents } from "../../../daemon/domain/user-notification.ts";
 import type { EndedView, Header, RowView, Screen } from "../../../daemon/terminals/screen.ts";
-import type { Problem } from "../../../daemon/terminals/states.ts";
+import type { Problem } from "../../../daemon/terminals/states-and-timeouts.ts";
 import { en } from "../../../daemon/words/en.ts";
 import { faults } from "../../../daemon/words/faults.ts";
 import { refusals } from "../../../daemon/words/refusals.ts";

@@ -21,7 +21,6 @@ import {
 } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
-import type { Message } from "../../../daemon/domain/message.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import {
   type PriceProfile,
@@ -30,20 +29,18 @@ import {
   quoteFirstImpressions,
 } from "../../../daemon/domain/price.ts";
 import { listMissingOptions } from "../../../daemon/domain/print-options.ts";
-import {
-  type Capabilities,
-  listOfferedFinishings,
-  listOmittedOptions,
-} from "../../../daemon/domain/printing.ts";
+import { type Capabilities, listOfferedFinishings } from "../../../daemon/domain/printer-capabilities.ts";
 import { isRefusal, type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
+import { listOmittedOptions } from "../../../daemon/domain/ticket-adaptation.ts";
 import type { User } from "../../../daemon/domain/user.ts";
+import type { Message } from "../../../daemon/domain/user-notification.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
-import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
+import type { Progress } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
 import type { SettlementAnswer } from "../../../daemon/state/decide/settle.ts";
 import type { CreditView } from "../../../daemon/state/queries/credit.ts";
-import type { ActivityOwner } from "../../../daemon/terminals/states.ts";
-import type { TerminalService } from "../../../daemon/terminals/terminal-service.ts";
-import type { OtherPrinter, PrinterOutlook } from "../../../daemon/terminals/visit.ts";
+import type { OtherPrinter, PrinterOutlook } from "../../../daemon/terminals/job-selection.ts";
+import type { ActivityOwner } from "../../../daemon/terminals/states-and-timeouts.ts";
+import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
 import { jobOf, type NewJob, type NewUser, type PrintingNow } from "./service-entries.ts";
 
 export class MemoryService implements TerminalService {

@@ -2,10 +2,10 @@
 // features, other printers), the prints of a user who has walked away, and typing a login.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
-import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import type { Capabilities } from "../../../daemon/domain/printing.ts";
+import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
 import type { ScreenOf } from "../../../daemon/terminals/screen.ts";
 import {
   createTerminal,
@@ -13,8 +13,8 @@ import {
   type TerminalHandle,
   toTerminalKey,
 } from "../../../daemon/terminals/terminal.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
 import type { Language } from "../../../daemon/words/index.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";

@@ -6,8 +6,8 @@ import { defined } from "../../../daemon/domain/defined.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { EndedView, Screen } from "../../../daemon/terminals/screen.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
 import type { Viewer } from "../../../daemon/terminals/viewer.ts";
 
 const reader: Viewer = { language: "en", currency: "EUR" };

@@ -13,7 +13,7 @@ import {
   sameCardMs,
   stopGiveUpMs,
   type TerminalKey,
-} from "../../../daemon/terminals/states.ts";
+} from "../../../daemon/terminals/states-and-timeouts.ts";
 import { people, persons } from "./sample-users.ts";
 import { TerminalSimulation } from "./terminal-simulation.ts";
 

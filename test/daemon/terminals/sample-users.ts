@@ -2,10 +2,10 @@
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import type { BoxId, JobId, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import type { IdentityStrength, Job } from "../../../daemon/domain/job.ts";
-import type { Message } from "../../../daemon/domain/message.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Quote } from "../../../daemon/domain/price.ts";
-import type { Person } from "../../../daemon/terminals/visit.ts";
+import type { Message } from "../../../daemon/domain/user-notification.ts";
+import type { Person } from "../../../daemon/terminals/job-selection.ts";
 
 export const people: Readonly<Record<string, Person>> = {
   "card-amelie": {

@@ -7,7 +7,7 @@ import type { Money } from "../../../daemon/domain/money.ts";
 import type { Quote } from "../../../daemon/domain/price.ts";
 import type { ReleaseMode } from "../../../daemon/domain/user.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
-import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
+import type { Progress } from "../../../daemon/printing/printers/drivers/driver-interface.ts";
 
 export const terminalName = (name: string): TerminalName => name as TerminalName;
 

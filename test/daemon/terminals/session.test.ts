@@ -4,9 +4,14 @@ import { test } from "node:test";
 import type { QueueName, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
+import type { Person } from "../../../daemon/terminals/job-selection.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
-import { countdownMs, identifyMs, inactivityMs, sameCardMs } from "../../../daemon/terminals/states.ts";
-import type { Person } from "../../../daemon/terminals/visit.ts";
+import {
+  countdownMs,
+  identifyMs,
+  inactivityMs,
+  sameCardMs,
+} from "../../../daemon/terminals/states-and-timeouts.ts";
 import { buildJob, people, priceOf } from "./sample-users.ts";
 import { press, startSessionWithCard, TerminalSimulation } from "./terminal-simulation.ts";
 

@@ -4,6 +4,7 @@ import type { JobId, PrinterName, TerminalName } from "../../../daemon/domain/id
 import { money } from "../../../daemon/domain/money.ts";
 import type { Quote } from "../../../daemon/domain/price.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
+import type { OtherPrinter, Person, PricedOffer } from "../../../daemon/terminals/job-selection.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";
 import { newSession, stepSession } from "../../../daemon/terminals/session.ts";
 import { buildScreen } from "../../../daemon/terminals/session-screen.ts";
@@ -19,10 +20,9 @@ import {
   type State,
   type TerminalKey,
   type TerminalSession,
-} from "../../../daemon/terminals/states.ts";
-import { drawTextScreen } from "../../../daemon/terminals/text.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
-import type { OtherPrinter, Person, PricedOffer } from "../../../daemon/terminals/visit.ts";
+} from "../../../daemon/terminals/states-and-timeouts.ts";
+import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
 import { buildJob, jobsOf, lockedJobIndex, messageOf, people, persons, priceOf } from "./sample-users.ts";
 
 const printers = ["mono", "couleur"] as PrinterName[];

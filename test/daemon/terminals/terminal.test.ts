@@ -2,19 +2,19 @@
 // changes, and the terminal's state after it is closed.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
-import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { parseMoney } from "../../../daemon/domain/money.ts";
+import { neverCutOff } from "../../../daemon/domain/offline-status.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
-import { inactivityMs } from "../../../daemon/terminals/states.ts";
+import { inactivityMs } from "../../../daemon/terminals/states-and-timeouts.ts";
 import {
   createTerminal,
   pageMs,
   type TerminalHandle,
   toTerminalKey,
 } from "../../../daemon/terminals/terminal.ts";
-import { drawTwoLinePages } from "../../../daemon/terminals/two-lines.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";

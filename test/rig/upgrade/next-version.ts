@@ -1,7 +1,7 @@
 // Builds a simulated next version as a separate checkout: one feature level higher, with a command and a
 // field that this version does not know.
 
-import { ownFeatureLevel } from "../../../daemon/state/levels.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { removeDirectory, startBoxProcess } from "../../e2e/box-process.ts";
 import { type Checkout, createPatchedCheckout, type Replacement } from "../checkout.ts";
 
@@ -17,7 +17,7 @@ const routeKeys = `summary: { en: "", fr: "" }, subject: "printers", who: "opera
 
 const changes: readonly Replacement[] = [
   ["package.json", '"version": "', `"version": "${next.version}", "former": "`],
-  ["daemon/state/levels.ts", `ownLevel = ${ownFeatureLevel};`, `ownLevel = ${next.level};`],
+  ["daemon/state/feature-levels.ts", `ownLevel = ${ownFeatureLevel};`, `ownLevel = ${next.level};`],
   [
     "daemon/state/decide/printers.ts",
     "export interface PrinterCommands {",

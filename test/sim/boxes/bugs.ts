@@ -1,8 +1,9 @@
 // Planted bugs, each of which disables one safeguard of the product. The simulation must find every one.
-import type { Allowance } from "../../../daemon/domain/allowance.ts";
+
 import type { AccountId } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
-import type { Online } from "../../../daemon/offline/copy.ts";
+import type { Allowance } from "../../../daemon/domain/offline-allowance.ts";
+import type { Online } from "../../../daemon/offline/cluster-interface.ts";
 import { Holdings } from "../../../daemon/offline/holdings.ts";
 import type { JournalFiles } from "../../../daemon/offline/journal-files.ts";
 import type { DrainPosition, JournalEntry } from "../../../daemon/state/journal.ts";

@@ -2,17 +2,17 @@
 // disk, link and clock. Its printer finishes what it has received even if the box crashes.
 import { defaultConfig } from "../../../config/index.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
-import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { BoxId, CommandId, JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { money } from "../../../daemon/domain/money.ts";
+import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Reservation, ReservationAnswer } from "../../../daemon/domain/reservation.ts";
+import { Offline } from "../../../daemon/offline/command-router.ts";
 import { Holdings } from "../../../daemon/offline/holdings.ts";
 import { Journal } from "../../../daemon/offline/journal.ts";
-import { Offline } from "../../../daemon/offline/offline.ts";
+import { offlinePolicy } from "../../../daemon/offline/overdraft-policy.ts";
 import { PendingPayments } from "../../../daemon/offline/pending-payments.ts";
-import { offlinePolicy } from "../../../daemon/offline/policy.ts";
 import { ReceiptNumbers } from "../../../daemon/offline/receipt-numbers.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";

@@ -9,11 +9,11 @@ import {
 } from "../../../cluster/index.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
-import type { Online, ProposalAnswer } from "../../../daemon/offline/copy.ts";
+import type { Online, ProposalAnswer } from "../../../daemon/offline/cluster-interface.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import type { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import type { Stamp } from "../../../daemon/state/view.ts";
+import type { Stamp } from "../../../daemon/state/transaction-view.ts";
 import { type BoxLifetime, type SimTime, wallStart } from "../clock.ts";
 import type { Chance } from "../random.ts";
 import { type DurableKeys, emptyKeys, SimStore } from "../store.ts";

@@ -7,8 +7,8 @@ import {
   type PrinterName,
   type QueueName,
   type ReservationId,
-  userAccount,
   type UserId,
+  userAccount,
 } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow, type Row } from "../../../daemon/domain/ledger.ts";
 import type { QuotaOwner } from "../../../daemon/domain/quota.ts";

@@ -3,7 +3,7 @@ import type { RevisionChanges } from "../../../cluster/index.ts";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
 import type { MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
 import type { RecordParts } from "../../../daemon/features/payments/payment-records.ts";
-import type { EarlierRows } from "../../../daemon/state/decide/repeat.ts";
+import type { EarlierRows } from "../../../daemon/state/decide/repeated-commands.ts";
 import type { DecideAll } from "../boxes/cluster.ts";
 import type { Booking } from "./audit/observations.ts";
 

@@ -3,7 +3,7 @@
 import type { ProviderPayment, ProviderServer } from "../../../daemon/demo/payments/provider-server.ts";
 import { StripeApi, signEvent } from "../../../daemon/demo/payments/stripe-server.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import type { PaymentNotification } from "../../../daemon/features/payments/provider.ts";
+import type { PaymentNotification } from "../../../daemon/features/payments/provider-interface.ts";
 import type { Clock } from "../../../daemon/runtime/clock.ts";
 import type { HttpClient } from "../../../daemon/runtime/outgoing/http-client.ts";
 import { dayMs } from "./audit/calendar.ts";

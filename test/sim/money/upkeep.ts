@@ -1,7 +1,7 @@
 // Runs the boxes' periodic background work, once at the start and once at the end of each simulated day.
 import { isPeriodOver } from "../../../daemon/domain/till.ts";
-import { closeEndedUsersOnce } from "../../../daemon/features/people/closing.ts";
-import { trimStore } from "../../../daemon/trimming.ts";
+import { trimStore } from "../../../daemon/expired-record-cleanup.ts";
+import { closeEndedUsersOnce } from "../../../daemon/features/people/account-closing.ts";
 import { boxActor } from "./actions/action.ts";
 import type { SiteBox } from "./box.ts";
 import { admin } from "./school.ts";

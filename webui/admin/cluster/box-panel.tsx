@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import type { BoxActionProps, PendingRestart } from "./action-props.ts";
 import { FoundClusterForm, LeaveClusterForm } from "./found-and-leave.tsx";
 import { FreeCreditForm } from "./free-credit.tsx";

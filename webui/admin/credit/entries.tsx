@@ -11,8 +11,8 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
+import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
-import { parseLocalTime, startOfNextDay } from "../../shared/zone.ts";
 import { LoadError } from "../parts/load-error.tsx";
 import { accountUrl, endedJobUrl } from "../parts/urls.ts";
 

@@ -11,7 +11,7 @@ import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 

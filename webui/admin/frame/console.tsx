@@ -20,7 +20,7 @@ import { Link, Redirect, Route, Switch, useLocation } from "wouter";
 import { HelpButton, HelpLink } from "../../shared/help.tsx";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { Logo } from "../../shared/logo.tsx";
-import { ProofDialog } from "../../shared/proof-dialog.tsx";
+import { ProofDialog } from "../../shared/reauthentication-dialog.tsx";
 import { useSession, useSignOut } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { SearchPalette } from "../find/find.tsx";
@@ -34,7 +34,7 @@ import {
   mayOpenPage,
   recordPages,
 } from "../pages.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { OwnAccountButton } from "../sign-in/own-account.tsx";
 import classes from "./console.module.css";

@@ -35,7 +35,10 @@ const maxPrinters = 8;
 
 /** Height of the chart with its legend, so that nothing moves when it loads. */
 const monthHeight = 292;
-const MonthChart = lazySection(() => import("./month.tsx").then((file) => file.MonthChart), monthHeight);
+const MonthChart = lazySection(
+  () => import("./thirty-day-chart.tsx").then((file) => file.MonthChart),
+  monthHeight,
+);
 
 export function HomePage() {
   const { say } = useWords();

@@ -5,14 +5,14 @@ import { useMemo, useState } from "react";
 import { callApi } from "../../shared/api.ts";
 import { DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { useAside } from "../parts/aside.tsx";
+import { useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Filters, jobEnds, useFilters } from "./filters.tsx";
 import { ApproveChargesButton } from "./job-approval.tsx";
-import { JobAside } from "./job-aside.tsx";
 import { buildFieldColumns, buildJobColumns, buildSavingsColumn, type JobColumn } from "./job-columns.tsx";
+import { JobAside } from "./job-drawer.tsx";
 import { ReportFilterPills, useReportFilters } from "./report-filters.tsx";
 import { useJobs } from "./use-jobs.ts";
 

@@ -4,8 +4,8 @@ import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
-import { parseLocalTime, startOfNextDay } from "../../shared/zone.ts";
 import { printersQuery } from "../parts/queries.ts";
 
 type State = TimelineEntry["state"];

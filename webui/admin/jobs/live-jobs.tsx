@@ -5,13 +5,13 @@ import { useMemo, useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useAside } from "../parts/aside.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { JobActions } from "./job-actions.tsx";
-import { DeleteJobForm, JobAside } from "./job-aside.tsx";
 import { buildJobColumns, type JobColumn } from "./job-columns.tsx";
+import { DeleteJobForm, JobAside } from "./job-drawer.tsx";
 import { formatJobTitle } from "./job-words.ts";
 import { useJobs } from "./use-jobs.ts";
 

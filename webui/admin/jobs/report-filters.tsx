@@ -6,8 +6,8 @@ import type { SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts"
 import { formatDay } from "../../../daemon/words/format.ts";
 import { fill, isKey } from "../../../daemon/words/index.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
-import { parseLocalTime, startOfNextDay } from "../../shared/zone.ts";
 
 const jobAttributes = ["department", "activity", "group", "format", "source"] as const;
 const filterNames = [...jobAttributes, "user", "saved"] as const;

@@ -1,7 +1,7 @@
 // Date and time field for the expiry of an account or a card, in the site's time zone.
 import { TextInput } from "@mantine/core";
+import { formatLocalTime, parseLocalTime } from "../../shared/time-zone.ts";
 import { useZone } from "../../shared/words.tsx";
-import { formatLocalTime, parseLocalTime } from "../../shared/zone.ts";
 
 interface Props {
   readonly label: string;

@@ -7,11 +7,11 @@ import type { PaymentFindingView } from "../../../daemon/features/payments/route
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { withProof } from "../../shared/proof.ts";
+import { withProof } from "../../shared/reauthentication.ts";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import classes from "../../shared/table.module.css";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useAside } from "../parts/aside.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";

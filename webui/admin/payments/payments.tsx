@@ -12,7 +12,7 @@ import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";

@@ -6,7 +6,7 @@ import type { PaymentView } from "../../../daemon/features/payments/routes/payme
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { withProof } from "../../shared/proof.ts";
+import { withProof } from "../../shared/reauthentication.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";

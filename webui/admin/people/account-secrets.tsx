@@ -5,7 +5,7 @@ import { type ReactNode, useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { withProof } from "../../shared/proof.ts";
+import { withProof } from "../../shared/reauthentication.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";

@@ -7,7 +7,7 @@ import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { emptyPerson, type Person, PersonFields } from "./person-fields.tsx";
 

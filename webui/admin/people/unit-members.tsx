@@ -11,7 +11,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { describeOutcome } from "../parts/outcome.ts";
+import { describeOutcome } from "../parts/bulk-result.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { unitTitle } from "../parts/unit-kinds.ts";

@@ -10,8 +10,8 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
-import { describeOutcome } from "../parts/outcome.ts";
+import { describeOutcome } from "../parts/bulk-result.ts";
+import { Aside } from "../parts/drawer.tsx";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
 import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 

@@ -10,8 +10,8 @@ import type { PrinterView } from "../../../daemon/features/printers/routes/print
 import { formatDay } from "../../../daemon/words/format.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";

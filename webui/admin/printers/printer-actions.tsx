@@ -11,8 +11,8 @@ import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { reportsNoCapabilities } from "./capability-fields.tsx";
-import { PrinterQrCode } from "./printer-code.tsx";
 import { PrinterOptions } from "./printer-options.tsx";
+import { PrinterQrCode } from "./printer-qr-code.tsx";
 import { usePrinterStateLabel } from "./printer-words.ts";
 import { PaperLevels, Supplies } from "./supplies.tsx";
 

@@ -12,7 +12,7 @@ import { callApi } from "../../shared/api.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { SecondFactor } from "../../shared/second-factor.tsx";
 import { useSession } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
 
 export function OwnAccountButton() {

@@ -9,8 +9,8 @@ import type { LogLine, LogView } from "../../../daemon/features/system/routes/lo
 import { apiUrl, callApi } from "../../shared/api.ts";
 import { EmptyState } from "../../shared/empty.tsx";
 import { StatusBadge } from "../../shared/states.tsx";
+import { parseLocalTime } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
-import { parseLocalTime } from "../../shared/zone.ts";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";

@@ -11,7 +11,7 @@ import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { pluggedInDevicesQuery } from "./queries.ts";
 import { TerminalForm } from "./terminal-form.tsx";
 

@@ -9,8 +9,8 @@ import type { TerminalView } from "../../../daemon/features/terminals/routes/ter
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/aside.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
+import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { terminalsQuery } from "../parts/queries.ts";

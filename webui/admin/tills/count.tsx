@@ -8,7 +8,7 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 
 const paymentForms = ["cash", "cheque", "card"] as const;
 type Amounts = Partial<Record<(typeof paymentForms)[number], number | undefined>>;

@@ -7,7 +7,7 @@ import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/aside.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
 
 export function TillList({ tills }: { readonly tills: readonly TillView[] }) {

@@ -12,7 +12,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, useAside } from "../parts/aside.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";

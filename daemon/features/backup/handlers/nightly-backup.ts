@@ -1,8 +1,8 @@
 // Handlers for the nightly backup: its schedule, its destination and its last result.
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { saveBackupPlan } from "../nightly-backup-setup.ts";
 import { buildNightlyBackupView } from "../nightly-backup-view.ts";
-import { saveBackupPlan } from "../nightly-plan.ts";
 import type { nightlyBackupRoutes } from "../routes/nightly-backup.ts";
 import type { BackupContext } from "../service.ts";
 

@@ -12,10 +12,10 @@ import { isAdministrator, type User } from "../../../domain/user.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../../runtime/files.ts";
 import { TitleSeal } from "../../../runtime/title-seal.ts";
+import { featureLevelOf, ownFeatureLevel, saltedRowsFrom } from "../../../state/feature-levels.ts";
 import type { Meta, OutboxRow } from "../../../state/keys.ts";
-import { featureLevelOf, ownFeatureLevel, saltedRowsFrom } from "../../../state/levels.ts";
+import { unsealBackup } from "../backup-encryption.ts";
 import { type BackupHead, isIdentityFile } from "../backup-file.ts";
-import { unsealBackup } from "../seal.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import {
   deleteKeysUnder,

@@ -17,7 +17,6 @@ import { formatDate } from "../../../words/format.ts";
 import { readErasedList, saveErasedList } from "../../privacy/index.ts";
 import { readAuthorityFingerprint } from "../authority.ts";
 import { UnusableBackup } from "../flaw.ts";
-import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import {
   beginRestore,
   discardRestore,
@@ -25,11 +24,12 @@ import {
   type RestoreState,
   restoreFolderOf,
   resumeRestore,
-} from "./exchange.ts";
+} from "./data-swap.ts";
+import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import { type PreparedBackup, type PrepareParts, unpackBackup } from "./prepare.ts";
 
 export { UnusableBackup } from "../flaw.ts";
-export { abortRestore, completeRestore, type RestoreState, restoreFolderOf } from "./exchange.ts";
+export { abortRestore, completeRestore, type RestoreState, restoreFolderOf } from "./data-swap.ts";
 export type { PreparedBackup } from "./prepare.ts";
 
 export interface RestoreParts<Store extends RestoredStore> {

@@ -1,5 +1,5 @@
 // Verifies a backup without restoring it: its encryption, every line and its signature.
-import { unsealBackup } from "../seal.ts";
+import { unsealBackup } from "../backup-encryption.ts";
 import { BackupReader } from "./reader.ts";
 
 /** Reads a backup to its end. Throws {@link UnusableBackup} for any flaw. */

@@ -1,5 +1,5 @@
 // Canon user codes: department ids, and their page totals as exported by Remote UI.
-import type { CodeMaker } from "./contract.ts";
+import type { CodeMaker } from "./maker-interface.ts";
 
 /** Canon's ids and PINs have seven digits at most. */
 export const canonCodes: CodeMaker = {

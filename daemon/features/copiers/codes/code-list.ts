@@ -8,8 +8,8 @@ import type { Refusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import { assignCopierCodes, copierCodeOf } from "../../../printing/printers/copier-codes.ts";
 import { escapeCsvCell } from "../../../runtime/sheets/csv-cell.ts";
-import type { CopierPoint } from "../copier-point.ts";
-import type { CopierCodeUser } from "./contract.ts";
+import type { CopierPoint } from "../copier-controller.ts";
+import type { CopierCodeUser } from "./maker-interface.ts";
 import { findCodeMaker } from "./registry.ts";
 
 const usersPerBatch = 1_000;

@@ -6,10 +6,10 @@ import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { CopierPoint } from "../copier-point.ts";
+import type { CopierPoint } from "../copier-controller.ts";
 import { counterFeaturesOf } from "../counts.ts";
 import { userBatches, withCodes } from "./code-list.ts";
-import { type CounterFile, readCounterFile } from "./counters.ts";
+import { type CounterFile, readCounterFile } from "./counter-export-parser.ts";
 import type { CodeReading } from "./readings.ts";
 import { findCodeMaker } from "./registry.ts";
 

@@ -1,5 +1,5 @@
 // Konica Minolta user codes: Account Track, and its counters as exported by PageScope Web Connection.
-import type { CodeMaker } from "./contract.ts";
+import type { CodeMaker } from "./maker-interface.ts";
 
 export const konicaMinoltaCodes: CodeMaker = {
   name: "konica-minolta",

@@ -4,10 +4,10 @@ import { hash } from "node:crypto";
 import type { CodeReset } from "../../../domain/copier.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import { addUnbookedPages } from "../attribution.ts";
+import type { CopierRecord } from "../copier-state-file.ts";
 import { type CounterAlarm, type Counts, counterNames, hasSizeCounters } from "../counts.ts";
 import { type MadePages, pagesMadeBetween } from "../made-pages.ts";
-import type { CopierRecord } from "../record.ts";
-import type { CountedCode } from "./counters.ts";
+import type { CountedCode } from "./counter-export-parser.ts";
 
 /** A counter export uploaded by the operator. */
 export interface CodeReading {

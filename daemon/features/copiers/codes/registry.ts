@@ -1,7 +1,7 @@
 // The copier manufacturers whose user codes are supported.
 import { canonCodes } from "./canon.ts";
-import type { CodeMaker } from "./contract.ts";
 import { konicaMinoltaCodes } from "./konica-minolta.ts";
+import type { CodeMaker } from "./maker-interface.ts";
 import { ricohCodes } from "./ricoh.ts";
 
 export const codeMakers: readonly [CodeMaker, ...CodeMaker[]] = [ricohCodes, konicaMinoltaCodes, canonCodes];

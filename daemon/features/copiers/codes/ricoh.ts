@@ -1,5 +1,5 @@
 // Ricoh user codes: the address book, and the "Counter per User" export of Web Image Monitor.
-import type { CodeMaker } from "./contract.ts";
+import type { CodeMaker } from "./maker-interface.ts";
 
 export const ricohCodes: CodeMaker = {
   name: "ricoh",

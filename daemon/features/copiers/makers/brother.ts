@@ -1,6 +1,6 @@
 // SNMP counters of Brother MFC and DCP models: a table with one typed row per function. Monochrome models
 // have only a copy total.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRowsByType } from "./tables.ts";
 
 const functions = `${enterprisesOid}.2435.2.3.9.4.2.1.5.5.52.21.1`;

@@ -1,6 +1,6 @@
 // SNMP counters of Canon copiers. imageRUNNER models have two tables indexed by counter number: all counters,
 // and those shown on the panel. i-SENSYS and MAXIFY models have a table of named counters.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRowsByName } from "./tables.ts";
 
 const allCounters = `${enterprisesOid}.1602.1.11.1.4.1.4`;

@@ -1,6 +1,6 @@
 // SNMP counters of Epson WorkForce models: one table by function, and one by paper size that includes prints.
 import { countedSizes } from "../../../domain/copier.ts";
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { normalizeCounterName, parsePaperSizeName, selectRows } from "./tables.ts";
 
 const functions = `${enterprisesOid}.1248.1.2.2.27.6.1`;

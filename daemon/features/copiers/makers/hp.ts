@@ -1,6 +1,6 @@
 // SNMP counters of HP LaserJet MFPs: total and colour sides across all functions. HP Laser 1xx and 4xx models
 // are built by Samsung and use its table.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { samsungLayout } from "./samsung.ts";
 
 const counters = `${enterprisesOid}.11.2.3.9.4.2.1.4.1.2`;

@@ -1,6 +1,6 @@
 // SNMP counters of Konica Minolta bizhub models: by function and colour, with a second column for large
 // paper.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 
 const counters = `${enterprisesOid}.18334.1.1.1.5.7.2`;
 const allSizes = `${counters}.2.1.5`;

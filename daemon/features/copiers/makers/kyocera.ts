@@ -7,7 +7,7 @@ import {
   type CounterOids,
   type CounterSource,
   enterprisesOid,
-} from "./contract.ts";
+} from "./maker-interface.ts";
 import { parsePaperSizeName, selectRows } from "./tables.ts";
 
 const counters = `${enterprisesOid}.1347.42.3.1`;

@@ -1,6 +1,6 @@
 // SNMP counters of Lexmark and Lexmark-built Dell models: the LEXMARK-MPS-MIB tables, whose typed rows differ
 // by model.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRows, selectRowsByType } from "./tables.ts";
 
 const general = `${enterprisesOid}.641.6.4.2.1.1`;

@@ -1,5 +1,5 @@
 // SNMP counters of OKI's own multifunction printers: copies by colour, each split into large and small.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 
 const instances = (...columns: readonly number[]): readonly string[] =>
   columns.map((column) => `${enterprisesOid}.2001.1.1.1.1.11.1.10.170.1.${column}.1`);

@@ -2,12 +2,12 @@
 // counter.
 import { brother } from "./brother.ts";
 import { canon } from "./canon.ts";
-import type { CopierMaker, CounterLayout } from "./contract.ts";
 import { epson } from "./epson.ts";
 import { hp } from "./hp.ts";
 import { konicaMinolta } from "./konica-minolta.ts";
 import { kyocera } from "./kyocera.ts";
 import { lexmark } from "./lexmark.ts";
+import type { CopierMaker, CounterLayout } from "./maker-interface.ts";
 import { oki } from "./oki.ts";
 import { ricoh } from "./ricoh.ts";
 import { samsung } from "./samsung.ts";

@@ -1,6 +1,6 @@
 // SNMP counters of Ricoh copiers: a table of rows with a type number and a name, ordered differently on each
 // model. Monochrome models have a separate copy total.
-import { type CopierMaker, type CounterLayout, type CounterOids, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, type CounterOids, enterprisesOid } from "./maker-interface.ts";
 import { selectRowsByName, selectRowsByType } from "./tables.ts";
 
 const counters = `${enterprisesOid}.367.3.2.1.2.19`;

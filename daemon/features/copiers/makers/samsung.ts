@@ -2,7 +2,7 @@
 import { type CountedSize, countedSizes } from "../../../domain/copier.ts";
 import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
 import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRows } from "./tables.ts";
 
 const table = `${enterprisesOid}.236.11.5.11.53.11.2.1`;

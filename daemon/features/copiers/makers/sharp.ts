@@ -1,6 +1,6 @@
 // SNMP counters of Sharp MX models: a table of named counters. The index of the scan counter differs by
 // model.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRowsByName } from "./tables.ts";
 
 const names = `${enterprisesOid}.2385.1.1.19.2.1.4`;

@@ -1,6 +1,6 @@
 // The lifetime side count of any machine with the Printer MIB (RFC 3805). Colour is not reported, since it
 // could only be guessed.
-import type { CopierMaker, CounterLayout } from "./contract.ts";
+import type { CopierMaker, CounterLayout } from "./maker-interface.ts";
 
 const layout: CounterLayout = {
   name: "standard",

@@ -1,6 +1,6 @@
 // SNMP counters of Toshiba e-STUDIO and the Toshiba-built OKI MC7xx: one column per function, one row per
 // colour.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 
 const columns = { copies: 4, faxesPrinted: 7, networkScans: 8, faxScans: 10, largeCopies: 211 } as const;
 const black = [3];

@@ -1,6 +1,6 @@
 // SNMP counters of Xerox and Fujifilm copiers, grouped by machine component. Some models have only totals
 // across all functions.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./contract.ts";
+import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 
 /**
  * Builds the OIDs of a machine component's counters. The component's index differs by model, so all known

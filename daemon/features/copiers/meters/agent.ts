@@ -4,7 +4,7 @@ import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
 import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 import { SnmpConnection, type SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
 import { Fault } from "../../../runtime/faults.ts";
-import type { CounterSource } from "../makers/contract.ts";
+import type { CounterSource } from "../makers/maker-interface.ts";
 
 /**
  * SNMP tables are fetched and cached this many rows at a time. If a table is too long to fetch during one

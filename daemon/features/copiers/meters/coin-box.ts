@@ -3,7 +3,7 @@
 import type { IoModule } from "../../../../devices/index.ts";
 import type { CopierFunction } from "../../../domain/copier.ts";
 import type { CounterName } from "../counts.ts";
-import type { CopierMeter } from "./contract.ts";
+import type { CopierMeter } from "./meter-interface.ts";
 
 /** Wiring of a copier's interface to the module: which relay opens a function, and which input counts it. */
 interface Wiring {

@@ -8,10 +8,10 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { type Counts, counterFeaturesOf } from "../counts.ts";
-import type { CopierMaker } from "../makers/contract.ts";
+import type { CopierMaker } from "../makers/maker-interface.ts";
 import { findLayoutByName, findMakerByName } from "../makers/registry.ts";
 import { standardMaker } from "../makers/standard.ts";
-import type { CopierMeter } from "./contract.ts";
+import type { CopierMeter } from "./meter-interface.ts";
 
 interface ReportingParts {
   readonly copier: Copier;

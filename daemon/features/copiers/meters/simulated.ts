@@ -3,7 +3,7 @@
 import type { CopierFunction } from "../../../domain/copier.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Counts } from "../counts.ts";
-import type { CopierMeter } from "./contract.ts";
+import type { CopierMeter } from "./meter-interface.ts";
 
 export interface CopierPanel {
   /** Makes `pages` pages. Refused unless a signed-in user has unlocked the function. */

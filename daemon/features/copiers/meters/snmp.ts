@@ -3,11 +3,11 @@
 import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Counts } from "../counts.ts";
-import type { CopierMaker, CounterLayout, MakerCounter } from "../makers/contract.ts";
+import type { CopierMaker, CounterLayout, MakerCounter } from "../makers/maker-interface.ts";
 import { copierMakers, findMakerByObjectId } from "../makers/registry.ts";
 import { standardMaker } from "../makers/standard.ts";
 import { type AgentReader, CopierAgent } from "./agent.ts";
-import type { CopierMeter } from "./contract.ts";
+import type { CopierMeter } from "./meter-interface.ts";
 
 const objectId = "1.3.6.1.2.1.1.2";
 

@@ -1,7 +1,7 @@
 // Debts of guests and of people who left.
 
 import { defined } from "../../../domain/defined.ts";
-import { sumMoney } from "../../../http/approvals/act-size.ts";
+import { sumMoney } from "../../../http/approvals/request-size.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { bookForEach } from "../bulk-booking.ts";
 import type { DebtorView, debtRoutes } from "../routes/debts.ts";

@@ -5,10 +5,10 @@ import { dateAt, firstDayOfNextSpan, firstDayOfSpan } from "../../../domain/cale
 import type { GrantPlan, GrantPlans } from "../../../domain/grant-plan.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
-import { userCreditSize } from "../../../http/approvals/act-size.ts";
+import { userCreditSize } from "../../../http/approvals/request-size.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { measureGrantRaise } from "../grant-size.ts";
+import { measureGrantRaise } from "../grant-approval-size.ts";
 import type { GrantPlanView, grantRoutes } from "../routes/grants.ts";
 
 export const grantHandlers: Handlers<typeof grantRoutes> = {

@@ -3,7 +3,7 @@ import { type RowId, userAccount } from "../../../domain/ids.ts";
 import { withCurrentOrFormerUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { ledgerRoutes } from "../routes/ledger.ts";
-import { actorName, jobDetailsOf, toStatementRows } from "../statement.ts";
+import { actorName, jobDetailsOf, toStatementRows } from "../statement-view.ts";
 
 export const ledgerHandlers: Handlers<typeof ledgerRoutes> = {
   "GET /api/v1/ledger/rows": ({ books }) => books.dump(),

@@ -1,9 +1,9 @@
 // Pay-outs: the credit that people who left get back.
 
-import { sumMoney } from "../../../http/approvals/act-size.ts";
+import { sumMoney } from "../../../http/approvals/request-size.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { bookForEach } from "../bulk-booking.ts";
-import { listPayOuts } from "../leavers.ts";
+import { listPayOuts } from "../leaver-credit-list.ts";
 import type { payOutRoutes } from "../routes/pay-outs.ts";
 
 export const payOutHandlers: Handlers<typeof payOutRoutes> = {

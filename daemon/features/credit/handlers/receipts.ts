@@ -1,7 +1,7 @@
 // Handlers for a user's receipts and the monthly VAT totals.
 
 import type { Handlers } from "../../../http/handler.ts";
-import { findReceipt } from "../receipts.ts";
+import { findReceipt } from "../receipt-view.ts";
 import type { receiptRoutes } from "../routes/receipts.ts";
 import { sumVatByMonth } from "../vat-months.ts";
 

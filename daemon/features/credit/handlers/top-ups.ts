@@ -1,5 +1,5 @@
 // Top-ups and adjustments: credit that an operator books on a user's account by hand.
-import { userCreditSize } from "../../../http/approvals/act-size.ts";
+import { userCreditSize } from "../../../http/approvals/request-size.ts";
 import { withActiveOrClosedUser, withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { topUpRoutes } from "../routes/top-ups.ts";

@@ -1,6 +1,6 @@
 // Imports users from a list, for the console and the command line.
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { creditIncreaseOf } from "../../../http/approvals/act-size.ts";
+import { creditIncreaseOf } from "../../../http/approvals/request-size.ts";
 import { withActiveOrClosedUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { describeRefusedRows } from "../../../http/refused-rows.ts";

@@ -1,6 +1,6 @@
 // Handlers that preview and start a new school year.
 import { isRefusal } from "../../../domain/refusal.ts";
-import { creditIncreaseOf } from "../../../http/approvals/act-size.ts";
+import { creditIncreaseOf } from "../../../http/approvals/request-size.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { toYearChoices } from "../import/year-choices.ts";
 import { buildImportPreview, describeRefusedRow } from "../import-view.ts";

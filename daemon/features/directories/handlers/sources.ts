@@ -4,7 +4,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { directoryPresets } from "../../../domain/person-fields.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/source.ts";
+import type { Source } from "../../../domain/user-source.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { sourceRoutes } from "../routes/sources.ts";
 import type { DirectoriesContext } from "../service.ts";
@@ -15,7 +15,7 @@ import {
   toProblemView,
   toTrialPerson,
 } from "../source-view.ts";
-import { presetValues } from "../sources/directory-options.ts";
+import { presetValues } from "../sources/ldap-settings.ts";
 import { listOptions } from "../sources/list-options.ts";
 import { measureListedCredit } from "../sources/listed-credit.ts";
 import { isSourceProblem } from "../sources/source-problem.ts";

@@ -14,7 +14,6 @@ import { readSheetInWorker } from "../../../runtime/sheets/sheet-reader.ts";
 import { ignoredColumns } from "../../../runtime/sheets/table.ts";
 import { type AccountPlan, planAccounts } from "./account-plan.ts";
 import { forEachConcurrently } from "./concurrency.ts";
-import type { ImportRecords } from "./import-records.ts";
 import type { CreditSums } from "./opening-credit.ts";
 import {
   type AccountField,
@@ -23,6 +22,7 @@ import {
   type AccountUnit,
   parseAccountList,
 } from "./shared-accounts.ts";
+import type { ImportRecords } from "./undo-records.ts";
 
 export interface AccountImporterDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;

@@ -1,11 +1,10 @@
 // Plans the import of shared accounts by comparing them with the existing departments or activities. Pure.
 import type { Span } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
+import type { UnitView } from "../../../domain/organisational-unit.ts";
 import type { Quota } from "../../../domain/quota.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
-import type { UnitView } from "../../../domain/unit.ts";
 import type { User } from "../../../domain/user.ts";
-import type { ProfileChange, UnitStep } from "./import-records.ts";
 import type { CreditSums } from "./opening-credit.ts";
 import type {
   AccountList,
@@ -14,6 +13,7 @@ import type {
   AccountUnit,
   SharedAccount,
 } from "./shared-accounts.ts";
+import type { ProfileChange, UnitStep } from "./undo-records.ts";
 
 export interface AccountStep extends UnitStep, Pick<SharedAccount, "row" | "title" | "comment" | "closed"> {}
 

@@ -1,9 +1,9 @@
 // Adds and updates users in bulk from a spreadsheet, and records what is needed to undo the import.
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
+import { isOpenPayment } from "../../../domain/erasure-blockers.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
-import { isOpenPayment } from "../../../domain/open-money.ts";
 import {
   emptyValue,
   fieldsOfKind,
@@ -21,6 +21,13 @@ import { ignoredColumns } from "../../../runtime/sheets/table.ts";
 import type { ImportedPins } from "../imported-pins.ts";
 import { type ImportColumn, type ImportField, parseUserList } from "./columns.ts";
 import { forEachConcurrently } from "./concurrency.ts";
+import { addGroupToPlan } from "./join-group.ts";
+import {
+  type CreditSource,
+  type CreditSums,
+  type OpeningCreditDeps,
+  OpeningCredits,
+} from "./opening-credit.ts";
 import {
   type CodeChange,
   type ImportRecord,
@@ -29,16 +36,15 @@ import {
   type ProfileChange,
   type ProfilePart,
   profileKeys,
-} from "./import-records.ts";
-import { addGroupToPlan } from "./join-group.ts";
-import {
-  type CreditSource,
-  type CreditSums,
-  type OpeningCreditDeps,
-  OpeningCredits,
-} from "./opening-credit.ts";
-import { type ImportPlan, type KnownPeople, type PersonRow, planImport, type RefusedRow } from "./plan.ts";
+} from "./undo-records.ts";
 import { undoUnitStep } from "./unit-steps.ts";
+import {
+  type ImportPlan,
+  type KnownPeople,
+  type PersonRow,
+  planImport,
+  type RefusedRow,
+} from "./user-import-plan.ts";
 
 interface ImporterDeps extends OpeningCreditDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;

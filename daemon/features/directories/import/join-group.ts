@@ -1,7 +1,7 @@
 // Extends an import plan so that everyone in the list, new or existing, joins a given group. Pure.
 import { foldForSearch } from "../../../domain/search-text.ts";
 import type { User } from "../../../domain/user.ts";
-import type { ImportPlan, PersonRow } from "./plan.ts";
+import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 
 /**
  * Adds `group` to the plan's users, except for rows that name their own groups and users who come from a

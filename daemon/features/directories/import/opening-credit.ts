@@ -5,7 +5,7 @@ import type { CommandId, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { type Money, money } from "../../../domain/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { PersonRow } from "./plan.ts";
+import type { PersonRow } from "./user-import-plan.ts";
 
 export interface OpeningCreditDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;

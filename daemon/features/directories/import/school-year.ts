@@ -11,7 +11,6 @@ import { foldForSearch } from "../../../domain/search-text.ts";
 import { isUserActive, type User } from "../../../domain/user.ts";
 import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
 import { forEachConcurrently } from "./concurrency.ts";
-import type { ImportRecords, YearRecord } from "./import-records.ts";
 import type {
   ImportChoices,
   ImportPreview,
@@ -20,7 +19,8 @@ import type {
   PeopleImporter,
 } from "./importer.ts";
 import { nextCreditCommandId, type OpeningCreditDeps } from "./opening-credit.ts";
-import type { PersonRow } from "./plan.ts";
+import type { ImportRecords, YearRecord } from "./undo-records.ts";
+import type { PersonRow } from "./user-import-plan.ts";
 
 export interface YearChoices extends ImportChoices {
   /** The group that every imported user joins. Only members of this group can be marked as leaving. */

@@ -2,7 +2,7 @@
 import type { Accounting } from "../../../accounting.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { UnitStep } from "./import-records.ts";
+import type { UnitStep } from "./undo-records.ts";
 
 type StateAccess = Pick<Accounting, "query" | "execute">;
 

@@ -4,7 +4,7 @@ import { namePattern, type SourceName } from "../../../domain/ids.ts";
 import { directoryPresets } from "../../../domain/person-fields.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { done, text, time, version } from "../../../http/schemas/shapes.ts";
-import { directoryOptions, mappedFields } from "../sources/directory-options.ts";
+import { directoryOptions, mappedFields } from "../sources/ldap-settings.ts";
 import { listOptions } from "../sources/list-options.ts";
 
 const params = z.object({

@@ -4,7 +4,7 @@ import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "n
 import { AndFilter, Client, type Entry, EqualityFilter, type Filter, FilterParser, OrFilter } from "ldapts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { loadSiteAuthorities } from "../../../runtime/outgoing/site-authorities.ts";
-import { type DirectoryOptions, mappedAttributesOf, presetValues } from "./directory-options.ts";
+import { type DirectoryOptions, mappedAttributesOf, presetValues } from "./ldap-settings.ts";
 import { binaryId, idAttributes } from "./person-id.ts";
 import {
   certificateProblem,

@@ -1,6 +1,6 @@
 // Computes how much credit a user source's list file would give, to decide whether that needs approval.
 import type { SourceName } from "../../../domain/ids.ts";
-import { type ActSize, sumMoney } from "../../../http/approvals/act-size.ts";
+import { type ActSize, sumMoney } from "../../../http/approvals/request-size.ts";
 import type { DirectoriesContext } from "../service.ts";
 import type { ListOptions } from "./list-options.ts";
 

@@ -3,9 +3,9 @@
 import { isLogin, normalizeLogin } from "../../../domain/login.ts";
 import type { Money } from "../../../domain/money.ts";
 import { personFields, textFields } from "../../../domain/person-fields.ts";
-import type { SyncedFields } from "../../../domain/source.ts";
+import type { SyncedFields } from "../../../domain/user-source.ts";
 import { isPin, isScientificNotation } from "../../../runtime/sheets/cells.ts";
-import type { RowProblem } from "../import/plan.ts";
+import type { RowProblem } from "../import/user-import-plan.ts";
 
 /** A user as read from a source, before validation. */
 export interface FoundPerson {

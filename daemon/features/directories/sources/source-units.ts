@@ -3,7 +3,7 @@
 import type { Accounting } from "../../../accounting.ts";
 import type { Actor } from "../../../domain/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
-import { everyActivity } from "../../../domain/unit.ts";
+import { everyActivity } from "../../../domain/organisational-unit.ts";
 import type { PersonSource, User } from "../../../domain/user.ts";
 
 const kinds = ["group", "department", "activity"] as const;

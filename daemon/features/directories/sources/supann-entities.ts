@@ -1,8 +1,8 @@
 // Reads the organisational entities of a SUPANN directory. User entries refer to them by code; the names are
 // in separate entries.
 import { type Client, EqualityFilter } from "ldapts";
-import { ldapValuesOf, splitDn } from "./directory-entry.ts";
-import type { DirectoryOptions } from "./directory-options.ts";
+import { ldapValuesOf, splitDn } from "./ldap-entry-mapping.ts";
+import type { DirectoryOptions } from "./ldap-settings.ts";
 
 /**
  * Finds the root of the directory tree, because entities are stored next to the users' branch, not under it.

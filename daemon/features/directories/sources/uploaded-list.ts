@@ -3,7 +3,7 @@
 import type { Actor } from "../../../domain/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/source.ts";
+import type { Source } from "../../../domain/user-source.ts";
 import type { DirectoriesContext } from "../service.ts";
 import { listOptions } from "./list-options.ts";
 

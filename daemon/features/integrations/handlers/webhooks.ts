@@ -6,9 +6,9 @@ import type { Handlers } from "../../../http/handler.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import type { WebhookView, webhookRoutes } from "../routes/webhooks.ts";
 import type { IntegrationsContext } from "../service.ts";
-import { newWebhookSecret } from "../webhooks/client.ts";
 import { isDeliveryAccepted } from "../webhooks/deliveries.ts";
 import { buildTestEvent, rebuildEvent } from "../webhooks/manual-events.ts";
+import { newWebhookSecret } from "../webhooks/signed-request.ts";
 
 const secretBytes = 32;
 

@@ -15,8 +15,8 @@ import {
 } from "../../../domain/webhook.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
-import type { PostWebhook, WebhookAnswer } from "./client.ts";
 import { formatWebhookBody, toWebhookEvent } from "./events.ts";
+import type { PostWebhook, WebhookAnswer } from "./signed-request.ts";
 
 export interface DeliveryParts {
   readonly box: BoxId;

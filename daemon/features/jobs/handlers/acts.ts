@@ -1,7 +1,7 @@
 // Applies one action to many jobs.
 import type { JobId } from "../../../domain/ids.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { actOnJobs } from "../acts.ts";
+import { actOnJobs } from "../bulk-actions.ts";
 import type { actRoutes } from "../routes/acts.ts";
 import type { JobsContext } from "../service.ts";
 

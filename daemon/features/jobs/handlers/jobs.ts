@@ -6,13 +6,13 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { planRefund, refundJob } from "../../credit/index.ts";
+import { chooseActivity, releaseView } from "../api-release-checks.ts";
 import { chooseQueue } from "../job-changes.ts";
 import { describeJob } from "../job-details.ts";
 import { listJobs } from "../job-list.ts";
 import { resolveEndedJobId, resolveJobId, unknownJob, withJob } from "../job-refs.ts";
 import { deleteSoon, keepJob, stopJob } from "../job-stop.ts";
 import { buildJobView } from "../job-view.ts";
-import { chooseActivity, releaseView } from "../release.ts";
 import type { jobRoutes } from "../routes/jobs.ts";
 import type { JobsContext } from "../service.ts";
 

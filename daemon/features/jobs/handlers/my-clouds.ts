@@ -3,10 +3,10 @@
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { chooseUploadQueue } from "../my-documents.ts";
 import { buildMyJobView } from "../my-job-view.ts";
 import type { myCloudRoutes } from "../routes/my-clouds.ts";
 import type { JobsContext } from "../service.ts";
+import { chooseUploadQueue } from "../upload-rules.ts";
 
 export const myCloudHandlers: Handlers<typeof myCloudRoutes, JobsContext> = {
   "GET /api/v1/me/clouds": ({ clouds }, { me }) => ({

@@ -5,15 +5,15 @@ import { money } from "../../../domain/money.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { printerDisplayName } from "../../../http/printer-titles.ts";
+import { findReleasableJob, mayReleaseFrom, releaseView } from "../api-release-checks.ts";
 import { changeOwnJob } from "../job-changes.ts";
 import { quoteJobs } from "../job-quotes.ts";
 import { findLiveJob, unknownJob, withOwnJob } from "../job-refs.ts";
 import { canUndoDeletion, deleteSoon, isToBeDeleted, keepJob, stopJob } from "../job-stop.ts";
-import { chooseUploadQueue, hasReachedVisitLimit } from "../my-documents.ts";
 import { buildMyJobView } from "../my-job-view.ts";
-import { findReleasableJob, mayReleaseFrom, releaseView } from "../release.ts";
 import type { myJobRoutes } from "../routes/my-jobs.ts";
 import type { JobsContext } from "../service.ts";
+import { chooseUploadQueue, hasReachedVisitLimit } from "../upload-rules.ts";
 
 export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
   "GET /api/v1/me/jobs": async (context, { me, by, language }) => {

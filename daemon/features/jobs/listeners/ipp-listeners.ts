@@ -16,9 +16,9 @@ import type { Secrets } from "../../../runtime/secrets.ts";
 import type { Shutdown } from "../../../runtime/shutdown.ts";
 import type { Tls } from "../../../runtime/tls.ts";
 import { type SignedInPeople, type SignIn, withoutProtectedRoles } from "../../sign-in/index.ts";
-import { createLegacyJobs } from "./legacy-jobs.ts";
+import { createPrintService, type PrintServiceParts } from "./ipp-print-adapter.ts";
 import { startLegacyListener } from "./lpd-listener.ts";
-import { createPrintService, type PrintServiceParts } from "./print-service.ts";
+import { createLegacyJobs } from "./lpd-raw-intake.ts";
 
 interface JobListenerParts {
   readonly box: BoxId;

@@ -7,7 +7,7 @@ import { ClientGone, LpdConnection } from "../../../lpd/wire.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { ConnectionLimiter } from "../../../runtime/connection-limiter.ts";
 import type { Log } from "../../../runtime/log.ts";
-import type { LegacyJobs } from "./legacy-jobs.ts";
+import type { LegacyJobs } from "./lpd-raw-intake.ts";
 
 export interface LegacyListenerLimits {
   readonly connections: number;

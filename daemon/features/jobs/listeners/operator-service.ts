@@ -2,11 +2,11 @@
 import type { Accounting } from "../../../accounting.ts";
 import { isPool } from "../../../domain/pool.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { OperatorService } from "../../../ipp/server/print-service.ts";
+import type { OperatorService } from "../../../ipp/server/print-service-interface.ts";
 import type { Delivery } from "../../../printing/jobs/delivery.ts";
-import type { Pools } from "../../../printing/jobs/pools.ts";
+import type { Pools } from "../../../printing/jobs/pool-release.ts";
 import type { Releases, RunningRelease } from "../../../printing/jobs/release.ts";
-import type { Progress } from "../../../printing/printers/drivers/contract.ts";
+import type { Progress } from "../../../printing/printers/drivers/driver-interface.ts";
 import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
 import type { Log } from "../../../runtime/log.ts";
 

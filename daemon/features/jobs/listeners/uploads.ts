@@ -6,7 +6,7 @@ import type { Queue } from "../../../domain/printing.ts";
 import { defaultTicket } from "../../../domain/queue-defaults.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
-import { recognizeDocument } from "../../../printing/documents/sniff.ts";
+import { recognizeDocument } from "../../../printing/documents/format-detection.ts";
 import type { Intake } from "../../../printing/jobs/intake.ts";
 
 export interface UploadParts {

@@ -2,7 +2,7 @@
 // lists the failures.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { actResult, maxActTargets } from "../../../http/schemas/acts.ts";
+import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
 import { printerName, queueName, text, typedLogin, undoSeconds } from "../../../http/schemas/shapes.ts";
 
 const jobAct = z.discriminatedUnion("act", [

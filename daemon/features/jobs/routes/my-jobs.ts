@@ -1,9 +1,9 @@
 // API routes for a user's own jobs: held jobs with their options, printers and prices, and uploads.
 import { z } from "zod";
 import { layouts } from "../../../domain/document.ts";
-import { finishings } from "../../../domain/finishes.ts";
-import { holdPeriods } from "../../../domain/hold-period.ts";
-import type { ChosenPaper } from "../../../domain/paper.ts";
+import { finishings } from "../../../domain/finishings.ts";
+import { holdPeriods } from "../../../domain/hold-until.ts";
+import type { ChosenPaper } from "../../../domain/paper-size.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { priceLine } from "../../../http/schemas/price-line.ts";
 import {

@@ -2,8 +2,8 @@
 
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/table.ts";
+import { printerFunctions } from "../../../domain/access-right.ts";
 import { defined } from "../../../domain/defined.ts";
-import { printerFunctions } from "../../../domain/right.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 export const rightCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

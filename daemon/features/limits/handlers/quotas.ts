@@ -3,7 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { QuotaOwner } from "../../../domain/quota.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { withOwner, zoneOf } from "../quotas.ts";
+import { withOwner, zoneOf } from "../quota-owner-lookup.ts";
 import type { quotaRoutes } from "../routes/quotas.ts";
 import type { LimitsContext } from "../service.ts";
 import { flagCutOffBoxes, toQuotaLineViews, toQuotaView } from "../views.ts";

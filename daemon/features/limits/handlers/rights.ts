@@ -1,7 +1,8 @@
 // Access rights: what the people of a group may do at printers.
+
+import { judgeRight, type PrinterFunction, printerFunctions } from "../../../domain/access-right.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { judgeRight, type PrinterFunction, printerFunctions } from "../../../domain/right.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { findPrinterGroup } from "../../printers/index.ts";

@@ -1,6 +1,6 @@
 // Access rights: what the people of a group may do at printers.
 import { z } from "zod";
-import { printerFunctions } from "../../../domain/right.ts";
+import { printerFunctions } from "../../../domain/access-right.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
 

@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { NetworkContext } from "../service.ts";
 import type { AcmeSettings } from "./acme.ts";
-import { isDnsName } from "./names.ts";
+import { isDnsName } from "./host-names.ts";
 
 /** Validates ACME settings here, because the schema's own errors would not say what is wrong. */
 export function validateAcmeSettings(

@@ -8,7 +8,7 @@ import { type Clock, dateOf } from "../../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
 import { type CertificateBundle, createCertificateBundle } from "./bundle.ts";
 import type { CertificateFiles } from "./certificate-files.ts";
-import { type CertificateNames, localNameOfBox } from "./names.ts";
+import { type CertificateNames, localNameOfBox } from "./host-names.ts";
 
 /** Validity of the authority. It must outlive the box, because it is installed by hand on every device. */
 const authorityValidityMs = 20 * 365 * dayMs;

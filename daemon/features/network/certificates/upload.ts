@@ -10,7 +10,7 @@ import {
   isSelfSigned,
   splitPemBlocks,
 } from "./bundle.ts";
-import { coversHost } from "./names.ts";
+import { coversHost } from "./host-names.ts";
 
 interface BundleContents {
   readonly certificates: X509Certificate[];

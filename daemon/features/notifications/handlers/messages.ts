@@ -2,9 +2,9 @@
 
 import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import { isMessageCurrent, type Message, noticeEvents } from "../../../domain/message.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
+import { isMessageCurrent, type Message, noticeEvents } from "../../../domain/user-notification.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { messageSentence } from "../../../words/messages.ts";

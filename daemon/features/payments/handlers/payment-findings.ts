@@ -1,7 +1,7 @@
 // Handlers that list and settle payment findings: online payments that need an administrator's decision.
 
 import { defined } from "../../../domain/defined.ts";
-import { userCreditSize } from "../../../http/approvals/act-size.ts";
+import { userCreditSize } from "../../../http/approvals/request-size.ts";
 import { noSuchUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { paymentFindingRoutes } from "../routes/payment-findings.ts";

@@ -2,13 +2,13 @@
 
 import { defined } from "../../../domain/defined.ts";
 import type { Payment } from "../../../domain/payment.ts";
-import { hasPermission } from "../../../domain/permissions.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { hasPermission } from "../../../domain/role-permissions.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { say } from "../../../words/index.ts";
 import { publicOrigin } from "../../network/index.ts";
+import { reversePayment } from "../manual-reversal.ts";
 import { compareStatementFile } from "../payment-comparison.ts";
-import { reversePayment } from "../reversal.ts";
 import type { paymentRoutes } from "../routes/payments.ts";
 import type { PaymentsContext } from "../service.ts";
 import { offerViews, toMyPaymentView, toPaymentView } from "../views.ts";

@@ -3,7 +3,7 @@
 import type { PaymentMode, PaymentReport } from "../../../domain/payment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { childNamed, elementsNamed, readXml, type XmlElement } from "../../../runtime/xml.ts";
-import { fromMinorUnits, minorUnit, toMinorUnits } from "../amounts.ts";
+import { fromMinorUnits, minorUnit, toMinorUnits } from "../minor-units.ts";
 import {
   type CheckoutRequest,
   isRetryableStatus,
@@ -14,7 +14,7 @@ import {
   type ProviderTools,
   reportWithoutMoney,
   UnreadableResponse,
-} from "../provider.ts";
+} from "../provider-interface.ts";
 
 const defaultBaseUrl = "https://www.payfip.gouv.fr";
 const service =

@@ -1,9 +1,9 @@
 // Parses PayZen's transactions and notifications, and lists its currencies. It makes no requests.
 import { type Money, money } from "../../../domain/money.ts";
 import type { PaymentReport } from "../../../domain/payment.ts";
-import { fromMinorUnits } from "../amounts.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject } from "../json.ts";
-import { lookUpProviderValue, type NotificationResult, UnreadableResponse } from "../provider.ts";
+import { fromMinorUnits } from "../minor-units.ts";
+import { lookUpProviderValue, type NotificationResult, UnreadableResponse } from "../provider-interface.ts";
 
 const withDecimals = (decimals: number, codes: string): [string, number][] =>
   codes.split(" ").map((code) => [code, decimals]);

@@ -3,8 +3,9 @@
 import { type Money, money } from "../../../domain/money.ts";
 import type { PaymentMode, PaymentReport } from "../../../domain/payment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
-import { minorUnit, toMinorUnits } from "../amounts.ts";
+import { isValidHmac } from "../hmac-compare.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
+import { minorUnit, toMinorUnits } from "../minor-units.ts";
 import {
   isRetryableStatus,
   lookUpProviderValue,
@@ -16,8 +17,7 @@ import {
   parseSignedNotification,
   reportWithoutMoney,
   UnreadableResponse,
-} from "../provider.ts";
-import { isValidHmac } from "../signature.ts";
+} from "../provider-interface.ts";
 import { payzenCurrencies, payzenDecimals, readNotifiedPayment, readTransactions } from "./payzen-reports.ts";
 
 const defaultBaseUrl = "https://api.payzen.eu";

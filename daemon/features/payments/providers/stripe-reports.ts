@@ -1,9 +1,9 @@
 // Parses Stripe's sessions, charges, refunds and disputes, and lists its currencies. It makes no requests.
 import { currencyUnit, divideRounded, type Money, money } from "../../../domain/money.ts";
 import type { PaymentReport } from "../../../domain/payment.ts";
-import { fromMinorUnits, minorUnit } from "../amounts.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject } from "../json.ts";
-import { lookUpProviderValue, UnreadableResponse } from "../provider.ts";
+import { fromMinorUnits, minorUnit } from "../minor-units.ts";
+import { lookUpProviderValue, UnreadableResponse } from "../provider-interface.ts";
 
 // Zero-decimal currencies, from docs.stripe.com/currencies. HUF and TWD have two decimals in charges.
 const zeroDecimals = "BIF CLP DJF GNF JPY KMF KRW MGA PYG RWF VND VUV XAF XOF XPF".split(" ");

@@ -2,8 +2,9 @@
 // secret.
 import { defined } from "../../../domain/defined.ts";
 import type { PaymentReport } from "../../../domain/payment.ts";
-import { toMinorUnits } from "../amounts.ts";
+import { isValidHmac } from "../hmac-compare.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
+import { toMinorUnits } from "../minor-units.ts";
 import {
   type CheckoutRequest,
   isRetryableStatus,
@@ -15,8 +16,7 @@ import {
   parseSignedNotification,
   type TrialNote,
   UnreadableResponse,
-} from "../provider.ts";
-import { isValidHmac } from "../signature.ts";
+} from "../provider-interface.ts";
 import {
   readCharge,
   readSession,

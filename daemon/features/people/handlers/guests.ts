@@ -1,7 +1,7 @@
 // Makes accounts for guests.
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import { creditSize } from "../../../http/approvals/act-size.ts";
+import { creditSize } from "../../../http/approvals/request-size.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { pageAddress } from "../../../runtime/addresses.ts";
 import { say } from "../../../words/index.ts";

@@ -1,15 +1,15 @@
 // A user's account in the portal, and the list of printers.
 import type { Core } from "../../../core.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
-import type { Source } from "../../../domain/source.ts";
 import type { User } from "../../../domain/user.ts";
+import type { Source } from "../../../domain/user-source.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { listQueueAddresses } from "../../printers/index.ts";
 import { endSessions } from "../../sign-in/index.ts";
-import { assignUserCode } from "../codes.ts";
 import { buildMeView, ownPrices, toMyPrinterView } from "../me-view.ts";
 import type { myRoutes } from "../routes/me.ts";
 import type { PeopleContext } from "../service.ts";
+import { assignUserCode } from "../sign-in-code-generator.ts";
 
 export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
   "GET /api/v1/me": (context, { me }) => buildMeView(context, me),

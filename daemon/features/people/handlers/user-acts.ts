@@ -1,8 +1,8 @@
 // Applies one action to many users.
 import type { UserId } from "../../../domain/ids.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { actOnUsers, amountOfUserAct, measureUserAct } from "../bulk-user-actions.ts";
 import type { userActRoutes } from "../routes/user-acts.ts";
-import { actOnUsers, amountOfUserAct, measureUserAct } from "../user-acts.ts";
 
 export const userActHandlers: Handlers<typeof userActRoutes> = {
   "POST /api/v1/users/acts": {

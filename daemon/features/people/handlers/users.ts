@@ -1,8 +1,8 @@
 // Users: adding, changing, closing; their credentials.
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
+import { type UnitKind, unitKinds } from "../../../domain/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type UnitKind, unitKinds } from "../../../domain/unit.ts";
 import { noSuchUser, withActiveOrClosedUser, withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { encodeCursor, parseListQuery } from "../../../http/lists.ts";
@@ -10,8 +10,8 @@ import { uuidv7 } from "../../../runtime/random.ts";
 import type { Outcome } from "../../../state/commands.ts";
 import { buildPersonalUri } from "../../printers/index.ts";
 import { endSessions } from "../../sign-in/index.ts";
+import { closeUser } from "../account-closing.ts";
 import { addCard } from "../cards.ts";
-import { closeUser } from "../closing.ts";
 import type { UserView, userRoutes } from "../routes/users.ts";
 import type { PeopleContext } from "../service.ts";
 import { buildUserView } from "../user-view.ts";

@@ -1,6 +1,6 @@
 // API routes for sites, groups, departments and activities, which share one set of schemas.
 import { z } from "zod";
-import { unitKinds } from "../../../domain/unit.ts";
+import { unitKinds } from "../../../domain/organisational-unit.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { done, groupName, text, typedLogin, version } from "../../../http/schemas/shapes.ts";

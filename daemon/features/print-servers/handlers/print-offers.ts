@@ -1,7 +1,12 @@
 // Handlers with which a print server creates, polls and withdraws an offer to print at a cheaper printer.
 import { refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { isOrdinaryJob, offerCheaperPrinter, offerStateOf, withdrawOffer } from "../print-offers.ts";
+import {
+  isOrdinaryJob,
+  offerCheaperPrinter,
+  offerStateOf,
+  withdrawOffer,
+} from "../cheaper-printer-offers.ts";
 import type { printOfferRoutes } from "../routes/print-offers.ts";
 import type { PrintServersContext } from "../service.ts";
 

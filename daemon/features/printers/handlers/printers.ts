@@ -6,7 +6,7 @@ import type { Handlers } from "../../../http/handler.ts";
 import { describeSnmpProblem, probePrinter, removePrinter, savePrinter } from "../printer-setup.ts";
 import type { PrinterView, printerRoutes } from "../routes/printers.ts";
 import type { PrintersContext } from "../service.ts";
-import { findUnexplainedPages } from "../unexplained.ts";
+import { findUnexplainedPages } from "../unexplained-pages-view.ts";
 import { buildPrinterView } from "../views.ts";
 
 export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = {

@@ -1,7 +1,7 @@
 // API schemas for print options: those a printer supports, those a job or a queue's defaults select, and
 // their prices.
 import { z } from "zod";
-import { finishKinds } from "../../../domain/finishes.ts";
+import { finishKinds } from "../../../domain/finishings.ts";
 import { isOptionName } from "../../../domain/print-options.ts";
 import { optionName } from "../../../http/schemas/shapes.ts";
 

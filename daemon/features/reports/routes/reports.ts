@@ -1,8 +1,8 @@
 // Reports: the pages and money of a period, by department, user, printer, activity, group or kind.
 import { z } from "zod";
 import { alertCauses } from "../../../domain/alert.ts";
-import type { Permission } from "../../../domain/permissions.ts";
 import { deviceReports, reportFormats, reportKeys, reportNames } from "../../../domain/report.ts";
+import type { Permission } from "../../../domain/role-permissions.ts";
 import { savingFilters } from "../../../domain/saving.ts";
 import { defineRoutes, type PathParams } from "../../../http/route.ts";
 

@@ -4,7 +4,7 @@ import type { IdentityProvider } from "../../../domain/identity-provider.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { publicOrigin } from "../../network/index.ts";
-import { serviceProviderUrls } from "../providers/provider-sign-in.ts";
+import { serviceProviderUrls } from "../providers/single-sign-on.ts";
 import type { SignInServiceView, signInServiceRoutes } from "../routes/sign-in-services.ts";
 import type { SignInContext } from "../service.ts";
 import { removeProvider, setProvider } from "../sign-in-services.ts";

@@ -9,7 +9,7 @@ import { defined } from "../../../domain/defined.ts";
 import { replaceFile } from "../../../runtime/files.ts";
 import { parseUnverifiedHeader, type Release } from "../../../update-format/bundle.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { isWorthTrying } from "../updates/orders.ts";
+import { isWorthTrying } from "../updates/updater-requests.ts";
 import { maxStickFileLength, parseStickPlan, type StickPlan, stickFile } from "./stick-plan.ts";
 
 export const stickCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>

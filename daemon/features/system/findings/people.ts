@@ -1,7 +1,7 @@
 // Findings about people: short codes, directories, disputed cards, and approvals that wait.
 import type { Core } from "../../../core.ts";
 import { isAwaitingApproval } from "../../../domain/approval.ts";
-import { newCodeDigits, requiredCodeDigits } from "../../../domain/user.ts";
+import { newCodeDigits, requiredCodeDigits } from "../../../domain/sign-in-code-length.ts";
 import type { Language } from "../../../words/say.ts";
 import { describeSourceProblem } from "../../directories/index.ts";
 import type { SystemContext } from "../service.ts";

@@ -2,10 +2,10 @@
 
 import type { Handlers } from "../../../http/handler.ts";
 import { parseLogLine } from "../../../runtime/log-line.ts";
-import { packDiagnostics } from "../diagnostics.ts";
 import { findLogLines } from "../log-search.ts";
 import type { LogLine, logRoutes } from "../routes/log.ts";
 import type { SystemContext } from "../service.ts";
+import { packDiagnostics } from "../support-bundle.ts";
 
 export const logHandlers: Handlers<typeof logRoutes, SystemContext> = {
   "GET /api/v1/log": async (context, { query }) => {

@@ -6,9 +6,9 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import { type Clock, localHourAndWeekday } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
-import { runEvery, type ScheduledTask } from "../../../runtime/schedule.ts";
+import { runEvery, type ScheduledTask } from "../../../runtime/periodic-tasks.ts";
 import { maxUpdateHeaderBytes, parseUnverifiedHeader } from "../../../update-format/bundle.ts";
-import { isWorthTrying } from "./orders.ts";
+import { isWorthTrying } from "./updater-requests.ts";
 import type { Updates } from "./updates.ts";
 
 type Member = Pick<BoxRecord, "id" | "role">;

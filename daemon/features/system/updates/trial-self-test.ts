@@ -2,7 +2,7 @@
 // result.
 import { isFault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
-import type { SelfTestState } from "./trial.ts";
+import type { SelfTestState } from "./boot-health-check.ts";
 import type { Updates } from "./updates.ts";
 
 interface TrialParts {

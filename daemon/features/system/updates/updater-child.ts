@@ -12,15 +12,20 @@ import { replaceFile } from "../../../runtime/files.ts";
 import { otherSlot, type Slot, withDefaultSlot, withTrialSlot } from "../../../update-format/boot-choice.ts";
 import { findReleaseProblem, maxUpdateHeaderBytes, openBundle } from "../../../update-format/bundle.ts";
 import {
+  type BoxStatusReport,
+  findTrialFailures,
+  toUpdateBaseline,
+  type UpdateBaseline,
+} from "./boot-health-check.ts";
+import { changeBootEnvironment, loadUpdateKeys, readRunningSystem, writeSlot } from "./slots.ts";
+import {
   parseUpdateRequest,
   type UpdateRequest,
   type UpdateState,
   updateFolder,
   updateRequestFile,
   updateStateFile,
-} from "./orders.ts";
-import { changeBootEnvironment, loadUpdateKeys, readRunningSystem, writeSlot } from "./slots.ts";
-import { type BoxStatusReport, findTrialFailures, toUpdateBaseline, type UpdateBaseline } from "./trial.ts";
+} from "./updater-requests.ts";
 
 const run = promisify(execFile);
 const clock = systemClock;

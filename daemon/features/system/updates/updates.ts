@@ -11,7 +11,7 @@ import {
   openBundle,
   type Release,
 } from "../../../update-format/bundle.ts";
-import { type UpdateRequest, type UpdateState, updateRequestFile } from "./orders.ts";
+import { type UpdateRequest, type UpdateState, updateRequestFile } from "./updater-requests.ts";
 
 export interface Updates {
   /**

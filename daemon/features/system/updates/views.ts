@@ -2,8 +2,8 @@
 import { defined } from "../../../domain/defined.ts";
 import type { Release } from "../../../update-format/bundle.ts";
 import { type Language, say } from "../../../words/index.ts";
-import type { UpdateState } from "./orders.ts";
-import type { TrialFailure } from "./trial.ts";
+import type { TrialFailure } from "./boot-health-check.ts";
+import type { UpdateState } from "./updater-requests.ts";
 
 /** Converts the build time from the update bundle's seconds to the API's milliseconds. */
 export const toReleaseView = ({ version, built }: Release) => ({ version, built: built * 1000 });

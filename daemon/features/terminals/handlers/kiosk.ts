@@ -3,9 +3,9 @@
 import { refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { refuseUnknownTerminal } from "../find-terminal.ts";
-import { streamScreen } from "../follow.ts";
 import { buildKioskView, listTerminalPrinters } from "../kiosk-view.ts";
 import type { KioskScreen, kioskRoutes } from "../routes/kiosk.ts";
+import { streamScreen } from "../screen-stream.ts";
 import type { TerminalsContext } from "../service.ts";
 
 export const kioskHandlers: Handlers<typeof kioskRoutes, TerminalsContext> = {

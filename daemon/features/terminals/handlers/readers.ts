@@ -4,8 +4,8 @@
 import { defined } from "../../../domain/defined.ts";
 import type { ReaderProfile } from "../../../domain/reader-profile.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { refuseFields } from "../../../http/error-responses.ts";
 import type { Handlers } from "../../../http/handler.ts";
-import { refuseFields } from "../../../http/problems.ts";
 import { cardFormText } from "../../../words/card-form.ts";
 import type { Language } from "../../../words/index.ts";
 import { addTerminalDevice, changeDevice, readTerminalSettings } from "../device-settings.ts";

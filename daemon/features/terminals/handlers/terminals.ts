@@ -3,8 +3,8 @@
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { refuseUnknownTerminal } from "../find-terminal.ts";
-import { streamScreen } from "../follow.ts";
 import type { terminalRoutes } from "../routes/terminals.ts";
+import { streamScreen } from "../screen-stream.ts";
 import type { TerminalsContext } from "../service.ts";
 import { buildScreenView, buildTerminalView } from "../terminal-view.ts";
 

@@ -13,7 +13,7 @@ import type { Log } from "../../../runtime/log.ts";
 import type { Random } from "../../../runtime/random.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { randomDigits } from "../../people/index.ts";
-import type { CardSale, CashFile } from "./cash-record.ts";
+import type { CardSale, CashFile } from "./device-state-file.ts";
 
 export interface CardSalesParts {
   readonly file: Pick<CashFile, "record" | "change">;

@@ -5,7 +5,7 @@ import type { CardPayControls, CardPayReports, DeviceFault } from "../../../../d
 import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../domain/ids.ts";
 import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { CardPaymentRecord } from "./cash-record.ts";
+import type { CardPaymentRecord } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
 
 /** A card payment that is authorised but not yet captured or reverted. */

@@ -6,7 +6,7 @@ import type { CommandId, TillName } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { CashMovement, HopperOrder } from "./cash-record.ts";
+import type { CashMovement, HopperOrder } from "./device-state-file.ts";
 
 export interface CoinPayOutParts {
   readonly accounting: Pick<Accounting, "execute">;

@@ -7,7 +7,7 @@ import type { Money } from "../../../domain/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
-import type { CashFile } from "./cash-record.ts";
+import type { CashFile } from "./device-state-file.ts";
 
 /** Dependencies shared by card terminals and vending machines. */
 export interface CashlessParts {

@@ -5,8 +5,8 @@ import type { Accounting } from "../../../accounting.ts";
 import type { BoxId, CommandId, TerminalName, TillName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { type Money, money, zero } from "../../../domain/money.ts";
+import { dailyTakingsLimit } from "../../../domain/observer-takings-limit.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { dailyTakingsLimit } from "../../../domain/takings.ts";
 import type { User } from "../../../domain/user.ts";
 import { formatVoucherCode } from "../../../domain/voucher.ts";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -16,8 +16,8 @@ import type { Secrets } from "../../../runtime/secrets.ts";
 import { deriveLeftoverVoucherCode, voucherIndex } from "../../vouchers/index.ts";
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
-import { CashPoint, type CashSession } from "./cash-point.ts";
-import { CashFile } from "./cash-record.ts";
+import { CashPoint, type CashSession } from "./coin-acceptor.ts";
+import { CashFile } from "./device-state-file.ts";
 import { VendingPoint } from "./vending.ts";
 
 interface PaymentDevicesParts {

@@ -11,7 +11,7 @@ import { sumOfGrants } from "../../../domain/grant.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
 import { currencyUnit, money } from "../../../domain/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import type { VendingSale } from "./cash-record.ts";
+import type { VendingSale } from "./device-state-file.ts";
 import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./interrupted.ts";
 
 export class VendingPoint {

@@ -3,9 +3,9 @@ import type { QueueName } from "../../../domain/ids.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import type { JobView, PrintService, ServiceEvent } from "../print-service.ts";
+import type { JobView, PrintService, ServiceEvent } from "../print-service-interface.ts";
+import { getQueueOffer, type QueueOffer } from "../queue-capabilities.ts";
 import type { QueueCount } from "../queue-counts.ts";
-import { getQueueOffer, type QueueOffer } from "../queue-offer.ts";
 import { computeQueueState, type QueueState } from "../queue-state.ts";
 
 export const eventNames = [

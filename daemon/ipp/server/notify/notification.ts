@@ -17,8 +17,8 @@ import {
 import { jobStates, printerStates } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, tags } from "../../../ipp-protocol/message.ts";
 import { fill, type Key, languageOf } from "../../../words/index.ts";
-import { truncateUtf8 } from "../answer.ts";
 import { stateForClient } from "../client-quirks.ts";
+import { truncateUtf8 } from "../responses.ts";
 import { queuePath } from "../target.ts";
 import type { QueueEvent } from "./events.ts";
 import type { EventNotification, Subscription } from "./subscriptions.ts";

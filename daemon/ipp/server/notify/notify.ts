@@ -2,7 +2,7 @@
 // ipp also works over ipps.
 import type { QueueName } from "../../../domain/ids.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import type { PrintService } from "../print-service.ts";
+import type { PrintService } from "../print-service-interface.ts";
 import { createQueueCountCache, type QueueCount } from "../queue-counts.ts";
 import { QueueEvents } from "./events.ts";
 import type { SubscriptionStorage } from "./subscription-file.ts";

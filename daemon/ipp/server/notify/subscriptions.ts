@@ -3,7 +3,7 @@
 import type { QueueName } from "../../../domain/ids.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { type Caller, type CallerLookup, mayCallerAccessJob } from "../caller.ts";
+import { type Caller, type CallerLookup, mayCallerAccessJob } from "../caller-job-access.ts";
 import type { EventName, QueueEvent } from "./events.ts";
 import type { StoredSubscription, SubscriptionStorage } from "./subscription-file.ts";
 

@@ -17,20 +17,20 @@ import {
 } from "../../../ipp-protocol/build.ts";
 import { documentStates, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../../ipp-protocol/message.ts";
+import { baseUriOf } from "../job-attributes.ts";
+import { actorOfCall, mayAccessJob } from "../job-sender.ts";
+import type { JobView } from "../print-service-interface.ts";
+import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
+import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
 import {
   type IppResponse,
   okResponse,
   statusResponse,
   truncateUtf8,
   unsupportedResponse,
-} from "../answer.ts";
-import { type Call, type IppContext, stripControlCharacters } from "../ipp-context.ts";
-import { baseUriOf } from "../job-attributes.ts";
-import type { JobView } from "../print-service.ts";
-import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
-import { actorOfCall, mayAccessJob } from "../sender.ts";
+} from "../responses.ts";
 import { jobPath, queuePath } from "../target.ts";
-import { cancelJob } from "./changes.ts";
+import { cancelJob } from "./cancel-hold-release.ts";
 import {
   type AddressedJob,
   buildJobResponse,

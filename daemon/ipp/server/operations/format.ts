@@ -1,14 +1,14 @@
 // Determines a document's format, from what the client declared or from its first bytes.
 import type { DocumentFormat } from "../../../domain/document.ts";
-import { formatAsOriginal } from "../../../domain/original.ts";
+import { formatAsOriginal } from "../../../domain/driver-passthrough.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
-import { type RecognizedDocument, recognizeDocument } from "../../../printing/documents/sniff.ts";
-import { type IppResponse, refusalResponse, unsupportedAttributeResponse } from "../answer.ts";
+import { type RecognizedDocument, recognizeDocument } from "../../../printing/documents/format-detection.ts";
 import { type Compression, isCompression, unpack } from "../compression.ts";
-import type { Call, IppContext } from "../ipp-context.ts";
-import type { QueueOffer } from "../queue-offer.ts";
+import type { QueueOffer } from "../queue-capabilities.ts";
+import type { Call, IppContext } from "../request-validation.ts";
+import { type IppResponse, refusalResponse, unsupportedAttributeResponse } from "../responses.ts";
 
 /** Normalises a declared format: lower case, without parameters. */
 export const normalizeFormat = (declared: string | undefined): string | undefined =>

@@ -6,6 +6,8 @@ import { isRefusal } from "../../../domain/refusal.ts";
 import { group, numberOf, outOfBand, textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { tags } from "../../../ipp-protocol/message.ts";
+import type { JobView, QueueChange } from "../print-service-interface.ts";
+import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import {
   type IppResponse,
   okResponse,
@@ -13,11 +15,9 @@ import {
   statusResponse,
   truncateUtf8,
   unsupportedResponse,
-} from "../answer.ts";
-import { type Call, type IppContext, stripControlCharacters } from "../ipp-context.ts";
-import type { JobView, QueueChange } from "../print-service.ts";
+} from "../responses.ts";
 import { queueFieldByAttribute, settablePrinterAttributes } from "../settable-attributes.ts";
-import { cancelJobs } from "./changes.ts";
+import { cancelJobs } from "./cancel-hold-release.ts";
 import { buildJobResponse, findAddressedJob, isAddressedJob } from "./target-job.ts";
 
 type Handler = (call: Call, context: IppContext) => IppResponse | Promise<IppResponse>;

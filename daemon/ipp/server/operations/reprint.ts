@@ -3,11 +3,11 @@
 import { isEnded, pickCarriedFields } from "../../../domain/job.ts";
 import { booleanOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
-import { type IppResponse, statusResponse, unsupportedResponse } from "../answer.ts";
-import type { Call, IppContext } from "../ipp-context.ts";
-import { getQueueOffer } from "../queue-offer.ts";
-import { identifySender } from "../sender.ts";
-import { readTicket } from "../ticket.ts";
+import { identifySender } from "../job-sender.ts";
+import { readTicket } from "../job-template-reader.ts";
+import { getQueueOffer } from "../queue-capabilities.ts";
+import type { Call, IppContext } from "../request-validation.ts";
+import { type IppResponse, statusResponse, unsupportedResponse } from "../responses.ts";
 import { buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
 
 /** Creates a reprint operation. If `asks` is true, the client may request different job options. */

@@ -5,12 +5,12 @@ import { isEnded } from "../../../domain/job.ts";
 import { outOfBand, textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
-import { type IppResponse, statusResponse, truncateUtf8, unsupportedResponse } from "../answer.ts";
-import { type Call, type IppContext, stripControlCharacters } from "../ipp-context.ts";
-import type { JobChange } from "../print-service.ts";
-import { getQueueOffer } from "../queue-offer.ts";
-import { actorOfCall } from "../sender.ts";
-import { holdKeywordOf, readTicket, settableJobAttributes, toHoldFields } from "../ticket.ts";
+import { actorOfCall } from "../job-sender.ts";
+import { holdKeywordOf, readTicket, settableJobAttributes, toHoldFields } from "../job-template-reader.ts";
+import type { JobChange } from "../print-service-interface.ts";
+import { getQueueOffer } from "../queue-capabilities.ts";
+import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
+import { type IppResponse, statusResponse, truncateUtf8, unsupportedResponse } from "../responses.ts";
 import { buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
 
 /** The ticket fields to reset when an attribute is deleted. */

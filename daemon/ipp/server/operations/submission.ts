@@ -9,6 +9,12 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { booleanOf, group, textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
+import { readJobPassword } from "../job-password.ts";
+import { identifySender } from "../job-sender.ts";
+import { readTicket } from "../job-template-reader.ts";
+import type { IppSubmission } from "../print-service-interface.ts";
+import { getQueueOffer, type QueueOffer } from "../queue-capabilities.ts";
+import { type Call, hasTag, type IppContext, stripControlCharacters } from "../request-validation.ts";
 import {
   type IppResponse,
   okResponse,
@@ -16,13 +22,7 @@ import {
   statusResponse,
   truncateUtf8,
   unsupportedResponse,
-} from "../answer.ts";
-import { type Call, hasTag, type IppContext, stripControlCharacters } from "../ipp-context.ts";
-import { readJobPassword } from "../password.ts";
-import type { IppSubmission } from "../print-service.ts";
-import { getQueueOffer, type QueueOffer } from "../queue-offer.ts";
-import { identifySender } from "../sender.ts";
-import { readTicket } from "../ticket.ts";
+} from "../responses.ts";
 import {
   formatRefusalResponse,
   type IncomingDocument,

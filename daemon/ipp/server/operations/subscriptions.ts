@@ -17,14 +17,14 @@ import {
 } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../../ipp-protocol/message.ts";
-import { type IppResponse, okResponse, statusResponse } from "../answer.ts";
-import type { Call, IppContext } from "../ipp-context.ts";
 import { baseUriOf } from "../job-attributes.ts";
+import { callerOf } from "../job-sender.ts";
 import { buildNotificationGroup } from "../notify/notification.ts";
 import { parseSubscriptionRequest } from "../notify/subscription-attributes.ts";
 import type { Subscription } from "../notify/subscriptions.ts";
+import type { Call, IppContext } from "../request-validation.ts";
 import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
-import { callerOf } from "../sender.ts";
+import { type IppResponse, okResponse, statusResponse } from "../responses.ts";
 import { queuePath } from "../target.ts";
 import { findOwnedJob, isAddressedJob } from "./target-job.ts";
 

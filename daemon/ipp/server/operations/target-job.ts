@@ -5,12 +5,12 @@ import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import { group } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
-import { type IppResponse, okResponse, refusalResponse, statusResponse } from "../answer.ts";
 import type { ClientJobState } from "../client-quirks.ts";
-import type { Call, IppContext } from "../ipp-context.ts";
 import { buildShortJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
-import type { JobView } from "../print-service.ts";
-import { mayAccessJob } from "../sender.ts";
+import { mayAccessJob } from "../job-sender.ts";
+import type { JobView } from "../print-service-interface.ts";
+import type { Call, IppContext } from "../request-validation.ts";
+import { type IppResponse, okResponse, refusalResponse, statusResponse } from "../responses.ts";
 
 export interface AddressedJob {
   readonly view: JobView;

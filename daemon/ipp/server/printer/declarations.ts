@@ -2,7 +2,7 @@
 // `PrinterSubject`, which holds all that is known about the queue.
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Language } from "../../../words/index.ts";
-import type { QueueOffer } from "../queue-offer.ts";
+import type { QueueOffer } from "../queue-capabilities.ts";
 import type { AttributeDeclaration } from "../requested-attributes.ts";
 
 export interface PrinterSubject {

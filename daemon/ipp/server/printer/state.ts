@@ -1,5 +1,5 @@
 // Attributes for the state of a queue and its printers.
-import type { Supply } from "../../../domain/printing.ts";
+import type { Supply } from "../../../domain/printer-supply.ts";
 import {
   boolean,
   dateTime,
@@ -13,8 +13,8 @@ import {
 import { printerStates } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import { reasonSentence, reasonsSentence } from "../../../words/reasons.ts";
-import { truncateUtf8 } from "../answer.ts";
 import { computeQueueState } from "../queue-state.ts";
+import { truncateUtf8 } from "../responses.ts";
 import { declareDescription, type PrinterAttribute, type PrinterSubject } from "./declarations.ts";
 
 const stateOfQueue = ({ offer, conditions, jobs }: PrinterSubject) =>

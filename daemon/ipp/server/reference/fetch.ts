@@ -3,7 +3,7 @@
 // reach (SSRF).
 import { type IncomingMessage, request } from "node:http";
 import { statuses } from "../../../ipp-protocol/codes.ts";
-import { DocumentError } from "../answer.ts";
+import { DocumentError } from "../responses.ts";
 import { fetchByFtp } from "./ftp.ts";
 import type { DocumentReference } from "./reference.ts";
 

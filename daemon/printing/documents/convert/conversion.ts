@@ -1,6 +1,6 @@
 // Converts a document for a printer that does not accept its format. The result is complete and checked
 // before any of it is sent.
-import { type ConversionSpec, isRasterRewrite } from "../../../domain/conversion.ts";
+import { type ConversionSpec, isRasterRewrite } from "../../../domain/conversion-plan.ts";
 import type { DocumentFormat } from "../../../domain/document.ts";
 import { isRaster, type RasterFormat } from "../../../domain/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
@@ -8,16 +8,16 @@ import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
-import { stripDriverCommands } from "../driver-files/bare-document.ts";
+import { stripDriverCommands } from "../driver-files/strip-job-commands.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
-import { type ConversionTools, findConversionTools } from "./engines.ts";
+import { Scratch } from "./encrypted-temp-file.ts";
 import { type GhostscriptRun, needsLandscape, planGhostscriptRuns } from "./ghostscript.ts";
 import { ghostscriptInputPath, runGhostscript } from "./ghostscript-run.ts";
+import { type ConversionTools, findConversionTools } from "./installed-converters.ts";
 import { repeatRasterCopies } from "./raster-copies.ts";
 import { type PclOrder, rewritePcl5 } from "./rewrite-pcl5.ts";
 import { rewritePclXl } from "./rewrite-pclxl.ts";
 import { rewriteRaster } from "./rewrite-raster.ts";
-import { Scratch } from "./scratch.ts";
 
 export interface SourceDocument {
   /** The document's MIME type; PDF if omitted. */

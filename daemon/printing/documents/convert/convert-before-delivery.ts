@@ -8,18 +8,18 @@ import {
   listRequiredEngines,
   type PrintPlan,
   planPrint,
-} from "../../../domain/conversion.ts";
+} from "../../../domain/conversion-plan.ts";
 import { defined } from "../../../domain/defined.ts";
 import { copiesOf, passThroughFormats } from "../../../domain/document.ts";
-import type { Evidence } from "../../../domain/evidence.ts";
 import { trustedCapabilities } from "../../../domain/format-support.ts";
+import type { Evidence } from "../../../domain/page-count-evidence.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { Delivery } from "../../jobs/delivery.ts";
 import type { Deliver } from "../../jobs/release.ts";
-import type { PrintOrder } from "../../printers/drivers/contract.ts";
+import type { PrintOrder } from "../../printers/drivers/driver-interface.ts";
 import type { Inspection } from "../inspect/inspection.ts";
 import type { Conversion } from "./conversion.ts";
-import { withPdf } from "./printable.ts";
+import { withPdf } from "./convert-at-release.ts";
 
 export interface ConversionDeps {
   readonly accounting: Pick<Accounting, "query">;

@@ -1,8 +1,8 @@
 // Wraps a JPEG in a PDF without re-encoding it, on the paper size that it was priced for.
-import { paperSizes } from "../../../domain/paper.ts";
+import { paperSizes } from "../../../domain/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { inspectJpeg } from "../inspect/jpeg.ts";
-import { inspectDefaults } from "../inspect/settings.ts";
 import { type PlacedPicture, writePicturePdf } from "./picture-pdf.ts";
 import { readTiffPages, tiffTags } from "./tiff-pages.ts";
 

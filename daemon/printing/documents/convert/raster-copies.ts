@@ -1,8 +1,8 @@
 // Makes copies of a raster for a printer that cannot. The pages of one copy are re-read for each, so 999
 // copies take no extra disk space.
-import type { ConversionSpec } from "../../../domain/conversion.ts";
+import type { ConversionSpec } from "../../../domain/conversion-plan.ts";
 import type { RasterFormat } from "../../../domain/raster.ts";
-import type { Scratch } from "./scratch.ts";
+import type { Scratch } from "./encrypted-temp-file.ts";
 import { writeFileHeader } from "./write-raster.ts";
 
 /**

@@ -1,13 +1,13 @@
 // Rewrites a PWG or Apple raster to suit a printer: format, resolution, pixel type, sides and the flip of
 // back sides. Needs no external program.
-import type { ConversionSpec } from "../../../domain/conversion.ts";
+import type { ConversionSpec } from "../../../domain/conversion-plan.ts";
 import { backTransform, isColorType, type RasterFormat, uprightTransform } from "../../../domain/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
+import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
 import type { PixelSink, RasterPage } from "../inspect/raster.ts";
-import { inspectDefaults } from "../inspect/settings.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
 import { createLineScaler, createPixelReader, createRowScaler, LineAssembler } from "./raster-lines.ts";
 import { createLineEncoder, writePageHeader } from "./write-raster.ts";

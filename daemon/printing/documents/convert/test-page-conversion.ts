@@ -1,9 +1,9 @@
 // Converts test pages and calibration prints, which are PDFs, for printers that do not accept PDF.
-import { type ConversionEngine, type PrintPlan, planPrint } from "../../../domain/conversion.ts";
+import { type ConversionEngine, type PrintPlan, planPrint } from "../../../domain/conversion-plan.ts";
 import type { PackedFacts } from "../../../domain/document.ts";
 import { capabilitiesForFormat, type FormatSupport } from "../../../domain/format-support.ts";
-import type { Capabilities } from "../../../domain/printing.ts";
-import type { PrinterDevice, PrintOrder } from "../../printers/drivers/contract.ts";
+import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import type { PrinterDevice, PrintOrder } from "../../printers/drivers/driver-interface.ts";
 import type { Conversion } from "./conversion.ts";
 
 const pdf = "application/pdf";

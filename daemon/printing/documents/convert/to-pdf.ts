@@ -2,100 +2,25 @@
 // has no network and little memory. Each converter it starts gets tighter limits and can write only to the
 // inspector's in-memory folder.
 import { type DocumentFormat, officeFormats } from "../../../domain/document.ts";
-import type { PaperSize } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { Sandbox } from "../../../runtime/sandbox.ts";
-import type { FileSettings } from "../driver-files/header-settings.ts";
-import {
-  buildTolerantRun,
-  readReportedSettings,
-  recordRequests,
-  reportRequests,
-} from "../driver-files/postscript-run.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
+import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
-import { inspectDefaults } from "../inspect/settings.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
-import { type ConverterLimits, runConverter } from "./converter-program.ts";
+import type { Converter, PdfLimits } from "./converter-interface.ts";
 import { convertHeicToPdf } from "./heic-pdf.ts";
 import { convertJpegToPdf } from "./jpeg-pdf.ts";
 import { convertOfficeToPdf } from "./office-pdf.ts";
 import type { PdfConverters } from "./pdf-converters.ts";
 import { writePicturePdf } from "./picture-pdf.ts";
+import { convertPostScript } from "./postscript-pdf.ts";
 import { convertRasterToPdf } from "./raster-pdf.ts";
 import { readPng } from "./read-png.ts";
 import { convertTextToPdf } from "./text-pdf.ts";
 import { convertTiffToPdf } from "./tiff-pdf.ts";
 import { compressStream } from "./write-pdf.ts";
 
-export type PdfLimits = Omit<ConverterLimits, "onStderr"> & {
-  readonly mostPages: number;
-  /** Called with the print settings that the document itself requests and that the PDF does not carry. */
-  readonly asks?: (settings: FileSettings) => void;
-  /** Width and height in points of pages that name no size themselves. Default: A4. */
-  readonly paper?: PaperSize;
-};
-
-type ConversionOutput = Iterable<Uint8Array> | HeldDocument | Refusal;
-
-type Converter = (
-  document: HeldDocument,
-  path: string,
-  sandbox: Sandbox,
-  limits: PdfLimits,
-  converterPaths: PdfConverters["found"],
-) => ConversionOutput | Promise<ConversionOutput>;
-
 const readAll = (document: HeldDocument): Uint8Array => document.slice(0, document.length);
-
-/**
- * The exit code that signals a document without pages. It must be -1 (255), because Ghostscript turns every
- * other code into 1.
- */
-const emptyExitCode = 255;
-
-const inputPath = "/proc/self/fd/3";
-
-const ghostscriptArguments = (run: readonly string[]): readonly string[] => [
-  // With -dSAFER, a document can access only the inspector's temporary folder.
-  ..."-q -dSAFER -dBATCH -dNOPAUSE -sDEVICE=pdfwrite -dAutoRotatePages=/None -dPDFSETTINGS=/prepress".split(
-    " ",
-  ),
-  // Redirect the document's own messages, so that they do not end up in the PDF on stdout.
-  ..."-sstdout=%stderr -sOutputFile=%stdout%".split(" "),
-  `--permit-file-read=${inputPath}`,
-  "-c",
-  recordRequests,
-  ...run,
-  // Without this check, pdfwrite turns a document without pages into one blank page.
-  "-c",
-  "currentpagedevice /PageCount get 0 eq { null -1 .quit } if",
-  reportRequests,
-];
-
-/**
- * Converts PostScript to PDF. A failure may only mean that the file called printer-specific procedures, so
- * the conversion is retried with those calls skipped.
- */
-const convertPostScript: Converter = async (document, gs, sandbox, limits) => {
-  const onStderr = (report: string): void => limits.asks?.(readReportedSettings(report));
-  const [width, height] = limits.paper ?? [];
-  const paper =
-    width && height ? [`-dDEVICEWIDTHPOINTS=${width}`, `-dDEVICEHEIGHTPOINTS=${height}`] : ["-sPAPERSIZE=a4"];
-  const run = (...args: string[]): Promise<HeldDocument | Refusal> =>
-    runConverter(
-      sandbox,
-      gs,
-      [...paper, ...ghostscriptArguments(args)],
-      document,
-      { ...limits, onStderr: onStderr },
-      { [emptyExitCode]: "document-empty" },
-    );
-  const output = await run("-f", inputPath);
-  return isRefusal(output) && output.refused === "document-damaged"
-    ? run("-c", buildTolerantRun(inputPath))
-    : output;
-};
 
 const convertOffice: Converter = (document, soffice, sandbox, limits, converterPaths) =>
   convertOfficeToPdf(document, soffice, sandbox, limits, (format) => converterPaths[format] !== undefined);

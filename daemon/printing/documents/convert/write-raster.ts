@@ -1,6 +1,6 @@
 // Writes the headers and the run-length coded lines of PWG raster (PWG 5102.4 §4.3, §4.4) and Apple raster.
 import type { Sides } from "../../../domain/document.ts";
-import type { PaperSize } from "../../../domain/paper.ts";
+import type { PaperSize } from "../../../domain/paper-size.ts";
 import type { RasterFormat, RasterType, Transform } from "../../../domain/raster.ts";
 import { pwgColorSpaces, pwgOffsets } from "../inspect/pwg.ts";
 import type { ColorSpace } from "../inspect/raster.ts";

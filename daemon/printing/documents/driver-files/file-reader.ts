@@ -9,12 +9,12 @@ import {
   passThroughFormats,
 } from "../../../domain/document.ts";
 import type { DriverSettings } from "../../../domain/driver-file.ts";
-import { type Finish, kindOfFinish } from "../../../domain/finishes.ts";
-import { mediaSize } from "../../../domain/paper.ts";
+import { type Finish, kindOfFinish } from "../../../domain/finishings.ts";
+import { mediaSize } from "../../../domain/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type FileSettings, HeaderReader } from "./header-settings.ts";
-import { readCommentSettings, withRecordedRequests } from "./postscript-run.ts";
-import { PostScriptReader, WholeLines } from "./postscript-text.ts";
+import { PostScriptReader, WholeLines } from "./postscript-command-filter.ts";
+import { readCommentSettings, withRecordedRequests } from "./postscript-settings.ts";
 import { type DocumentPiece, type DriverFilePiece, DriverFileSplitter, hasDriverHeader } from "./splitter.ts";
 
 /** How much of a document's start is searched for header comments. */

@@ -3,7 +3,7 @@
 import { defined } from "../../../domain/defined.ts";
 import { type DocumentCommands, maxTicketCopies } from "../../../domain/document.ts";
 import type { DriverOption, RemovedCommand } from "../../../domain/driver-file.ts";
-import type { Finish } from "../../../domain/finishes.ts";
+import type { Finish } from "../../../domain/finishings.ts";
 import { fromPjlPaper } from "../../printers/drivers/pjl-paper.ts";
 import { finishOfOption, isDefaultChoice, paperTypeOf } from "./driver-choices.ts";
 import {
@@ -13,7 +13,7 @@ import {
   parseHeaderCommands,
   prescribeVerb,
   removalReasonOf,
-} from "./header-commands.ts";
+} from "./pjl-command-filter.ts";
 import type { CommandPiece } from "./splitter.ts";
 
 /**

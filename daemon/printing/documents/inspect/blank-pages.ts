@@ -2,6 +2,7 @@
 // probably the printer, cannot read the converted document.
 import { inflateSync } from "node:zlib";
 import { isRefusal } from "../../../domain/refusal.ts";
+import type { ColorRule } from "./inspection-limits.ts";
 import { isWhiteJpeg, pixelsPerSpeck, whiteLevel } from "./jpeg.ts";
 import { PdfFile } from "./pdf-file.ts";
 import {
@@ -13,7 +14,6 @@ import {
   type PdfDict,
   PdfTooLarge,
 } from "./pdf-syntax.ts";
-import type { ColorRule } from "./settings.ts";
 
 /**
  * The most blank pages that are checked. The backs of scanned sheets are often blank, and checking more of

@@ -1,6 +1,6 @@
 // The framing protocol between the daemon and an inspector process: length, kind, payload. A document may
 // have compromised the inspector, so frame sizes are limited here and results are validated in
-// `daemon/printing/documents/inspect/answer.ts`.
+// `daemon/printing/documents/inspect/result-validation.ts`.
 
 export const frameKinds = {
   /** To the inspector, once at the start: its settings (JSON). */

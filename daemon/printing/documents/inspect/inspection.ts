@@ -10,9 +10,9 @@ import type { Log } from "../../../runtime/log.ts";
 import { findProgram, findSandbox, type Sandbox } from "../../../runtime/sandbox.ts";
 import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
 import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
+import { type InspectSettings, inspectDefaults } from "./inspection-limits.ts";
 import { type InspectionTask, type Inspector, InspectorLost, startInspector } from "./inspector-process.ts";
 import type { PdfEngineName } from "./pdf-engine.ts";
-import { type InspectSettings, inspectDefaults } from "./settings.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;

@@ -6,7 +6,7 @@ import { readdirSync } from "node:fs";
 import { Socket } from "node:net";
 import { getPriority, setPriority } from "node:os";
 import { type DocumentFacts, type DocumentFormat, toPrintFormat } from "../../../domain/document.ts";
-import { sizeOfMedia } from "../../../domain/paper.ts";
+import { sizeOfMedia } from "../../../domain/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { memoryBytes } from "../../../runtime/memory.ts";
 import { niceness, scratchFolder } from "../../../runtime/sandbox.ts";
@@ -16,7 +16,6 @@ import { peek } from "../document-stream.ts";
 import { DriverFileReader, isDriverFile, streamForCounting } from "../driver-files/file-reader.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
 import { headerSearchBytes } from "../driver-files/splitter.ts";
-import type { InspectorResult } from "./answer.ts";
 import { hasUnrenderedPicture } from "./blank-pages.ts";
 import {
   createFrameReader,
@@ -33,6 +32,7 @@ import {
   supportsUnnamedFiles,
   tmpfsDirectory,
 } from "./held-document.ts";
+import type { InspectSettings } from "./inspection-limits.ts";
 import { inspectJpeg } from "./jpeg.ts";
 import { createPclDecoder } from "./pcl.ts";
 import { inspectPdf, type PdfTools } from "./pdf.ts";
@@ -41,7 +41,7 @@ import { loadPdfium, type Pdfium } from "./pdf-pdfium.ts";
 import type { Poppler } from "./pdf-poppler.ts";
 import { createPwgDecoder } from "./pwg.ts";
 import type { RasterDecoder } from "./raster.ts";
-import type { InspectSettings } from "./settings.ts";
+import type { InspectorResult } from "./result-validation.ts";
 import { createUrfDecoder } from "./urf.ts";
 
 /** The payload of the first frame, which configures the inspector. */

@@ -12,12 +12,12 @@ import { packagesFolder, productFolder } from "../../../runtime/installation.ts"
 import { killGroup, ownNode, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { fontFolders } from "../convert/system-fonts.ts";
-import { parseInspectorResult } from "./answer.ts";
 import { createFrameReader, encodeFrameHeader, encodeJsonFrame, type Frame, frameKinds } from "./frames.ts";
 import { tmpfsDirectory } from "./held-document.ts";
+import type { InspectSettings } from "./inspection-limits.ts";
 import type { InspectionRequest, InspectorSetup } from "./inspector-child.ts";
 import type { PdfEngineName } from "./pdf-engine.ts";
-import type { InspectSettings } from "./settings.ts";
+import { parseInspectorResult } from "./result-validation.ts";
 
 export interface InspectionTask {
   readonly format: DocumentFormat;

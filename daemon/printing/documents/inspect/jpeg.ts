@@ -1,11 +1,11 @@
 // Inspects a JPEG (ITU T.81, JFIF 1.02) as one page, to find its colour and size. It is decoded only at the
 // resolution needed for that.
 import type { DocumentFacts, SizeClass } from "../../../domain/document.ts";
-import { sizeClass } from "../../../domain/paper.ts";
+import { sizeClass } from "../../../domain/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { ColorRule } from "./inspection-limits.ts";
 import { clampToByte, createJpegPlanes, type JpegComponent } from "./jpeg-planes.ts";
 import { buildHuffmanTable, createScanDecoder, type HuffmanTable, JpegDamage } from "./jpeg-scan.ts";
-import type { ColorRule } from "./settings.ts";
 
 export type JpegRule = ColorRule & { readonly imageSize: SizeClass };
 

@@ -8,7 +8,7 @@ import {
   type Page,
   type Sides,
 } from "../../../domain/document.ts";
-import { OddSizes, sizeOfMedia } from "../../../domain/paper.ts";
+import { OddSizes, sizeOfMedia } from "../../../domain/paper-size.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { DriverFileReader } from "../driver-files/file-reader.ts";
 import type { DocumentPiece } from "../driver-files/splitter.ts";

@@ -2,7 +2,7 @@
 // which all PDF readers agree. Without the rewrite, poppler and Ghostscript would ignore whether a layer is
 // set to print. Ghostscript would also draw the forms and annotations of hidden layers.
 import type { PdfFile } from "./pdf-file.ts";
-import type { Correction } from "./pdf-mend.ts";
+import type { Correction } from "./pdf-repair.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
 /**

@@ -6,8 +6,8 @@ import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type PageAnnotations, type PageBox, readAnnotations, readBox } from "./pdf-annotations.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import { PdfLayers } from "./pdf-layers.ts";
-import type { Correction } from "./pdf-mend.ts";
 import { checkNesting } from "./pdf-nesting.ts";
+import type { Correction } from "./pdf-repair.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
 export interface PdfPage {

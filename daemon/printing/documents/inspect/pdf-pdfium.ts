@@ -3,11 +3,11 @@
 import { type PDFiumLibrary as Library, PDFiumLibrary } from "@hyzyla/pdfium";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
+import type { InspectSettings } from "./inspection-limits.ts";
 import type { Drawing, DrawnPage } from "./pdf-engine.ts";
 import { writeDecryptedCopy } from "./pdf-unlock.ts";
 import { encodePng } from "./png.ts";
 import { isAllWhite } from "./ppm.ts";
-import type { InspectSettings } from "./settings.ts";
 
 export interface Pdfium {
   /** Renders all pages to find their colour. `pages` is the page count, if the page tree could be read. */

@@ -3,9 +3,9 @@
 import type { ChildProcess } from "node:child_process";
 import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "./held-document.ts";
+import type { InspectSettings } from "./inspection-limits.ts";
 import type { Drawing } from "./pdf-engine.ts";
 import { createPpmReader } from "./ppm.ts";
-import type { InspectSettings } from "./settings.ts";
 
 export interface Poppler {
   /** Full path of pdftoppm. */

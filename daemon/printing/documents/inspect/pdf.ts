@@ -2,17 +2,17 @@
 // documents of up to 200 pages, 1 MB and 256 kB per page, where it is faster; poppler, if installed, renders
 // the rest.
 import type { DocumentFacts, Page } from "../../../domain/document.ts";
-import { OddSizes } from "../../../domain/paper.ts";
+import { OddSizes } from "../../../domain/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
+import type { InspectSettings } from "./inspection-limits.ts";
 import type { Drawing, PdfEngineName } from "./pdf-engine.ts";
 import { PdfFile } from "./pdf-file.ts";
-import { buildPdfUpdate } from "./pdf-mend.ts";
 import { type PdfPageTree, walkPages } from "./pdf-pages.ts";
 import type { Pdfium } from "./pdf-pdfium.ts";
 import { drawWithPoppler, type Poppler } from "./pdf-poppler.ts";
+import { buildPdfUpdate } from "./pdf-repair.ts";
 import { PdfContradiction, PdfDamage, PdfEndless, PdfLocked, PdfTooLarge } from "./pdf-syntax.ts";
-import type { InspectSettings } from "./settings.ts";
 
 export interface PdfTools {
   readonly settings: InspectSettings;

@@ -1,6 +1,6 @@
 // Reads the stream of binary PPM images (netpbm P6, 8 bits) that pdftoppm writes, one per page, and counts
 // their coloured pixels.
-import type { ColorRule } from "./settings.ts";
+import type { ColorRule } from "./inspection-limits.ts";
 
 export interface PpmPicture {
   readonly width: number;

@@ -3,11 +3,11 @@
 // resolution. Only coloured pixels are added to their cell, so grey and white areas cost almost nothing.
 import { crc32 } from "node:zlib";
 import type { DocumentFacts, Page, Sides } from "../../../domain/document.ts";
-import { OddSizes, type PaperSize } from "../../../domain/paper.ts";
+import { OddSizes, type PaperSize } from "../../../domain/paper-size.ts";
 import type { Transform } from "../../../domain/raster.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { ColorRule } from "./inspection-limits.ts";
 import { RasterSurvey } from "./raster-survey.ts";
-import type { ColorRule } from "./settings.ts";
 
 export type RasterColor = "gray" | "rgb" | "cmy" | "cmyk";
 

@@ -3,7 +3,7 @@
 // reports.
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
-import type { PrinterDevice } from "./contract.ts";
+import type { PrinterDevice } from "./driver-interface.ts";
 
 /** Says whether a URI path has exactly two segments, as the address of a placeholder printer must. */
 export const isCountedPath = (pathname: string): boolean => /^\/[^/]+\/[^/]+$/.test(pathname);

@@ -5,11 +5,11 @@ import { constants } from "node:fs";
 import { access, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { maxTicketCopies, type Ticket } from "../../../domain/document.ts";
-import type { Evidence } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
+import type { Evidence } from "../../../domain/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
-import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./contract.ts";
+import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";
 import { openPaperLog, type PaperLog, readPaperCount } from "./paper-log.ts";
 
 const fileExtensions: Readonly<Partial<Record<string, string>>> = {

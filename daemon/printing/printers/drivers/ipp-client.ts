@@ -6,8 +6,9 @@ import { isSuccess, operations, statuses } from "../../../ipp-protocol/codes.ts"
 import { type Message, tags } from "../../../ipp-protocol/message.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
-import type { Guard } from "../../../runtime/outgoing/guard.ts";
-import type { PrinterStatus } from "./contract.ts";
+import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
+import type { CertificateTrust } from "./certificate-pinning.ts";
+import type { PrinterStatus } from "./driver-interface.ts";
 import {
   buildCancelJob,
   buildGetJobAttributes,
@@ -23,7 +24,6 @@ import {
   readStatus,
 } from "./ipp-messages.ts";
 import type { JobSighting, WatchedJob } from "./ipp-watch.ts";
-import type { CertificateTrust } from "./trust.ts";
 
 export interface IppDeps {
   readonly clock: Clock;

@@ -2,7 +2,7 @@
 // and the attributes that depend on `document-format` (RFC 8011 §4.2.5.1). Pure.
 import { defined } from "../../../domain/defined.ts";
 import { type FormatSupport, isStreamed } from "../../../domain/format-support.ts";
-import type { Capabilities, SheetBack } from "../../../domain/printing.ts";
+import type { Capabilities, SheetBack } from "../../../domain/printer-capabilities.ts";
 import {
   booleanOf,
   findAttribute,

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { JobState } from "../../../domain/job.ts";
-import type { Capabilities } from "../../../domain/printing.ts";
+import type { Capabilities } from "../../../domain/printer-capabilities.ts";
 import {
   boolean,
   booleanOf,
@@ -25,7 +25,7 @@ import {
 import { jobStates, operations, printerStates } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../../ipp-protocol/message.ts";
 import { ippCodeAttributes } from "./accounting-code.ts";
-import type { PrinterStatus, PrintOrder } from "./contract.ts";
+import type { PrinterStatus, PrintOrder } from "./driver-interface.ts";
 import {
   formatAttributes,
   rasterAttributes,
@@ -33,10 +33,10 @@ import {
   readRasters,
   readUrfCopies,
 } from "./ipp-formats.ts";
+import { orderAttributes, pricedAttributes } from "./ipp-job-attributes.ts";
 import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyAttributes } from "./ipp-supplies.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
-import { orderAttributes, pricedAttributes } from "./ticket.ts";
 
 /**
  * The IPP versions to try, newest first (RFC 8011 §4.1.8). Old printers and some print servers support only

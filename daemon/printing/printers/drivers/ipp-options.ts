@@ -1,7 +1,7 @@
 // Reads the trays, paper types, bins, finishes and other options that an IPP printer announces (PWG 5100.1,
 // 5100.2, 5100.7, 5100.13). Pure.
 import { defined } from "../../../domain/defined.ts";
-import { type Finisher, finishByNumber, finishNumbers, resolveFinish } from "../../../domain/finishes.ts";
+import { type Finisher, finishByNumber, finishNumbers, resolveFinish } from "../../../domain/finishings.ts";
 import {
   isOptionName,
   type LoadedTray,

@@ -1,10 +1,10 @@
 // Watches one job at an IPP printer until it ends: polls with backoff, reports stalls, cancels with
 // confirmation, and waits for late counters.
 import { defined } from "../../../domain/defined.ts";
-import type { FinalState } from "../../../domain/evidence.ts";
+import type { FinalState } from "../../../domain/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { isFault } from "../../../runtime/faults.ts";
-import type { JobWatcher, PrinterStatus, Progress } from "./contract.ts";
+import type { JobWatcher, PrinterStatus, Progress } from "./driver-interface.ts";
 import { addReading, finalStateOf, isStopped, type ReadingSummary } from "./ipp-evidence.ts";
 import type { JobReading } from "./ipp-messages.ts";
 

@@ -2,15 +2,15 @@
 // document is sent. The job is watched during and after sending. A failure is returned in the report of what
 // was printed, or thrown as a Fault if nothing was sent. Each request has its own connection, because when a
 // kept-alive connection dies it is unclear whether the request was carried out.
-import { producibleFormats } from "../../../domain/conversion.ts";
-import type { Evidence } from "../../../domain/evidence.ts";
+import { producibleFormats } from "../../../domain/conversion-plan.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import type { Capabilities } from "../../../domain/printing.ts";
+import type { Evidence } from "../../../domain/page-count-evidence.ts";
+import type { Capabilities } from "../../../domain/printer-capabilities.ts";
 import { groupOf } from "../../../ipp-protocol/build.ts";
 import { operations, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Message, tags } from "../../../ipp-protocol/message.ts";
 import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
-import type { JobWatcher, PrinterDevice, PrintOrder } from "./contract.ts";
+import type { JobWatcher, PrinterDevice, PrintOrder } from "./driver-interface.ts";
 import { type IppDeps, IppPrinterClient, PrinterRefusal, printerFault, RemoteJob } from "./ipp-client.ts";
 import {
   addReading,
@@ -20,6 +20,7 @@ import {
   type ReadingSummary,
 } from "./ipp-evidence.ts";
 import { readFormatSupport, withFormatSupport } from "./ipp-formats.ts";
+import { missingFeatures } from "./ipp-job-attributes.ts";
 import {
   type AnnouncedCapabilities,
   buildCapabilitiesRequest,
@@ -33,7 +34,6 @@ import {
 } from "./ipp-messages.ts";
 import { cancelJobAndConfirm, type WatchResult, waitForLateCounters, watchJob } from "./ipp-watch.ts";
 import { toPlainAscii, truncateToBytes } from "./printer-text.ts";
-import { missingFeatures } from "./ticket.ts";
 
 export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
   const client = new IppPrinterClient(uri, deps);

@@ -2,11 +2,12 @@
 // the same host answers PJL on port 9100, that provides capabilities and page counts; otherwise the document
 // is charged as sent, unverified.
 import { maxTicketCopies } from "../../../domain/document.ts";
-import { canceledByUserReason, type Evidence } from "../../../domain/evidence.ts";
-import type { Capabilities } from "../../../domain/printing.ts";
+import { canceledByUserReason, type Evidence } from "../../../domain/page-count-evidence.ts";
+import type { Capabilities } from "../../../domain/printer-capabilities.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";
-import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./contract.ts";
+import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";
+import { missingFeatures } from "./ipp-job-attributes.ts";
 import { jobTokenOf } from "./ipp-messages.ts";
 import { LpdClient } from "./lpd-client.ts";
 import {
@@ -20,14 +21,13 @@ import {
   receiveDataCommand,
   receiveJobCommand,
 } from "./lpd-messages.ts";
-import type { PjlAbilities } from "./pjl-abilities.ts";
+import type { PjlAbilities } from "./pjl-capabilities.ts";
 import { buildPjlEvidence } from "./pjl-evidence.ts";
 import { buildDocumentFrame, type DocumentFrame } from "./pjl-frame.ts";
 import { openSocket, type PrinterAddress } from "./raw-connection.ts";
 import { RawJob } from "./raw-job.ts";
 import { allInfoCategories, type PjlResponse, RawPrinterPort } from "./raw-port.ts";
 import { buildCounterHandle, recallRawJob } from "./raw-recall.ts";
-import { missingFeatures } from "./ticket.ts";
 import { applyUriCapabilities, takesRaw } from "./uri-capabilities.ts";
 
 interface LpdServer {

@@ -1,9 +1,9 @@
 // Turns a printer's PJL messages about one job into evidence. Pure.
 import { defined } from "../../../domain/defined.ts";
-import { canceledByUserReason, type Evidence, type FinalState } from "../../../domain/evidence.ts";
-import type { PrinterStatus } from "./contract.ts";
-import { translatePjlStatus } from "./pjl-conditions.ts";
+import { canceledByUserReason, type Evidence, type FinalState } from "../../../domain/page-count-evidence.ts";
+import type { PrinterStatus } from "./driver-interface.ts";
 import type { PjlMessage } from "./pjl-messages.ts";
+import { translatePjlStatus } from "./pjl-status-codes.ts";
 
 export interface PjlJobReport {
   /** The printer's page counter before the job. */

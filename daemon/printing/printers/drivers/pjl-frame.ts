@@ -1,9 +1,9 @@
 // Wraps a document in PJL for a raw connection or an LPD job. The document's own PJL commands are stripped,
 // unless it is an original (a printer driver's file that is passed on as it is).
-import { stripDriverCommands } from "../../documents/driver-files/bare-document.ts";
-import type { PrintOrder } from "./contract.ts";
+import { stripDriverCommands } from "../../documents/driver-files/strip-job-commands.ts";
+import type { PrintOrder } from "./driver-interface.ts";
 import { buildAccountingHeader, buildJobHeader, buildJobTrailer, buildOuterJobHeader } from "./pjl.ts";
-import type { PjlAbilities } from "./pjl-abilities.ts";
+import type { PjlAbilities } from "./pjl-capabilities.ts";
 
 export interface DocumentFrame {
   readonly before: string;

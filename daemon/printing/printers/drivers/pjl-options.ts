@@ -1,7 +1,7 @@
 // Maps trays, paper types, bins, finishes and orientation to PJL. A printer supports exactly what its INFO
 // VARIABLES lists. Pure. The names come from HP's "Printer Job Language Technical Reference Manual" and the
 // PPD files in Debian's openprinting-ppds.
-import { type Finish, finishesOf, resolveFinish } from "../../../domain/finishes.ts";
+import { type Finish, finishesOf, resolveFinish } from "../../../domain/finishings.ts";
 import {
   isOptionName,
   type OptionCapabilities,

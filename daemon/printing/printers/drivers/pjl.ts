@@ -3,7 +3,7 @@
 import type { AccountingCode } from "../../../domain/accounting-code.ts";
 import type { Ticket } from "../../../domain/document.ts";
 import { pjlCodeCommands } from "./accounting-code.ts";
-import type { PjlAbilities } from "./pjl-abilities.ts";
+import type { PjlAbilities } from "./pjl-capabilities.ts";
 import { buildOptionCommands } from "./pjl-options.ts";
 import { toPjlPaper } from "./pjl-paper.ts";
 

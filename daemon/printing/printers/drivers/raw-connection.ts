@@ -5,7 +5,7 @@ import type { Duplex } from "node:stream";
 import { defined } from "../../../domain/defined.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { createUnreachableFault } from "../../../runtime/faults.ts";
-import type { Guard } from "../../../runtime/outgoing/guard.ts";
+import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
 import { type PjlMessage, PjlReader } from "./pjl-messages.ts";
 
 export interface PrinterAddress {

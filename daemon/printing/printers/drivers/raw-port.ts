@@ -1,11 +1,16 @@
 // Manages access to one raw (port 9100 or USB) printer, and what is known about it since the box started.
 // Most accept one connection at a time, so nothing may query it while a job is connected.
 import type { Clock } from "../../../runtime/clock.ts";
-import type { PrinterStatus } from "./contract.ts";
+import type { PrinterStatus } from "./driver-interface.ts";
 import { buildInfoQuery, type PjlInfoCategory } from "./pjl.ts";
-import { defaultPjlAbilities, type PjlAbilities, type PjlReport, readPjlAbilities } from "./pjl-abilities.ts";
-import { translatePjlStatus } from "./pjl-conditions.ts";
+import {
+  defaultPjlAbilities,
+  type PjlAbilities,
+  type PjlReport,
+  readPjlAbilities,
+} from "./pjl-capabilities.ts";
 import type { PjlMessage } from "./pjl-messages.ts";
+import { translatePjlStatus } from "./pjl-status-codes.ts";
 import { type PrinterStream, RawConnection } from "./raw-connection.ts";
 
 /**

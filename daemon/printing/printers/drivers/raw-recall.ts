@@ -1,9 +1,10 @@
 // After a restart, finds out what became of a job at a raw printer, which has no job history but a page
 // counter.
-import type { Evidence } from "../../../domain/evidence.ts";
+
 import type { ReservationId } from "../../../domain/ids.ts";
+import type { Evidence } from "../../../domain/page-count-evidence.ts";
 import { createUnreachableFault } from "../../../runtime/faults.ts";
-import type { JobWatcher } from "./contract.ts";
+import type { JobWatcher } from "./driver-interface.ts";
 import { jobTokenOf } from "./ipp-messages.ts";
 import { buildPjlEvidence } from "./pjl-evidence.ts";
 import { RawJob } from "./raw-job.ts";

@@ -1,12 +1,13 @@
 // The driver for socket: printers, which take a document wrapped in PJL over a raw TCP connection (usually
 // port 9100). A printer that answers PJL reports what it printed; otherwise the document is charged as sent,
 // unverified.
-import { canceledByUserReason, type Evidence } from "../../../domain/evidence.ts";
+import { canceledByUserReason, type Evidence } from "../../../domain/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { createUnreachableFault, Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
-import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "./contract.ts";
+import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "./driver-interface.ts";
+import { missingFeatures } from "./ipp-job-attributes.ts";
 import { jobTokenOf } from "./ipp-messages.ts";
-import type { PjlAbilities } from "./pjl-abilities.ts";
+import type { PjlAbilities } from "./pjl-capabilities.ts";
 import { buildPjlEvidence } from "./pjl-evidence.ts";
 import { buildDocumentFrame, type DocumentFrame } from "./pjl-frame.ts";
 import { printBytes } from "./raw-bytes.ts";
@@ -14,7 +15,6 @@ import { openSocket, type PrinterAddress, type RawConnection } from "./raw-conne
 import { RawJob } from "./raw-job.ts";
 import { allInfoCategories, type PjlResponse, pjlResponseTimeoutMs, RawPrinterPort } from "./raw-port.ts";
 import { buildCounterHandle, recallRawJob } from "./raw-recall.ts";
-import { missingFeatures } from "./ticket.ts";
 import { applyUriCapabilities, takesRaw } from "./uri-capabilities.ts";
 
 /** Creates the device for a socket: address. `said` is the URI's query, which can declare capabilities. */

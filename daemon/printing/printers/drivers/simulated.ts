@@ -2,10 +2,11 @@
 // remember their printed sides, and can be told to jam, run out of paper or switch off.
 import path from "node:path";
 import type { ReservationId } from "../../../domain/ids.ts";
-import { type Capabilities, lowSupplyPercent, type Supply } from "../../../domain/printing.ts";
+import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import { lowSupplyPercent, type Supply } from "../../../domain/printer-supply.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
-import type { PrinterDevice, PrinterStatus } from "./contract.ts";
+import type { PrinterDevice, PrinterStatus } from "./driver-interface.ts";
 import { createFolderPrinter, type PrintedSide as FolderSide } from "./folder.ts";
 
 export type SimulatedTrouble = "jam" | "empty" | "off";

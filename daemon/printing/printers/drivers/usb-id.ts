@@ -1,6 +1,6 @@
 // Reads the IEEE 1284 device id of a USB printer, such as `MFG:Hewlett-Packard;MDL:LaserJet
 // 400;CMD:PJL,PCL,PDF;`. Pure.
-import { defaultPjlAbilities, formatOfPjlLanguage, type PjlAbilities } from "./pjl-abilities.ts";
+import { defaultPjlAbilities, formatOfPjlLanguage, type PjlAbilities } from "./pjl-capabilities.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
 
 export interface DeviceId {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Clock } from "../../../runtime/clock.ts";
 import { createUnreachableFault, Fault } from "../../../runtime/faults.ts";
-import type { PrinterDevice } from "./contract.ts";
+import type { PrinterDevice } from "./driver-interface.ts";
 import { createRawDevice } from "./raw.ts";
 import { RawPrinterPort } from "./raw-port.ts";
 import { abilitiesFromDeviceId, type DeviceId, needsDriver, readDeviceId } from "./usb-id.ts";

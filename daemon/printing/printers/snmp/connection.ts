@@ -4,7 +4,7 @@ import { createSocket, type Socket } from "node:dgram";
 import { lookup } from "node:dns/promises";
 import type { Clock } from "../../../runtime/clock.ts";
 import { createUnreachableFault, Fault, type PrinterTrouble } from "../../../runtime/faults.ts";
-import type { Guard } from "../../../runtime/outgoing/guard.ts";
+import type { Guard } from "../../../runtime/outgoing/address-guard.ts";
 import type { Random } from "../../../runtime/random.ts";
 import type { SnmpValue } from "./ber.ts";
 import {

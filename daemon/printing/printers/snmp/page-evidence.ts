@@ -1,16 +1,17 @@
 // Counts a job's pages from the printer's lifetime counter when its driver has no count: the difference
 // between the value before the job and the value once it stops moving.
-import type { Evidence, ExpectedPages } from "../../../domain/evidence.ts";
+
 import {
   type CountingWay,
   computeCounterIncrement,
   countingWays,
   countRange,
   paperOf,
-} from "../../../domain/life-count.ts";
+} from "../../../domain/lifetime-counter.ts";
+import type { Evidence, ExpectedPages } from "../../../domain/page-count-evidence.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import type { JobWatcher } from "../drivers/contract.ts";
+import type { JobWatcher } from "../drivers/driver-interface.ts";
 import type { SnmpAgent } from "./agent.ts";
 
 const pollIntervalMs = 1_000;

@@ -2,7 +2,8 @@
 // undefined if the agent is not a printer's.
 import { defined } from "../../../domain/defined.ts";
 import type { PaperLevel } from "../../../domain/paper-level.ts";
-import type { LifeCount, Supply } from "../../../domain/printing.ts";
+import type { Supply } from "../../../domain/printer-supply.ts";
+import type { LifeCount } from "../../../domain/printing.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
 import { maxSupplies } from "../drivers/supply.ts";

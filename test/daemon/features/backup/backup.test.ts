@@ -13,6 +13,7 @@ import type { RestoreInput } from "../../../../daemon/domain/backup.ts";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { fingerprintOf, loadBackupAuthority } from "../../../../daemon/features/backup/authority.ts";
+import { unsealBackup } from "../../../../daemon/features/backup/backup-encryption.ts";
 import {
   type BackupEnd,
   type BackupHead,
@@ -21,9 +22,8 @@ import {
   splitBackupLines,
 } from "../../../../daemon/features/backup/backup-file.ts";
 import { UnusableBackup } from "../../../../daemon/features/backup/flaw.ts";
-import { resumeRestore } from "../../../../daemon/features/backup/restore/exchange.ts";
+import { resumeRestore } from "../../../../daemon/features/backup/restore/data-swap.ts";
 import { restoreBox } from "../../../../daemon/features/backup/restore/restore.ts";
-import { unsealBackup } from "../../../../daemon/features/backup/seal.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../../daemon/runtime/log.ts";

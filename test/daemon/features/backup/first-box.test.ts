@@ -6,8 +6,8 @@ import type { BoxRecord } from "../../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import type { RestoredStore } from "../../../../daemon/features/backup/restore/engine.ts";
 import { resetClusterMembership } from "../../../../daemon/features/backup/restore/first-box.ts";
+import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
 import type { Prefix } from "../../../../daemon/state/keys.ts";
-import { ownFeatureLevel } from "../../../../daemon/state/levels.ts";
 import { World } from "../../state/world.ts";
 
 const by = { kind: "operator", name: "odile" } as const;

@@ -13,12 +13,12 @@ import {
   beginRestore,
   completeRestore,
   resumeRestore,
-} from "../../../../daemon/features/backup/restore/exchange.ts";
+} from "../../../../daemon/features/backup/restore/data-swap.ts";
 import type { RestoreDecision } from "../../../../daemon/restart-state.ts";
 import { needs } from "../../../setup/tools.ts";
 
 const run = promisify(execFile);
-const exchangeModule = join(import.meta.dirname, "../../../../daemon/features/backup/restore/exchange.ts");
+const exchangeModule = join(import.meta.dirname, "../../../../daemon/features/backup/restore/data-swap.ts");
 
 const old: Readonly<Record<string, string>> = {
   "box.json": "old",

@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CodeReset } from "../../../../daemon/domain/copier.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
-import { readCounterFile } from "../../../../daemon/features/copiers/codes/counters.ts";
+import { readCounterFile } from "../../../../daemon/features/copiers/codes/counter-export-parser.ts";
 import { applyCodeReading } from "../../../../daemon/features/copiers/codes/readings.ts";
 import { codeMakers, findCodeMaker } from "../../../../daemon/features/copiers/codes/registry.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
 import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
 
 const amelie = { login: "amelie", name: "Amélie Martin", code: "41234567", id: "4123456", pin: "7000001" };
 

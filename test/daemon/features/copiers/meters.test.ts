@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { BlockList } from "node:net";
 import { test } from "node:test";
 import { applyCounterReading } from "../../../../daemon/features/copiers/attribution.ts";
+import { runCopierTrial } from "../../../../daemon/features/copiers/copier-calibration.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
 import { counterFeaturesOf } from "../../../../daemon/features/copiers/counts.ts";
 import {
   type MadePages,
@@ -12,8 +14,6 @@ import {
 import { findLayoutByName, findMakerByName } from "../../../../daemon/features/copiers/makers/registry.ts";
 import { createCoinBoxMeter } from "../../../../daemon/features/copiers/meters/coin-box.ts";
 import { createSnmpMeter, proposeMaker } from "../../../../daemon/features/copiers/meters/snmp.ts";
-import type { CopierRecord } from "../../../../daemon/features/copiers/record.ts";
-import { runCopierTrial } from "../../../../daemon/features/copiers/trial.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { openIoModule } from "../../../../devices/index.ts";

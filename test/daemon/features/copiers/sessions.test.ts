@@ -5,10 +5,13 @@ import { test } from "node:test";
 import type { Copier, CopierTerms } from "../../../../daemon/domain/copier.ts";
 import type { CopierName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
-import { CopierPoint, type CopierSessionHandle } from "../../../../daemon/features/copiers/copier-point.ts";
+import {
+  CopierPoint,
+  type CopierSessionHandle,
+} from "../../../../daemon/features/copiers/copier-controller.ts";
+import type { CopierFile, CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
 import type { Counts } from "../../../../daemon/features/copiers/counts.ts";
-import type { CopierMeter } from "../../../../daemon/features/copiers/meters/contract.ts";
-import type { CopierFile, CopierRecord } from "../../../../daemon/features/copiers/record.ts";
+import type { CopierMeter } from "../../../../daemon/features/copiers/meters/meter-interface.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";

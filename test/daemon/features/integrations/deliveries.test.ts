@@ -7,12 +7,12 @@ import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import type { BoxId, CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { WebhookDeliveries } from "../../../../daemon/features/integrations/webhooks/deliveries.ts";
 import {
   createWebhookClient,
   findReceiverProblem,
-} from "../../../../daemon/features/integrations/webhooks/client.ts";
-import { WebhookDeliveries } from "../../../../daemon/features/integrations/webhooks/deliveries.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
+} from "../../../../daemon/features/integrations/webhooks/signed-request.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";

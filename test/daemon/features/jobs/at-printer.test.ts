@@ -11,7 +11,7 @@ import { myJobHandlers } from "../../../../daemon/features/jobs/handlers/my-jobs
 import {
   currentPresenceCode,
   isValidPresenceCode,
-} from "../../../../daemon/features/terminals/presence-code.ts";
+} from "../../../../daemon/features/terminals/rotating-qr-code.ts";
 import { isOnSite } from "../../../../daemon/http/on-site.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 

@@ -5,7 +5,7 @@ import type { CommandId, PrinterName, QueueName, UserId } from "../../../../daem
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { deleteSoon, keepJob } from "../../../../daemon/features/jobs/job-stop.ts";
-import { PendingJobDeletions } from "../../../../daemon/printing/jobs/deletions.ts";
+import { PendingJobDeletions } from "../../../../daemon/printing/jobs/undoable-deletion.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";

@@ -17,8 +17,8 @@ import {
 import { readBodyText } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
-import { fetchMail } from "../../../../daemon/runtime/mail/received/mailbox.ts";
-import type { MailResolver } from "../../../../daemon/runtime/mail/received/sender-proof.ts";
+import type { MailResolver } from "../../../../daemon/runtime/mail/received/dmarc-check.ts";
+import { fetchMail } from "../../../../daemon/runtime/mail/received/imap-mailbox.ts";
 import { startSmtpListener } from "../../../../daemon/runtime/mail/received/smtp-listener.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import type { Tls } from "../../../../daemon/runtime/tls.ts";

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { packFacts } from "../../../../daemon/domain/document.ts";
 import type { PriceName, PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
-import { defaultCapabilities } from "../../../../daemon/domain/printing.ts";
+import { defaultCapabilities } from "../../../../daemon/domain/printer-capabilities.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
 import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 

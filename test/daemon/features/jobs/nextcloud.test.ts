@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { Clouds } from "../../../../daemon/features/jobs/clouds/clouds.ts";
 import { maxCloudFiles } from "../../../../daemon/features/jobs/clouds/nextcloud.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";
 import { type Nextcloud, startNextcloud } from "../../../fakes/nextcloud.ts";
 import { needs } from "../../../setup/tools.ts";

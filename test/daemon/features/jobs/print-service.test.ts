@@ -9,7 +9,7 @@ import type { Refusal } from "../../../../daemon/domain/refusal.ts";
 import {
   createPrintService,
   type PrintServiceParts,
-} from "../../../../daemon/features/jobs/listeners/print-service.ts";
+} from "../../../../daemon/features/jobs/listeners/ipp-print-adapter.ts";
 import { Arrivals } from "../../../../daemon/printing/jobs/accepted-jobs.ts";
 import type { RunningRelease } from "../../../../daemon/printing/jobs/release.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";

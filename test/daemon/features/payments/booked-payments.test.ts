@@ -19,9 +19,9 @@ import {
 import { type Actor, isMoneyRow } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { trimStore } from "../../../../daemon/expired-record-cleanup.ts";
 import { PaymentRecords } from "../../../../daemon/features/payments/payment-records.ts";
 import type { Log } from "../../../../daemon/runtime/log.ts";
-import { trimStore } from "../../../../daemon/trimming.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { ann, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
 

@@ -11,7 +11,7 @@ import type { BoxId, ContractName, UserId } from "../../../../daemon/domain/ids.
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { OnlinePayments } from "../../../../daemon/features/payments/online-payments.ts";
-import type { PaymentNotification } from "../../../../daemon/features/payments/provider.ts";
+import type { PaymentNotification } from "../../../../daemon/features/payments/provider-interface.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { until } from "../../../cluster/until.ts";
 import { fakePaymentBooks, rowsOfCommand } from "../../../fakes/api-books.ts";

@@ -23,7 +23,7 @@ import {
   type ProviderCredentials,
   ProviderRefused,
   type ProviderTools,
-} from "../../../../daemon/features/payments/provider.ts";
+} from "../../../../daemon/features/payments/provider-interface.ts";
 import { payfip } from "../../../../daemon/features/payments/providers/payfip.ts";
 import { payzen } from "../../../../daemon/features/payments/providers/payzen.ts";
 import { stripe } from "../../../../daemon/features/payments/providers/stripe.ts";

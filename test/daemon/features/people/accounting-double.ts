@@ -3,7 +3,8 @@
 import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { findPersonByName } from "../../../../daemon/domain/login.ts";
-import { type Lock, type User, withWrongTry } from "../../../../daemon/domain/user.ts";
+import { type Lock, withWrongTry } from "../../../../daemon/domain/sign-in-lockout.ts";
+import type { User } from "../../../../daemon/domain/user.ts";
 import type { Clock } from "../../../../daemon/runtime/clock.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import { closeEndedUsersOnce } from "../../../../daemon/features/people/closing.ts";
+import { closeEndedUsersOnce } from "../../../../daemon/features/people/account-closing.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
 import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { isValidPresenceCode } from "../../../../daemon/features/terminals/presence-code.ts";
+import { isValidPresenceCode } from "../../../../daemon/features/terminals/rotating-qr-code.ts";
 import {
   bindScreen,
   cookieOf,

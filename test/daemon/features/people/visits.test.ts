@@ -5,8 +5,8 @@ import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { maxVisits } from "../../../../daemon/domain/visit.ts";
-import { closeEndedUsersOnce } from "../../../../daemon/features/people/closing.ts";
-import { createSignIn } from "../../../../daemon/features/sign-in/sign-in.ts";
+import { closeEndedUsersOnce } from "../../../../daemon/features/people/account-closing.ts";
+import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import {

@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { readPrintLog } from "../../../../daemon/features/print-servers/print-log.ts";
+import { readPrintLog } from "../../../../daemon/features/print-servers/print-log-parser.ts";
 import { writeSimplePdf } from "../../../../daemon/printing/documents/plain-pdf.ts";
 import { retryUntilSuccess, startPrintServer } from "../../../fakes/cups-server.ts";
 import { noCupsd } from "../../../fakes/cupsd.ts";

@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
 import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
-import type { Certificates } from "../../../../daemon/features/network/certificates/certificates.ts";
+import type { Certificates } from "../../../../daemon/features/network/certificates/certificate-selection.ts";
 import { buildPowershellScript } from "../../../../daemon/features/printers/installers/powershell-script.ts";
 import {
   buildShellScript,

@@ -9,8 +9,8 @@ import {
   type ReportResult,
   type SumsQuery,
 } from "../../../../daemon/domain/report.ts";
-import { jobReportDefinitions } from "../../../../daemon/features/reports/definitions.ts";
 import { generateReportFile, streamReportFile } from "../../../../daemon/features/reports/files.ts";
+import { jobReportDefinitions } from "../../../../daemon/features/reports/job-report-definitions.ts";
 import { buildReportMail } from "../../../../daemon/features/reports/mail-texts.ts";
 import { buildJobReportTable } from "../../../../daemon/features/reports/table.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";

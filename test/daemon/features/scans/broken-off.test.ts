@@ -9,7 +9,7 @@ import type { ScannerName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning } from "../../../../daemon/domain/scan.ts";
 import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
-import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-bookings.ts";
+import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-charging.ts";
 import { type Scan, ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
 import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";

@@ -12,7 +12,7 @@ import { PDFDocument } from "@cantoo/pdf-lib";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { EsclScanner } from "../../../../daemon/features/scans/escl-client.ts";
 import type { ScanOptions } from "../../../../daemon/features/scans/escl-messages.ts";
-import { ScanCutOff } from "../../../../daemon/features/scans/scan-cut-off.ts";
+import { ScanCutOff } from "../../../../daemon/features/scans/incomplete-scans.ts";
 import { streamScanPdf } from "../../../../daemon/features/scans/scan-pdf.ts";
 import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { type EsclScannerFake, type ScannerModel, startEsclScanner } from "../../../fakes/escl-scanner.ts";

@@ -9,12 +9,12 @@ import { type TestContext, test } from "node:test";
 import type { BoxId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
-import { createPasswordDirectories } from "../../../../daemon/features/directories/source-directories.ts";
+import { createPasswordDirectories } from "../../../../daemon/features/directories/ldap-password-check.ts";
+import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import {
   DirectoryPasswords,
   passwordCacheMs,
 } from "../../../../daemon/features/sign-in/directory-passwords.ts";
-import { createSignIn, type SignIn } from "../../../../daemon/features/sign-in/sign-in.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

@@ -2,7 +2,7 @@
 // keys, damaged documents, and boxes whose replica of the store is outdated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Halt } from "../../../../daemon/domain/cut-off.ts";
+import type { Halt } from "../../../../daemon/domain/offline-status.ts";
 import type { FindingView } from "../../../../daemon/features/system/routes/status.ts";
 import type { BoxStatus } from "../../../../daemon/features/system/status.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";

@@ -1,8 +1,8 @@
 // Tests the first-run routes: printer discovery, network settings and tests, and the clock.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { suggestUnusedName } from "../../../../daemon/domain/free-name.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
+import { suggestUnusedName } from "../../../../daemon/domain/unused-name.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
 const nearbyPrinters = [

@@ -4,13 +4,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { chooseSearchInterfaces } from "../../../../daemon/features/printers/printer-access.ts";
+import { chooseSearchInterfaces } from "../../../../daemon/features/printers/printer-api-adapter.ts";
+import { readSettings } from "../../../../daemon/layered-settings.ts";
 import { chooseListenAddresses } from "../../../../daemon/listen-addresses.ts";
 import {
   allInterfaces,
   loopbackInterfaces,
 } from "../../../../daemon/printing/printers/discovery/interfaces.ts";
-import { readSettings } from "../../../../daemon/settings.ts";
 
 const data = mkdtempSync(join(tmpdir(), "quoin-site-"));
 after(() => rmSync(data, { recursive: true }));

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { packFacts, plainTicket } from "../../../../daemon/domain/document.ts";
-import { canceledByUserReason } from "../../../../daemon/domain/evidence.ts";
 import type { JobId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { canceledByUserReason } from "../../../../daemon/domain/page-count-evidence.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { localHourAndWeekday } from "../../../../daemon/runtime/clock.ts";
 import { box } from "../../state/world.ts";

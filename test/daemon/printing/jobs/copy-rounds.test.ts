@@ -2,9 +2,10 @@
 // job.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { judgeEvidence } from "../../../../daemon/domain/evidence.ts";
 import type { PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Capabilities, Printer } from "../../../../daemon/domain/printing.ts";
+import { judgeEvidence } from "../../../../daemon/domain/page-count-evidence.ts";
+import type { Capabilities } from "../../../../daemon/domain/printer-capabilities.ts";
+import type { Printer } from "../../../../daemon/domain/printing.ts";
 import { withCopyRounds } from "../../../../daemon/printing/jobs/copy-rounds.ts";
 import { createIppPrinter } from "../../../../daemon/printing/printers/drivers/ipp.ts";
 import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";

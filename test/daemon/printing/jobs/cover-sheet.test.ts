@@ -6,7 +6,10 @@ import type { PrinterName, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import { createCoverSheets } from "../../../../daemon/printing/jobs/cover-sheet.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
-import type { PrinterDevice, PrintOrder } from "../../../../daemon/printing/printers/drivers/contract.ts";
+import type {
+  PrinterDevice,
+  PrintOrder,
+} from "../../../../daemon/printing/printers/drivers/driver-interface.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import type { Language } from "../../../../daemon/words/index.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";

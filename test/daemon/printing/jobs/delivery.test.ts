@@ -1,8 +1,8 @@
 // Tests sending jobs to a printer, with a manual clock and a simulated printer driver.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Evidence } from "../../../../daemon/domain/evidence.ts";
 import type { JobId, PrinterName, ReservationId } from "../../../../daemon/domain/ids.ts";
+import type { Evidence } from "../../../../daemon/domain/page-count-evidence.ts";
 import type { Quote } from "../../../../daemon/domain/price.ts";
 import { createDelivery, type DeliveryObserver } from "../../../../daemon/printing/jobs/delivery.ts";
 import type {
@@ -10,7 +10,7 @@ import type {
   PrinterDevice,
   PrintOrder,
   Progress,
-} from "../../../../daemon/printing/printers/drivers/contract.ts";
+} from "../../../../daemon/printing/printers/drivers/driver-interface.ts";
 import { Fault, isFault } from "../../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../../fakes/clock.ts";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { defined } from "../../../../daemon/domain/defined.ts";
-import { type Evidence, judgeEvidence } from "../../../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../../../daemon/domain/ids.ts";
+import { type Evidence, judgeEvidence } from "../../../../daemon/domain/page-count-evidence.ts";
 import {
   buildCalibrationPdf,
   type Calibration,

@@ -5,7 +5,7 @@ import { createServer } from "node:net";
 import { test } from "node:test";
 import { findOtherOpenPorts } from "../../../../daemon/printing/printers/open-ports.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/guard.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
 
 test("port 9100 is told of a printer at ipp:, not of one that is spoken to by it, and of a folder nothing", async (t) => {
   // A loopback address that no other test listens on.

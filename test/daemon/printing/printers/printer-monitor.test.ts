@@ -13,7 +13,7 @@ import { makeAuthority } from "../../../../daemon/features/network/certificates/
 import { integer, keyword, nameValue, range } from "../../../../daemon/ipp-protocol/build.ts";
 import { createDelivery } from "../../../../daemon/printing/jobs/delivery.ts";
 import { Releases } from "../../../../daemon/printing/jobs/release.ts";
-import { openTrust } from "../../../../daemon/printing/printers/drivers/trust.ts";
+import { openTrust } from "../../../../daemon/printing/printers/drivers/certificate-pinning.ts";
 import { PrinterMonitor } from "../../../../daemon/printing/printers/printer-monitor.ts";
 import {
   deriveSnmpUser,

@@ -2,7 +2,7 @@
 // without an account.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { closeUser } from "../../../../daemon/features/people/closing.ts";
+import { closeUser } from "../../../../daemon/features/people/account-closing.ts";
 import { eraseUser } from "../../../../daemon/features/privacy/erasing.ts";
 import { activities, admin, departments, enrolmentCommand, groups, type Person } from "../school.ts";
 import type { Site } from "../site.ts";

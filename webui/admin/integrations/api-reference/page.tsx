@@ -8,7 +8,7 @@ import { apiHeaders, readApiResponse, UnreachableError } from "../../../shared/a
 import { EmptyState } from "../../../shared/empty.tsx";
 import { useTableView } from "../../../shared/table-view.ts";
 import { useWords } from "../../../shared/words.tsx";
-import { useAside } from "../../parts/aside.tsx";
+import { useAside } from "../../parts/drawer.tsx";
 import { LoadError } from "../../parts/load-error.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
 import { Section } from "../../parts/section.tsx";

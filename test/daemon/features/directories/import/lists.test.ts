@@ -5,7 +5,10 @@ import { test } from "node:test";
 import type { UserId } from "../../../../../daemon/domain/ids.ts";
 import type { User } from "../../../../../daemon/domain/user.ts";
 import { parseUserList } from "../../../../../daemon/features/directories/import/columns.ts";
-import { type KnownPeople, planImport } from "../../../../../daemon/features/directories/import/plan.ts";
+import {
+  type KnownPeople,
+  planImport,
+} from "../../../../../daemon/features/directories/import/user-import-plan.ts";
 import { readSheetRows } from "../../../../../daemon/runtime/sheets/sheet.ts";
 import { workbook } from "../../../../fixtures/workbook.ts";
 

@@ -7,9 +7,9 @@ import {
   type ImportField,
   parseUserList,
 } from "../../../../../daemon/features/directories/import/columns.ts";
-import { planImport } from "../../../../../daemon/features/directories/import/plan.ts";
 import { parseAccountList } from "../../../../../daemon/features/directories/import/shared-accounts.ts";
-import { parsePriceList } from "../../../../../daemon/features/printers/price-list.ts";
+import { planImport } from "../../../../../daemon/features/directories/import/user-import-plan.ts";
+import { parsePriceList } from "../../../../../daemon/features/printers/price-list-import.ts";
 import { readSheetRows, type SheetRow } from "../../../../../daemon/runtime/sheets/sheet.ts";
 import { ignoredColumns, type RefusedCell } from "../../../../../daemon/runtime/sheets/table.ts";
 

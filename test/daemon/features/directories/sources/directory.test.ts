@@ -2,18 +2,18 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import {
-  type DirectoryOptions,
-  directoryOptions,
-} from "../../../../../daemon/features/directories/sources/directory-options.ts";
-import {
-  readDirectory,
-  tryDirectory,
-} from "../../../../../daemon/features/directories/sources/directory-reader.ts";
-import {
   checkDirectoryPassword,
   connectToDirectory,
   findPerson,
 } from "../../../../../daemon/features/directories/sources/ldap-connection.ts";
+import {
+  readDirectory,
+  tryDirectory,
+} from "../../../../../daemon/features/directories/sources/ldap-reader.ts";
+import {
+  type DirectoryOptions,
+  directoryOptions,
+} from "../../../../../daemon/features/directories/sources/ldap-settings.ts";
 import type {
   CheckedPerson,
   FoundPerson,

@@ -10,8 +10,8 @@ import type { BoxId, CommandId, SourceName } from "../../../../../daemon/domain/
 import type { Actor } from "../../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../../daemon/domain/money.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { SourceRun } from "../../../../../daemon/domain/source.ts";
-import { SourceRuns } from "../../../../../daemon/features/directories/sources/runs.ts";
+import type { SourceRun } from "../../../../../daemon/domain/user-source.ts";
+import { SourceRuns } from "../../../../../daemon/features/directories/sources/sync-runner.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "../../../../fakes/slapd.ts";

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import type { AcmeSettings } from "../../../../../daemon/features/network/certificates/acme.ts";
-import { Certificates } from "../../../../../daemon/features/network/certificates/certificates.ts";
+import { Certificates } from "../../../../../daemon/features/network/certificates/certificate-selection.ts";
 import type { CertificateState } from "../../../../../daemon/features/network/certificates/state.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";

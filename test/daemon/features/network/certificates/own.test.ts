@@ -15,8 +15,8 @@ import { isCertificateFile } from "../../../../../daemon/features/network/certif
 import {
   Certificates,
   type CertificatesParts,
-} from "../../../../../daemon/features/network/certificates/certificates.ts";
-import { localNameOfBox } from "../../../../../daemon/features/network/certificates/names.ts";
+} from "../../../../../daemon/features/network/certificates/certificate-selection.ts";
+import { localNameOfBox } from "../../../../../daemon/features/network/certificates/host-names.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";

@@ -2,9 +2,9 @@
 // broken ones.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import type { UpdateState } from "../../../../../daemon/features/system/updates/orders.ts";
 import { startTrialSelfTest } from "../../../../../daemon/features/system/updates/trial-self-test.ts";
-import { findConversionTools } from "../../../../../daemon/printing/documents/convert/engines.ts";
+import type { UpdateState } from "../../../../../daemon/features/system/updates/updater-requests.ts";
+import { findConversionTools } from "../../../../../daemon/printing/documents/convert/installed-converters.ts";
 import {
   createInspection,
   type Inspection,

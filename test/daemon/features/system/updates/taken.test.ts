@@ -10,13 +10,16 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../../daemon/domain/refusal.ts";
-import { openNetwork } from "../../../../../daemon/features/network/network.ts";
+import { openNetwork } from "../../../../../daemon/features/network/network-changes.ts";
 import { parseStickPlan } from "../../../../../daemon/features/system/cli/stick-plan.ts";
-import { isWorthTrying, parseUpdateRequest } from "../../../../../daemon/features/system/updates/orders.ts";
 import {
   checkForServerUpdate,
   isUpdateTurnOf,
 } from "../../../../../daemon/features/system/updates/server-updates.ts";
+import {
+  isWorthTrying,
+  parseUpdateRequest,
+} from "../../../../../daemon/features/system/updates/updater-requests.ts";
 import { openUpdates } from "../../../../../daemon/features/system/updates/updates.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";

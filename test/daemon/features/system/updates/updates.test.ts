@@ -7,7 +7,7 @@ import {
   type BoxStatusReport,
   findTrialFailures,
   toUpdateBaseline,
-} from "../../../../../daemon/features/system/updates/trial.ts";
+} from "../../../../../daemon/features/system/updates/boot-health-check.ts";
 import {
   formatGrubEnvironment,
   parseGrubEnvironment,

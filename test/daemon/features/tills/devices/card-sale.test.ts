@@ -8,7 +8,7 @@ import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../../daemon/domain/user.ts";
 import { Visits } from "../../../../../daemon/features/people/visits.ts";
 import { CardSales, cardReadTimeoutMs } from "../../../../../daemon/features/tills/devices/card-sale.ts";
-import type { CashRecord } from "../../../../../daemon/features/tills/devices/cash-record.ts";
+import type { CashRecord } from "../../../../../daemon/features/tills/devices/device-state-file.ts";
 import { systemRandom } from "../../../../../daemon/runtime/random.ts";
 import { fakeBox } from "../../../../fakes/api-box.ts";
 import { ManualClock } from "../../../../fakes/clock.ts";

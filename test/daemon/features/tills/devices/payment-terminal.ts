@@ -3,9 +3,9 @@
 
 import type { CommandId, TillName, UserId } from "../../../../../daemon/domain/ids.ts";
 import { money } from "../../../../../daemon/domain/money.ts";
-import type { CashRecord } from "../../../../../daemon/features/tills/devices/cash-record.ts";
+import type { CashRecord } from "../../../../../daemon/features/tills/devices/device-state-file.ts";
 import type { CashlessParts } from "../../../../../daemon/features/tills/devices/interrupted.ts";
-import type { Closable, Driver, Timers } from "../../../../../devices/contract.ts";
+import type { Closable, Driver, Timers } from "../../../../../devices/driver-interface.ts";
 import type { DeviceFault } from "../../../../../devices/faults.ts";
 import { fakeBox } from "../../../../fakes/api-box.ts";
 import { ManualClock } from "../../../../fakes/clock.ts";

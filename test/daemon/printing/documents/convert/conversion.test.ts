@@ -6,7 +6,7 @@ import { readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import type { ConversionSpec } from "../../../../../daemon/domain/conversion.ts";
+import type { ConversionSpec } from "../../../../../daemon/domain/conversion-plan.ts";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";

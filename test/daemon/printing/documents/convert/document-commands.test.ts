@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { test } from "node:test";
-import { planPrint } from "../../../../../daemon/domain/conversion.ts";
+import { planPrint } from "../../../../../daemon/domain/conversion-plan.ts";
 import {
   type DocumentFormat,
   mergeDocumentSettings,
@@ -14,10 +14,10 @@ import {
   plainTicket,
   type Ticket,
 } from "../../../../../daemon/domain/document.ts";
-import type { Capabilities } from "../../../../../daemon/domain/printing.ts";
+import type { Capabilities } from "../../../../../daemon/domain/printer-capabilities.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
-import { readCommentSettings } from "../../../../../daemon/printing/documents/driver-files/postscript-run.ts";
+import { readCommentSettings } from "../../../../../daemon/printing/documents/driver-files/postscript-settings.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

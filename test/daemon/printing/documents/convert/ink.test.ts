@@ -2,7 +2,7 @@
 // document format, converted to the printer's format, and read back.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import type { TargetFormat } from "../../../../../daemon/domain/conversion.ts";
+import type { TargetFormat } from "../../../../../daemon/domain/conversion-plan.ts";
 import type { DocumentFormat, officeFormats } from "../../../../../daemon/domain/document.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

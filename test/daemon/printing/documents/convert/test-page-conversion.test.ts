@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 import { withPdfSupport } from "../../../../../daemon/printing/documents/convert/test-page-conversion.ts";
-import { sniffFormat } from "../../../../../daemon/printing/documents/sniff.ts";
+import { sniffFormat } from "../../../../../daemon/printing/documents/format-detection.ts";
 import { calibrate } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

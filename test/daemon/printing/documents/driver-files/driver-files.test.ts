@@ -7,14 +7,14 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
 import { DriverFileReader } from "../../../../../daemon/printing/documents/driver-files/file-reader.ts";
 import {
   type OriginalOptions,
   streamOriginal,
-} from "../../../../../daemon/printing/documents/driver-files/original.ts";
+} from "../../../../../daemon/printing/documents/driver-files/passthrough-stream.ts";
+import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/strip-job-commands.ts";
+import { recognizeDocument } from "../../../../../daemon/printing/documents/format-detection.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
-import { recognizeDocument } from "../../../../../daemon/printing/documents/sniff.ts";
 import { NestedJobs } from "../../../../../daemon/printing/printers/drivers/nested-jobs.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { needs } from "../../../../setup/tools.ts";

@@ -16,8 +16,8 @@ import {
   createInspection,
   type Inspection,
 } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { createPpmReader } from "../../../../../daemon/printing/documents/inspect/ppm.ts";
-import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/settings.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { markupDocuments, markupPdf } from "../../../../fixtures/pdf-markup.ts";
 import { needs } from "../../../../setup/tools.ts";

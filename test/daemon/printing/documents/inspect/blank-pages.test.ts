@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { writePicturePdf } from "../../../../../daemon/printing/documents/convert/picture-pdf.ts";
 import { compressStream } from "../../../../../daemon/printing/documents/convert/write-pdf.ts";
 import { hasUnrenderedPicture } from "../../../../../daemon/printing/documents/inspect/blank-pages.ts";
-import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/settings.ts";
+import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { jpegOf, photo, picture } from "../../../../fixtures/images.ts";
 
 const side = 64;

@@ -8,7 +8,7 @@ import {
   createInspection,
   type Inspection,
 } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
-import type { InspectSettings } from "../../../../../daemon/printing/documents/inspect/settings.ts";
+import type { InspectSettings } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { findProgram, findSandbox } from "../../../../../daemon/runtime/sandbox.ts";

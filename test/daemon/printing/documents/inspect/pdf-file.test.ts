@@ -6,8 +6,8 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { PdfFile } from "../../../../../daemon/printing/documents/inspect/pdf-file.ts";
-import { buildPdfUpdate } from "../../../../../daemon/printing/documents/inspect/pdf-mend.ts";
 import { walkPages } from "../../../../../daemon/printing/documents/inspect/pdf-pages.ts";
+import { buildPdfUpdate } from "../../../../../daemon/printing/documents/inspect/pdf-repair.ts";
 import {
   type ByteSource,
   PdfContradiction,

@@ -11,7 +11,7 @@ import { openPrinter, toClusterUri } from "../../../../../daemon/printing/printe
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
-import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
+import { Guard } from "../../../../../daemon/runtime/outgoing/address-guard.ts";
 import { systemRandom as random } from "../../../../../daemon/runtime/random.ts";
 import { startIppUsb } from "../../../../fakes/ipp-usb.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";

@@ -1,15 +1,15 @@
 // Tests printing to a queue of a real CUPS server.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
 import type { BoxId } from "../../../../../daemon/domain/ids.ts";
+import { judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { text } from "../../../../../daemon/ipp-protocol/build.ts";
 import { buildCalibrationPdf, calibrate } from "../../../../../daemon/printing/printers/calibration.ts";
 import { createIppPrinter } from "../../../../../daemon/printing/printers/drivers/ipp.ts";
 import { openPrinter, toClusterUri } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { Guard } from "../../../../../daemon/runtime/outgoing/guard.ts";
+import { Guard } from "../../../../../daemon/runtime/outgoing/address-guard.ts";
 import { noCupsd, startCupsd } from "../../../../fakes/cupsd.ts";
 import { startFakePrinter } from "../../../../fakes/printer.ts";
 import { buildPrintOrder, createFastClock, createRecordingWatcher } from "./driver-fixture.ts";

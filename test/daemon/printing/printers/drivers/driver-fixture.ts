@@ -6,7 +6,7 @@ import type {
   JobWatcher,
   PrintOrder,
   Progress,
-} from "../../../../../daemon/printing/printers/drivers/contract.ts";
+} from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
 import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
 
 export const createFastClock = (times: number): Clock => ({

@@ -3,7 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
-import { defaultCapabilities, listUnsupportedFeatures } from "../../../../../daemon/domain/printing.ts";
+import {
+  defaultCapabilities,
+  listUnsupportedFeatures,
+} from "../../../../../daemon/domain/printer-capabilities.ts";
 import {
   attribute,
   collection,
@@ -13,14 +16,14 @@ import {
   keyword,
 } from "../../../../../daemon/ipp-protocol/build.ts";
 import { type Attribute, tags } from "../../../../../daemon/ipp-protocol/message.ts";
+import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ipp-job-attributes.ts";
 import { readOptions } from "../../../../../daemon/printing/printers/drivers/ipp-options.ts";
 import { buildJobHeader } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
 import {
   type PjlAbilities,
   readPjlAbilities,
-} from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
+} from "../../../../../daemon/printing/printers/drivers/pjl-capabilities.ts";
 import { parsePjlMessage } from "../../../../../daemon/printing/printers/drivers/pjl-messages.ts";
-import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ticket.ts";
 import { finisherVariables, variables } from "../../../../fakes/pjl-printer-info.ts";
 
 const format = "application/pdf";

@@ -1,16 +1,16 @@
 // Tests parsing PJL responses from HP's manual and from real printers, and arbitrary bytes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
+import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/strip-job-commands.ts";
 import { quotePjlText, uel } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
-import { readPjlAbilities } from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
-import { translatePjlStatus } from "../../../../../daemon/printing/printers/drivers/pjl-conditions.ts";
+import { readPjlAbilities } from "../../../../../daemon/printing/printers/drivers/pjl-capabilities.ts";
 import {
   applyPjlMessage,
   buildPjlEvidence,
   emptyPjlReport,
 } from "../../../../../daemon/printing/printers/drivers/pjl-evidence.ts";
 import { type PjlMessage, PjlReader } from "../../../../../daemon/printing/printers/drivers/pjl-messages.ts";
+import { translatePjlStatus } from "../../../../../daemon/printing/printers/drivers/pjl-status-codes.ts";
 import { config, variables } from "../../../../fakes/pjl-printer-info.ts";
 import { Chance } from "../../../../fuzz/chance.ts";
 

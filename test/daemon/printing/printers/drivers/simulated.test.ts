@@ -9,7 +9,7 @@ import type {
   PrinterDevice,
   PrinterStatus,
   Progress,
-} from "../../../../../daemon/printing/printers/drivers/contract.ts";
+} from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
 import { openPrinter } from "../../../../../daemon/printing/printers/drivers/registry.ts";
 import {
   createSimulatedPrinters,

@@ -2,7 +2,7 @@
 // side per second and may jam after any side.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ExpectedPages, judgeEvidence } from "../../../../../daemon/domain/evidence.ts";
+import { type ExpectedPages, judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
 import type { LifeCount } from "../../../../../daemon/domain/printing.ts";
 import { LifeCountEvidence } from "../../../../../daemon/printing/printers/snmp/page-evidence.ts";
 import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";

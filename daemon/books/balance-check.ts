@@ -1,0 +1,82 @@
+// Checks that the last balance of each account in the ledger equals that account's current balance in the
+// state. A ledger that is empty or outdated still has a valid hash chain, so only this comparison reveals
+// missing rows.
+import type { Account } from "../domain/account.ts";
+import type { AccountId } from "../domain/ids.ts";
+import { isMoneyRow, type Row } from "../domain/ledger.ts";
+import type {
+  AccountPosition,
+  PauseBetweenSlices,
+  Verification,
+  VerifiedBooks,
+} from "./ledger-verification.ts";
+
+export interface VerifiableBooks {
+  readonly rows: number;
+  verifyGently(pause: PauseBetweenSlices): Promise<VerifiedBooks>;
+  rowsAfter(seq: number): Iterable<Row>;
+}
+
+/** The methods of Accounting that the comparison needs. */
+export interface ComparedAccounting {
+  accounts(): Iterable<Account>;
+  rows(limit: number): readonly { readonly row: Row }[];
+}
+
+/**
+ * Verifies the ledger's chain in slices, yielding to other work, then compares it with the accounts in one
+ * synchronous step.
+ */
+export async function verifyLedgerAgainstAccounts(
+  books: VerifiableBooks,
+  accounting: ComparedAccounting,
+  pause: PauseBetweenSlices,
+): Promise<Verification> {
+  const { verdict, ends } = await books.verifyGently(pause);
+  if (!verdict.ok) return verdict;
+  const sentence = findAccountMismatch(
+    accounting.accounts(),
+    rowsSinceVerification(books, verdict.rows, accounting),
+    ends,
+  );
+  return sentence === undefined ? verdict : { ok: false, sentence };
+}
+
+/** Yields the ledger rows appended since the verification, then the rows still in the outbox. */
+function* rowsSinceVerification(
+  books: VerifiableBooks,
+  verifiedRows: number,
+  accounting: ComparedAccounting,
+): Iterable<Row> {
+  yield* books.rowsAfter(verifiedRows);
+  for (const { row } of accounting.rows(Number.POSITIVE_INFINITY)) yield row;
+}
+
+/**
+ * Describes the first account that differs from the ledger, or returns undefined if all match. `ends` holds
+ * each account's row counter and balance according to the ledger. `newerRows` are added to these, except for
+ * rows that `ends` already includes.
+ */
+export function findAccountMismatch(
+  accounts: Iterable<Account>,
+  newerRows: Iterable<Row>,
+  ends: ReadonlyMap<AccountId, AccountPosition>,
+): string | undefined {
+  const advancedPositions = new Map<AccountId, AccountPosition>();
+  const endOf = (account: AccountId): AccountPosition =>
+    advancedPositions.get(account) ?? ends.get(account) ?? { n: 0, balance: 0 };
+  for (const row of newerRows) {
+    for (const { account, n, balance } of isMoneyRow(row) ? row.legs : []) {
+      // Apply a ledger row only if its number is the next one for this account, so that a missing row is
+      // still detected.
+      if (n !== undefined && balance !== undefined && n === endOf(account).n + 1)
+        advancedPositions.set(account, { n, balance });
+    }
+  }
+  for (const { id, n, balance } of accounts) {
+    const end = endOf(id);
+    if (end.n === n && end.balance === balance) continue;
+    return `Account ${id} stands at ${balance} after its row ${n}; the books end at ${end.balance} after its row ${end.n}.`;
+  }
+  return undefined;
+}

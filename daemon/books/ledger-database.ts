@@ -1,0 +1,395 @@
+// The ledger's SQLite file. Only the Keeper appends to it; a row is stored once and never removed.
+import { dirname } from "node:path";
+import { DatabaseSync, type StatementSync } from "node:sqlite";
+import { assert } from "../domain/bug.ts";
+import { type AlertRow, isPosted, type JobReport, type JobRow, type Row } from "../domain/ledger.ts";
+import { foldForSearch } from "../domain/search-text.ts";
+import { Fault } from "../runtime/faults.ts";
+import { TitleSeal } from "../runtime/title-seal.ts";
+import { computeChainHash, initialChainHash, type StoredRow, toCanonicalJson } from "./hash-chain.ts";
+import {
+  addDerivedSalt,
+  hasReservedFields,
+  isSalted,
+  type KeptRow,
+  type PersonalField,
+  toComparableRows,
+  withoutPersonalFields,
+} from "./personal-fields.ts";
+import { beginAlertSql, endAlertSql, insertReportSql, prepareReports, prepareSchema } from "./schema.ts";
+import { parseSealedRow, serializeSealedRow, unsealRowTitle } from "./sealed-rows.ts";
+
+/**
+ * How far the store's outbox has been copied into the ledger. Revision numbers are comparable only within one
+ * incarnation of the store; a restore or recovery starts a new one.
+ */
+export interface CopyPosition {
+  readonly incarnation: string;
+  readonly revision: number;
+}
+
+export class BooksFile {
+  readonly database: DatabaseSync;
+  readonly #file: string;
+  /** Encrypts and decrypts job titles with the key of the data directory that holds this file. */
+  readonly #titles: TitleSeal;
+  /**
+   * Selects the ledger rows that one action wrote, by the prefix of their ids. Prepared once because it runs
+   * for every command.
+   */
+  readonly byAct: StatementSync;
+  readonly #insertRow: StatementSync;
+  readonly #insertLeg: StatementSync;
+  readonly #find: StatementSync;
+  readonly #report: StatementSync;
+  readonly #alert: { readonly begin: StatementSync; readonly end: StatementSync };
+  readonly #savePosition: StatementSync;
+  #seq = 0;
+  #hash: Uint8Array = initialChainHash;
+  #isSalted = false;
+  /**
+   * Caches how far the outbox has been copied into the ledger. The value is read before every command, and
+   * only this object writes it.
+   */
+  #copyPosition: CopyPosition | undefined;
+
+  /** Throws the Fault data-damaged, with a readable message, if the file is damaged. */
+  constructor(file: string, options: { readonly readOnly?: boolean; readonly salts?: boolean } = {}) {
+    this.#file = file;
+    this.#titles = new TitleSeal(dirname(file));
+    const readOnly = options.readOnly ?? false;
+    this.database = this.guard(() => new DatabaseSync(file, { readOnly }));
+    try {
+      this.guard(() => {
+        // synchronous = FULL puts each commit on disk before the outbox is trimmed; secure_delete overwrites
+        // deleted personal data.
+        this.database.exec(
+          `PRAGMA busy_timeout = ${busyTimeoutMs}; ${readOnly ? "" : "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;"}`,
+        );
+        prepareSchema(this.database, file, readOnly);
+        if (!readOnly) prepareReports(this.database);
+        this.database.function("has_words", (words, text, sealed) =>
+          Number(this.#hasWords(String(words), String(text), sealed)),
+        );
+      });
+      const prepare = (sql: string): StatementSync => this.guard(() => this.database.prepare(sql));
+      this.#insertRow = prepare(
+        "INSERT INTO row (seq, id, hash, at, kind, reservation, json) VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING",
+      );
+      this.#insertLeg = prepare(
+        "INSERT INTO leg (account, currency, seq, place, amount) VALUES (?, ?, ?, ?, ?)",
+      );
+      this.#find = prepare("SELECT json FROM row WHERE id = ?");
+      this.#report = readOnly ? this.#find : prepare(insertReportSql);
+      this.#alert = readOnly
+        ? { begin: this.#find, end: this.#find }
+        : { begin: prepare(beginAlertSql), end: prepare(endAlertSql) };
+      this.byAct = prepare(
+        "SELECT json FROM row WHERE id >= ? AND id < ? AND substr(id, ?) NOT GLOB '*[^0-9]*' ORDER BY seq",
+      );
+      this.#savePosition = prepare(
+        "INSERT INTO kept (one, incarnation, revision) VALUES (1, ?, ?) ON CONFLICT (one) DO UPDATE SET incarnation = excluded.incarnation, revision = excluded.revision",
+      );
+      this.#isSalted = options.salts ?? false;
+      this.#readEnd();
+    } catch (error) {
+      this.database.close();
+      throw error;
+    }
+  }
+
+  /** Parses a stored row's JSON and decrypts its title. */
+  row(json: unknown): KeptRow {
+    return parseSealedRow(String(json), this.#titles);
+  }
+
+  /**
+   * Whether every search word occurs in the text or the encrypted title. Done here because SQLite ignores
+   * case only for ASCII.
+   */
+  #hasWords(words: string, text: string, sealed: unknown): boolean {
+    const searchedText = foldForSearch(text);
+    const missingWords = words.split(" ").filter((word) => !searchedText.includes(word));
+    if (missingWords.length === 0 || typeof sealed !== "string") return missingWords.length === 0;
+    const title = foldForSearch(unsealRowTitle(sealed, this.#titles));
+    return missingWords.every((word) => title.includes(word));
+  }
+
+  /** Number of rows, which is also the last row's `seq`. */
+  get rows(): number {
+    return this.#seq;
+  }
+
+  /** Hash of the last row. */
+  get end(): Uint8Array {
+    return this.#hash;
+  }
+
+  /**
+   * Whether the last ledger row is salted, meaning that the hash chain covers hashes of its personal fields
+   * instead of their text. If so, all later rows are salted too.
+   */
+  get isSalted(): boolean {
+    return this.#isSalted;
+  }
+
+  /** Returns how far the outbox has been copied, or undefined if nothing has been copied yet. */
+  readCopyPosition(): CopyPosition | undefined {
+    if (this.#copyPosition) return this.#copyPosition;
+    const row = this.guard(() => this.database.prepare("SELECT incarnation, revision FROM kept").get());
+    return row && { incarnation: String(row.incarnation), revision: Number(row.revision) };
+  }
+
+  /**
+   * Appends the rows in order and stores the copy position, in one durable transaction. Idempotent: an
+   * existing row is skipped, but the same id with different content throws data-damaged.
+   */
+  append(rows: readonly Row[], upTo: CopyPosition): void {
+    const before = { seq: this.#seq, hash: this.#hash, isSalted: this.#isSalted };
+    this.guard(() => this.database.exec("BEGIN IMMEDIATE"));
+    try {
+      this.guard(() => {
+        for (const row of rows) this.#insert(row);
+        this.#savePosition.run(upTo.incarnation, upTo.revision);
+        this.database.exec("COMMIT");
+      });
+      this.#copyPosition = { incarnation: upTo.incarnation, revision: upTo.revision };
+    } catch (error) {
+      this.#seq = before.seq;
+      this.#hash = before.hash;
+      this.#isSalted = before.isSalted;
+      if (this.database.isTransaction) this.database.exec("ROLLBACK");
+      throw error;
+    }
+  }
+
+  /** Deletes personal fields from the given rows, leaving no trace in the file or its write-ahead log. */
+  deleteWords(seqs: Iterable<number>, fields: readonly PersonalField[]): void {
+    const sorted = [...seqs].sort((a, b) => a - b);
+    const selected = new Set(sorted);
+    this.deleteDue(sorted[0] ?? 1, sorted.at(-1) ?? 0, (_, seq) => (selected.has(seq) ? fields : []));
+    this.emptyLog();
+  }
+
+  /**
+   * Deletes personal fields from ledger rows `first` to `last`; `due` says which fields for each row. The
+   * fields' hashes are kept. Returns the number of rows changed. Unsalted rows and rows that cannot be
+   * decrypted are skipped. The old text stays in the write-ahead log until {@link emptyLog}.
+   */
+  deleteDue(
+    first: number,
+    last: number,
+    due: (row: KeptRow, seq: number) => readonly PersonalField[],
+  ): number {
+    const found = this.guard(() =>
+      this.database.prepare("SELECT seq, json FROM row WHERE seq BETWEEN ? AND ?").all(first, last),
+    );
+    const changes = found.flatMap(({ seq, json }) => {
+      const row = this.row(json);
+      const after = row.sealed === undefined ? withoutPersonalFields(row, due(row, Number(seq))) : row;
+      return after === row ? [] : [{ seq: Number(seq), json: serializeSealedRow(after, this.#titles) }];
+    });
+    if (changes.length === 0) return 0;
+    this.guard(() => this.database.exec("BEGIN IMMEDIATE"));
+    try {
+      this.guard(() => {
+        const update = this.database.prepare("UPDATE row SET json = ? WHERE seq = ?");
+        for (const { seq, json } of changes) update.run(json, seq);
+        this.database.exec("COMMIT");
+      });
+    } catch (error) {
+      if (this.database.isTransaction) this.database.exec("ROLLBACK");
+      throw error;
+    }
+    return changes.length;
+  }
+
+  /**
+   * Truncates SQLite's write-ahead log, which still holds the old text of changed rows. Throws the Fault
+   * data-in-use while a reader needs the log.
+   */
+  emptyLog(): void {
+    const checkpoint = this.guard(() => this.database.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get());
+    if (checkpoint?.busy !== 0)
+      throw new Fault("data-in-use", `somebody reads ${this.#file}, whose log holds deleted words`, {
+        retry: "later",
+      });
+  }
+
+  close(): void {
+    if (this.database.isOpen) this.database.close();
+  }
+
+  /** Runs a SQLite operation and converts its errors to Faults. */
+  guard<T>(operation: () => T): T {
+    try {
+      return operation();
+    } catch (error) {
+      throw this.#toFault(error);
+    }
+  }
+
+  #insert(input: Row): void {
+    if (hasReservedFields(input))
+      throw this.#createDamageFault(`row ${input.id} has a field that no row has`);
+    // Every ledger row after the first salted one must be salted. An unsalted row can still arrive later,
+    // because copying a store may reorder its outbox, so add a salt to it here.
+    const row = this.#isSalted && !isSalted(input) ? addDerivedSalt(input, toCanonicalJson(input)) : input;
+    const json = toCanonicalJson(row);
+    const seq = this.#seq + 1;
+    const hash = computeChainHash(this.#hash, row, json);
+    const money = isPosted(row);
+    const reservation = "reservation" in row ? row.reservation : undefined;
+    const { changes } = this.#insertRow.run(
+      seq,
+      row.id,
+      hash,
+      row.at,
+      row.kind,
+      reservation ?? null,
+      serializeSealedRow(row, this.#titles),
+    );
+    if (changes === 0) {
+      if (!isSameRow(this.row(this.#find.get(row.id)?.json), row))
+        throw this.#createDamageFault(`row ${row.id} is already there with another content`);
+      return;
+    }
+    if (row.kind === "job" && row.report) this.#insertReport(seq, row, row.report);
+    if (row.kind === "alert") this.#insertAlert(seq, row);
+    if (money)
+      for (const [place, leg] of row.legs.entries())
+        this.#insertLeg.run(leg.account, leg.currency, seq, place, leg.amount);
+    this.#seq = seq;
+    this.#hash = hash;
+    this.#isSalted = isSalted(row);
+  }
+
+  #insertAlert(
+    seq: number,
+    { device: { kind, name }, cause, supply, keywords, since, until }: AlertRow,
+  ): void {
+    if (until === undefined)
+      this.#alert.begin.run(seq, kind, name, cause, supply ?? null, keywords ?? null, since);
+    else this.#alert.end.run(seq, until, kind, name, cause, supply ?? null);
+  }
+
+  #insertReport(
+    seq: number,
+    row: JobRow,
+    { visit, department, groups, format, source, sides, twoSided, saved = {} }: JobReport,
+  ): void {
+    const mono = row.impressions - row.impressionsColor;
+    const color = row.impressionsColor;
+    this.#report.run(
+      seq,
+      row.at,
+      (visit ? undefined : row.user) ?? null,
+      row.printer ?? null,
+      department ?? null,
+      row.activity ?? null,
+      format ?? null,
+      source ?? null,
+      mono,
+      color,
+      row.sheets,
+      twoSided,
+      row.charged,
+      JSON.stringify(saved),
+      JSON.stringify(groups),
+      JSON.stringify(sides),
+      row.service ?? null,
+    );
+  }
+
+  /**
+   * Loads the last row and checks its hash, so that a torn or hand-edited end is detected before anything is
+   * appended.
+   */
+  #readEnd(): void {
+    const last = this.guard(() =>
+      this.database.prepare("SELECT seq, id, hash, json FROM row ORDER BY seq DESC LIMIT 2").all(),
+    ) as unknown as StoredRow[];
+    const [end, before] = last;
+    if (end === undefined) return;
+    if (before === undefined && end.seq !== 1) throw this.#createDamageFault(`row ${end.seq} stands alone`);
+    const row = this.#parseRow(end);
+    const isSealed = row.sealed !== undefined;
+    if (
+      !isSealed &&
+      (hasReservedFields(row) ||
+        !Buffer.from(computeChainHash(before?.hash ?? initialChainHash, row, end.json)).equals(end.hash))
+    )
+      throw this.#createDamageFault(`row ${end.seq} (${end.id}) does not match its hash`);
+    this.#isSalted = isSalted(row);
+    this.#seq = end.seq;
+    this.#hash = end.hash;
+  }
+
+  #parseRow({ seq, id, json }: StoredRow): KeptRow {
+    try {
+      return this.row(json);
+    } catch (error) {
+      throw this.#createDamageFault(`row ${seq} (${id}) cannot be read`, error);
+    }
+  }
+
+  #createDamageFault(detail: string, cause?: unknown): Fault {
+    return new Fault(
+      "data-damaged",
+      `The books in ${this.#file} are damaged: ${detail}. Restore a backup with: quoin restore FILE`,
+      {
+        retry: "never",
+        cause,
+      },
+    );
+  }
+
+  #toFault(error: unknown): unknown {
+    const code = (error as { errcode?: number }).errcode;
+    if (code === undefined) return error;
+    const { message } = error as Error;
+    switch (code & 0xff) {
+      case sqlite.corrupt:
+      case sqlite.notADatabase:
+        return this.#createDamageFault(message, error);
+      case sqlite.full:
+        return new Fault("disk-full", "there is no room for the books", { retry: "later", cause: error });
+      case sqlite.busy:
+      case sqlite.locked:
+        return new Fault("data-in-use", `another program is using ${this.#file}`, {
+          retry: "later",
+          cause: error,
+        });
+      case sqlite.inputOutput:
+      case sqlite.readOnly:
+      case sqlite.cannotOpen:
+        return new Fault(
+          "data-damaged",
+          `The books in ${this.#file} cannot be read or written: ${message}. Check the disk and who owns the file`,
+          { retry: "later", cause: error },
+        );
+      default:
+        assert(false, `SQLite ${code}: ${message}`);
+    }
+  }
+}
+
+const isSameRow = (a: KeptRow, b: KeptRow): boolean => {
+  const [comparableA, comparableB] = toComparableRows(a, b);
+  return toCanonicalJson(comparableA) === toCanonicalJson(comparableB);
+};
+
+/** Normal readers hold a lock for milliseconds. A lock held longer than this is reported as data-in-use. */
+const busyTimeoutMs = 2_000;
+
+/** Primary result codes of sqlite3.h. */
+const sqlite = {
+  busy: 5,
+  locked: 6,
+  readOnly: 8,
+  inputOutput: 10,
+  corrupt: 11,
+  full: 13,
+  cannotOpen: 14,
+  notADatabase: 26,
+} as const;

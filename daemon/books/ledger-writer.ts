@@ -1,0 +1,187 @@
+// Copies rows from the store's outbox into the ledger, and trims them from the outbox only once they are on
+// disk.
+
+import { errorMessage } from "../domain/error-message.ts";
+import type { Row } from "../domain/ledger.ts";
+import type { Clock } from "../runtime/clock.ts";
+import { isFault } from "../runtime/faults.ts";
+import type { Log } from "../runtime/log.ts";
+import type { BooksFile } from "./ledger-database.ts";
+
+/** A row in the outbox. Rows of the same revision are always copied in the same batch. */
+interface WaitingRow {
+  readonly row: Row;
+  readonly revision: number;
+}
+
+/** The part of Accounting a keeper needs. */
+export interface Outbox {
+  readonly rowsWaiting: number;
+  outbox(batchSize: number, pause: () => Promise<void>): AsyncIterable<readonly WaitingRow[]>;
+  trimRows(rows: readonly WaitingRow[]): Promise<void>;
+  follow(listener: (fact: { readonly kind: string }) => void): () => void;
+}
+
+export interface KeeperOptions {
+  readonly books: BooksFile;
+  readonly outbox: Outbox;
+  /**
+   * Id of the store's current incarnation, which changes with a restore or recovery. Revision numbers from
+   * different incarnations cannot be compared.
+   */
+  readonly incarnation: string;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** Rows per SQLite transaction: about 20 ms on the main thread, and one disk flush. */
+const rowsPerTransaction = 1_000;
+/**
+ * Minimum time to collect ledger rows into one batch, which avoids a blocking disk flush for each row. The
+ * delay is harmless: the rows are already durable in the outbox, and no user opens an account statement this
+ * quickly.
+ */
+const minBatchDelayMs = 50;
+/**
+ * Under load, the delay between batches grows to four times as long as the last copy into the ledger took, up
+ * to half a second. Each copy costs a disk flush and a scan of the outbox.
+ */
+const batchDelayFactor = 4;
+const maxBatchDelayMs = 500;
+/** Pause after a fault, such as a full disk: the rows wait safely in the outbox. */
+const retryAfterMs = 5_000;
+
+export class Keeper {
+  readonly #options: KeeperOptions;
+  readonly #unfollow: () => void;
+  readonly #listeners = new Set<(revision: number) => void>();
+  #running: Promise<void> | undefined;
+  #shouldRunAgain = false;
+  /** Number of outbox scans started so far. Each waiter below needs a particular scan to finish. */
+  #scansStarted = 0;
+  #waiters: { readonly look: number; readonly resolve: () => void }[] = [];
+  #closed = false;
+  #problem: string | undefined;
+  #cancelTimer: (() => void) | undefined;
+  /** Duration of the last copy run. */
+  #lastRunMs = 0;
+
+  /** Starts at once to copy any rows left in the outbox from before the restart. */
+  constructor(options: KeeperOptions) {
+    this.#options = options;
+    this.#unfollow = options.outbox.follow((fact) => {
+      if (fact.kind === "rows")
+        this.#wakeAfter(
+          Math.min(maxBatchDelayMs, Math.max(minBatchDelayMs, batchDelayFactor * this.#lastRunMs)),
+        );
+    });
+    this.wake();
+  }
+
+  /** Number of rows that are not in the ledger yet. */
+  get behind(): number {
+    return this.#options.outbox.rowsWaiting;
+  }
+
+  /** Error message of the last write, or undefined if it succeeded. */
+  get problem(): string | undefined {
+    return this.#problem;
+  }
+
+  /**
+   * Calls `listener` whenever the ledger has all rows up to a revision. Returns a function that unsubscribes.
+   */
+  follow(listener: (revision: number) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  wake(): void {
+    if (this.#closed) return;
+    this.#shouldRunAgain = true;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
+    this.#running ??= this.#run();
+  }
+
+  /** Resolves when the outbox has been drained into the ledger, or copying has failed. */
+  async settled(): Promise<void> {
+    this.wake();
+    while (this.#running) await this.#running;
+  }
+
+  /** Resolves when every row committed before this call is in the ledger, or copying has failed. */
+  caughtUp(): Promise<void> {
+    // After a failure, only the retry timer starts the next write. Otherwise every request would try again
+    // and log an error.
+    if (this.#closed || this.behind === 0 || this.#problem !== undefined) return Promise.resolve();
+    const { promise, resolve } = Promise.withResolvers<void>();
+    // Wait for the next scan, because one already running may have missed the newest rows.
+    this.#waiters.push({ look: this.#scansStarted + 1, resolve });
+    this.wake();
+    return promise;
+  }
+
+  /** Stops copying once the current batch is finished. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    this.#unfollow();
+    this.#cancelTimer?.();
+    while (this.#running) await this.#running;
+  }
+
+  /**
+   * Schedules the next copy from the outbox to the ledger, unless a timer (including a retry timer) is
+   * already pending.
+   */
+  #wakeAfter(ms: number): void {
+    if (this.#closed || this.#cancelTimer !== undefined) return;
+    this.#cancelTimer = this.#options.clock.after(ms, () => this.wake());
+  }
+
+  async #run(): Promise<void> {
+    const { clock } = this.#options;
+    const start = clock.monotonic();
+    try {
+      while (this.#shouldRunAgain && !this.#closed) {
+        this.#shouldRunAgain = false;
+        const scan = ++this.#scansStarted;
+        await this.#drain();
+        this.#resolveWaiters(scan);
+      }
+      this.#problem = undefined;
+    } catch (error) {
+      this.#problem = errorMessage(error);
+      this.#options.log.error("the books could not be written", { error });
+      if (!isFault(error) || error.retry !== "never") this.#wakeAfter(retryAfterMs);
+    } finally {
+      this.#lastRunMs = clock.monotonic() - start;
+      this.#running = undefined;
+      this.#resolveWaiters(Number.POSITIVE_INFINITY);
+    }
+  }
+
+  #resolveWaiters(scan: number): void {
+    const due = this.#waiters.filter((waiter) => waiter.look <= scan);
+    this.#waiters = this.#waiters.filter((waiter) => waiter.look > scan);
+    for (const { resolve } of due) resolve();
+  }
+
+  /** Copies all rows in the outbox, one transaction per batch. */
+  async #drain(): Promise<void> {
+    const { books, outbox, incarnation, clock } = this.#options;
+    for await (const rows of outbox.outbox(rowsPerTransaction, () => clock.sleep(0))) {
+      const last = rows.at(-1);
+      if (last === undefined) continue;
+      books.append(
+        rows.map(({ row }) => row),
+        { incarnation, revision: last.revision },
+      );
+      for (const listener of this.#listeners) listener(last.revision);
+      // The rows are now in the ledger, so remove them from the outbox. If the box crashes first, the next
+      // copy skips them as duplicates and removes them then.
+      await outbox.trimRows(rows);
+      if (this.#closed) return;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+// Sums of a period: jobs, pages, charges and payments.
+import type { UserId } from "../domain/ids.ts";
+import type { JobRow } from "../domain/ledger.ts";
+import { type ExplainedPaper, toExplainedPaper } from "../domain/unexplained-pages.ts";
+import type { BooksFile } from "./ledger-database.ts";
+import { userInListSql } from "./queries.ts";
+
+export interface Takings {
+  /** Number of jobs that printed at least one impression. */
+  readonly jobs: number;
+  /** Black-and-white impressions. */
+  readonly mono: number;
+  readonly color: number;
+  /** Charges minus the period's refunds; can be negative. */
+  readonly charged: number;
+  readonly paidIn: number;
+}
+
+/**
+ * Lists the paper that jobs used on these printers after `from` (ms since 1970), according to the ledger,
+ * oldest first.
+ */
+export function listPrintedPaper(
+  books: BooksFile,
+  printers: readonly string[],
+  from: number,
+): ExplainedPaper[] {
+  const rows = books.guard(() =>
+    books.database
+      .prepare(
+        `SELECT json FROM row
+         WHERE at > ? AND kind = 'job' AND json_extract(json, '$.printer') IN (SELECT value FROM json_each(?)) ORDER BY +at`,
+      )
+      .all(from, JSON.stringify(printers)),
+  );
+  return rows.flatMap(({ json }) => toExplainedPaper(JSON.parse(String(json)) as JobRow) ?? []);
+}
+
+/**
+ * Sums the period from `from` (inclusive) to `to` (exclusive), in ms since 1970, optionally only for `users`.
+ */
+export function sumTakings(books: BooksFile, from: number, to: number, users?: readonly UserId[]): Takings {
+  const sum = (path: string, kind: string): string =>
+    `coalesce(sum(json_extract(json, '${path}')) FILTER (WHERE kind = '${kind}'), 0)`;
+  const found = books.guard(() =>
+    books.database
+      .prepare(
+        `SELECT count(*) FILTER (WHERE kind = 'job' AND json_extract(json, '$.impressions') > 0) AS jobs,
+           ${sum("$.impressions", "job")} AS impressions, ${sum("$.impressionsColor", "job")} AS color, ${sum("$.charged", "job")} AS charged,
+           ${sum("$.legs[0].amount", "refund")} AS refunded, ${sum("$.legs[0].amount", "top-up")} AS paidIn
+         FROM row WHERE at >= ? AND at < ? AND kind IN ('job', 'refund', 'top-up')${users ? ` AND ${userInListSql}` : ""}`,
+      )
+      .get(from, to, ...(users ? [JSON.stringify(users)] : [])),
+  );
+  const number = (name: string): number => Number(found?.[name] ?? 0);
+  return {
+    jobs: number("jobs"),
+    mono: number("impressions") - number("color"),
+    color: number("color"),
+    charged: number("charged") - number("refunded"),
+    paidIn: number("paidIn"),
+  };
+}

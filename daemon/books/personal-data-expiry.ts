@@ -1,0 +1,158 @@
+// Decides which personal fields of a ledger row must be deleted, because its retention has expired or the
+// user was erased. Deterministic, so all boxes delete the same fields.
+import { hash } from "node:crypto";
+import type { Erasure, IdentifierHashes } from "../domain/erasure.ts";
+import { type UserId, uuidTimeOf } from "../domain/ids.ts";
+import { isPosted, type Row } from "../domain/ledger.ts";
+import { daysAgo, type Retention } from "../domain/personal-data-retention.ts";
+import { foldForSearch } from "../domain/search-text.ts";
+import type { PersonalField } from "./personal-fields.ts";
+
+/**
+ * Allowed clock difference between the box that created a user's id and the box that wrote the first ledger
+ * row about that user.
+ */
+export const maxClockSkewMs = 10 * 60_000;
+
+/**
+ * A login identifies one person in the ledger. A name may be shared by several people, so it is matched only
+ * in free text.
+ */
+type MarkKind = "login" | "name";
+
+const hashIdentifier = (salt: string, kind: MarkKind, word: string): string =>
+  hash(
+    "sha256",
+    JSON.stringify(kind === "login" ? [salt, foldForSearch(word)] : [salt, foldForSearch(word), kind]),
+    "base64url",
+  ).slice(0, 22);
+
+interface PersonWords {
+  readonly user: UserId;
+  readonly logins: Iterable<string>;
+  readonly names: Iterable<string | undefined>;
+}
+
+/** Hashes a user's logins and names, so that rows that mention the user without the user id can be found. */
+export function hashUserIdentifiers(salt: string, { user, logins, names }: PersonWords): IdentifierHashes {
+  const hashAll = (kind: MarkKind, words: Iterable<string | undefined>): string[] =>
+    [...new Set(words)].flatMap((word) =>
+      word === undefined || word.trim() === "" ? [] : [hashIdentifier(salt, kind, word)],
+    );
+  return {
+    salt,
+    hashes: [...new Set([...hashAll("login", logins), ...hashAll("name", names)])],
+    since: uuidTimeOf(user) - maxClockSkewMs,
+  };
+}
+
+/** Period during which a login or name belonged to a user who has since been erased. */
+interface Span {
+  readonly since: number;
+  readonly until: number;
+}
+
+/** Size limit of the lookup cache, which saves hashing the same login for thousands of rows. */
+const maxCachedLookups = 10_000;
+/** Maximum number of words in a name that is searched for as a phrase. */
+const maxPhraseWords = 3;
+
+/** Looks up erased users by id, login or name. */
+export class ErasedPeople {
+  readonly #byId = new Map<UserId, number>();
+  /**
+   * The periods in which a login or name belonged to a user who has since been erased. Keyed first by salt,
+   * then by the salted hash of the login or name.
+   */
+  readonly #marks = new Map<string, Map<string, readonly Span[]>>();
+  readonly #cache = new Map<string, readonly Span[]>();
+
+  constructor(erasures: readonly Erasure[]) {
+    for (const { user, at, marks } of erasures) {
+      this.#byId.set(user, at);
+      const marked = this.#marks.get(marks.salt) ?? new Map<string, readonly Span[]>();
+      this.#marks.set(marks.salt, marked);
+      for (const each of marks.hashes)
+        marked.set(each, [...(marked.get(each) ?? []), { since: marks.since ?? 0, until: at }]);
+    }
+  }
+
+  /** Says whether the person with this id was erased after `at`. */
+  has(user: UserId | undefined, at: number): boolean {
+    return user !== undefined && at <= (this.#byId.get(user) ?? Number.NEGATIVE_INFINITY);
+  }
+
+  /**
+   * Whether `word` was, at time `at`, the login of a user who has since been erased. A trailing " at <IP
+   * address>" is ignored.
+   */
+  isLogin(word: unknown, at: number): boolean {
+    return typeof word === "string" && this.#isMarked("login", word.replace(/ at [\d.:a-f]+$/i, ""), at);
+  }
+
+  /** Whether a text mentions a user who existed at time `at` and has since been erased. */
+  isMentionedIn(text: unknown, at: number): boolean {
+    if (this.#marks.size === 0 || typeof text !== "string") return false;
+    const words = text.split(/[\s,;:()"“”«»]+/).filter((word) => word !== "");
+    return words.some(
+      (word, first) =>
+        this.#isMarked("login", word, at) ||
+        Array.from({ length: maxPhraseWords }, (_, extraWords) =>
+          words.slice(first, first + extraWords + 1).join(" "),
+        ).some((phrase) => this.#isMarked("name", phrase, at)),
+    );
+  }
+
+  #isMarked(kind: MarkKind, word: string, at: number): boolean {
+    if (this.#marks.size === 0 || word === "") return false;
+    const key = `${kind} ${word}`;
+    let spans = this.#cache.get(key);
+    if (spans === undefined) {
+      if (this.#cache.size >= maxCachedLookups) this.#cache.clear();
+      spans = Array.from(
+        this.#marks,
+        ([salt, marked]) => marked.get(hashIdentifier(salt, kind, word)) ?? [],
+      ).flat();
+      this.#cache.set(key, spans);
+    }
+    return spans.some(({ since, until }) => since <= at && at <= until);
+  }
+}
+
+export interface WordDeadlines {
+  readonly retention: Retention;
+  readonly erased: ErasedPeople;
+  /** ms since 1970. */
+  readonly now: number;
+}
+
+/** Returns the personal fields of a row that must be deleted now. */
+export function findFieldsDueForDeletion(
+  row: Row,
+  { retention, erased, now }: WordDeadlines,
+): readonly PersonalField[] {
+  const isOlder = (kind: keyof Retention): boolean => row.at < daysAgo(now, retention[kind]);
+  const due = new Set<PersonalField>();
+  const add = (...fields: readonly PersonalField[]): void => fields.forEach((field) => void due.add(field));
+  if ("title" in row && isOlder("titles")) add("title");
+  if (isOlder(row.kind === "audit" ? "log" : isPosted(row) ? "money" : "history"))
+    add("by", "login", "named", "title", "reason", "subject", "detail", "stopper");
+  // If the ledger row has a user id, identify its user by that id and not by the login. The same login may
+  // have belonged to someone else earlier or later.
+  const ownLogin = "user" in row && row.user !== undefined && "login" in row ? row.login : undefined;
+  if ("user" in row && erased.has(row.user, row.at)) {
+    add("login", "named", "title", "reason");
+    if (row.by.kind === "user") add("by");
+    if (row.kind === "job" && row.evidence?.stoppedBy?.kind === "user") add("stopper");
+  }
+  if (row.kind === "job" && row.stopper !== ownLogin && erased.isLogin(row.stopper, row.at)) add("stopper");
+  if (row.by.name !== ownLogin && erased.isLogin(row.by.name, row.at)) add("by");
+  if (ownLogin === undefined && "login" in row && erased.isLogin(row.login, row.at)) add("login", "named");
+  if ("subject" in row && erased.isMentionedIn(row.subject, row.at)) add("subject", "detail", "reason");
+  for (const [field, text] of Object.entries({
+    reason: "reason" in row ? row.reason : "",
+    detail: "detail" in row ? row.detail : "",
+  }))
+    if (erased.isMentionedIn(text, row.at)) add(field as PersonalField);
+  return [...due];
+}

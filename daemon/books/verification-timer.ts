@@ -1,0 +1,70 @@
+// Verifies the ledger against the accounts, on a schedule and on request, and keeps the last result for
+// administrators. Concurrent requests share one run.
+import type { Clock } from "../runtime/clock.ts";
+import { isFault } from "../runtime/faults.ts";
+import {
+  type ComparedAccounting,
+  type VerifiableBooks,
+  verifyLedgerAgainstAccounts,
+} from "./balance-check.ts";
+import type { Verification } from "./ledger-verification.ts";
+
+/** A verification result and when it was reached. */
+export type Verdict = { readonly at: number } & Verification;
+
+export interface Progress {
+  readonly rows: number;
+  readonly of: number;
+}
+
+export class Verifier {
+  readonly #books: VerifiableBooks;
+  readonly #accounting: ComparedAccounting;
+  readonly #clock: Clock;
+  #last: Verdict | undefined;
+  #running: { readonly done: Promise<Verification>; rows: number; readonly of: number } | undefined;
+
+  constructor(books: VerifiableBooks, accounting: ComparedAccounting, clock: Clock) {
+    this.#books = books;
+    this.#accounting = accounting;
+    this.#clock = clock;
+  }
+
+  /** The last result; undefined until a verification has finished. */
+  get last(): Verdict | undefined {
+    return this.#last;
+  }
+
+  /** Progress of the current verification in rows, or undefined if none is running. */
+  get running(): Progress | undefined {
+    return this.#running && { rows: this.#running.rows, of: this.#running.of };
+  }
+
+  /** Verifies in slices so that other work can run. A call during a run returns that run's result. */
+  run(): Promise<Verification> {
+    this.#running ??= {
+      rows: 0,
+      of: this.#books.rows,
+      done: this.#verify().finally(() => (this.#running = undefined)),
+    };
+    return this.#running.done;
+  }
+
+  /** An unreadable ledger is reported as a failed verification instead of an exception. */
+  async #verify(): Promise<Verification> {
+    const pause = (rows: number): Promise<void> => {
+      if (this.#running) this.#running.rows = rows;
+      return this.#clock.sleep(0);
+    };
+    // Let `run` assign `#running` first, so that the first slice can record its progress.
+    await Promise.resolve();
+    const verdict = await verifyLedgerAgainstAccounts(this.#books, this.#accounting, pause).catch(
+      (error: unknown): Verification => {
+        if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
+        throw error;
+      },
+    );
+    this.#last = { at: this.#clock.now(), ...verdict };
+    return verdict;
+  }
+}

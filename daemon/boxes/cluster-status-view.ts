@@ -1,0 +1,181 @@
+// Builds the administrators' view of the cluster, with a status sentence for each box.
+
+import { type BoxRecord, type BoxRole, getUpgradeStatus } from "../domain/box.ts";
+import type { ClusterBoxView, ClusterView } from "../domain/cluster-view.ts";
+import { defined } from "../domain/defined.ts";
+import type { Halt } from "../domain/offline-status.ts";
+import { formatDate, formatDuration } from "../words/format.ts";
+import { fill, type Language, say } from "../words/index.ts";
+import { isClockOff, type NeighbourStatus } from "./health-polling.ts";
+import type { HeldCredit } from "./removed-boxes.ts";
+
+/** Data for the view. */
+export interface ClusterViewParts {
+  readonly here: string;
+  readonly role: BoxRole;
+  readonly version: string;
+  readonly boxes: readonly BoxRecord[];
+  /** Feature level in force. */
+  readonly level: number;
+  /** This box's connection to the cluster: its revision, and since when it has been cut off. */
+  readonly link: {
+    readonly revision: number;
+    readonly undrained: number;
+    readonly halt?: Halt | undefined;
+    readonly cutOffSince?: number;
+  };
+  readonly executor: string | undefined;
+  readonly seen: (box: string) => NeighbourStatus | undefined;
+  /** Credit and reservations that a box holds. */
+  readonly held: (box: string) => HeldCredit;
+  /** Size of this box's store, if it is a voter. */
+  readonly storage?: ClusterBoxView["storage"];
+  readonly zone: string;
+  readonly language: Language;
+}
+
+/** Builds the cluster's view: its boxes, how many voters may fail, and the state of an upgrade. */
+export function buildClusterView(parts: ClusterViewParts): ClusterView {
+  const { role, link, boxes, level } = parts;
+  const { newest, late } = getUpgradeStatus(boxes);
+  const upgrade = role === "alone" ? undefined : describeUpgrade(parts, newest, late);
+  const members = boxes.filter(({ removed }) => !removed);
+  const voters = members.filter((box) => box.role === "voter").length;
+  return {
+    role,
+    linked: link.cutOffSince === undefined,
+    ...defined({ cutOffSince: link.cutOffSince }),
+    level,
+    ...defined({ upgrade }),
+    mayFail: voters === 0 ? 0 : Math.floor((voters - 1) / 2),
+    sentence: describeCluster(parts, members, voters),
+    exposure: computeExposure(parts, members),
+    boxes: boxes
+      .map((box) => buildBoxView(parts, box, late.includes(box)))
+      .sort((a, b) => Number(b.here) - Number(a.here) || a.name.localeCompare(b.name)),
+  };
+}
+
+function describeCluster(
+  { role, here, boxes, seen, link, language, zone }: ClusterViewParts,
+  members: readonly BoxRecord[],
+  voters: number,
+): string {
+  if (role === "alone") return say(language, "cluster.now.alone");
+  if (link.halt !== undefined)
+    return describeHalt(language, link.halt, boxes.find(({ id }) => id === here)?.name ?? "");
+  if (link.cutOffSince !== undefined && boxes.some(({ id }) => seen(id)?.disowns)) {
+    const name = boxes.find(({ id }) => id === here)?.name ?? "";
+    return fill(language, "cluster.now.removed", { name });
+  }
+  if (link.cutOffSince !== undefined)
+    return fill(language, "cluster.now.cut-off", { since: formatDate(language, link.cutOffSince, zone) });
+  if (link.undrained > 0) return fill(language, "cluster.now.waiting", { undrained: String(link.undrained) });
+  const silent = members.filter(({ id }) => id !== here && seen(id)?.silent === true).map(({ name }) => name);
+  if (silent.length > 0)
+    return fill(language, "cluster.now.silent", { n: silent.length, names: silent.join(", ") });
+  const n = members.length;
+  if (n === 1) return say(language, "cluster.now.first");
+  const mayFail = Math.floor((voters - 1) / 2);
+  return mayFail > 0
+    ? fill(language, "cluster.now.linked.many", { n, mayFail })
+    : fill(language, "cluster.now.linked", { n });
+}
+
+const describeHalt = (language: Language, halt: Halt, name: string): string =>
+  `${fill(language, `doctor.box-${halt}`, { name })} ${fill(language, `doctor.box-${halt}.remedy`, { name })}`;
+
+function describeUpgrade(
+  { level, language }: ClusterViewParts,
+  newest: number,
+  late: readonly BoxRecord[],
+): string | undefined {
+  const names = late.map(({ name }) => name).join(", ");
+  if (late.length > 0) return fill(language, "cluster.upgrade.waits", { n: late.length, names });
+  return newest > level ? say(language, "cluster.upgrade.soon") : undefined;
+}
+
+/** Sums the money that could be spent at boxes that are currently unreachable. */
+function computeExposure(
+  { here, seen, held }: ClusterViewParts,
+  members: readonly BoxRecord[],
+): ClusterView["exposure"] {
+  const silent = members.filter(({ id }) => id !== here && seen(id)?.silent === true);
+  const sum = (amountOf: (box: BoxRecord) => number): number =>
+    silent.reduce((all, box) => all + amountOf(box), 0);
+  return { setAside: sum(({ id }) => held(id).setAside), overdraft: sum(({ overdraft = 0 }) => overdraft) };
+}
+
+function buildBoxView(parts: ClusterViewParts, box: BoxRecord, late: boolean): ClusterBoxView {
+  const { here, role, version, link, executor, seen, held } = parts;
+  const isHere = box.id === here;
+  const status = isHere ? undefined : seen(box.id);
+  const undrained = isHere ? link.undrained : status?.health?.undrained;
+  const behind = isHere ? computeOwnLag(parts) : status?.behind;
+  const halt = isHere ? link.halt : status?.health?.halt;
+  const boxVersion = isHere ? version : (status?.health?.version ?? box.version);
+  const storage = isHere ? parts.storage : status?.health?.store;
+  const view: Omit<ClusterBoxView, "sentence"> = {
+    id: box.id,
+    name: box.name,
+    ...defined({ place: box.place }),
+    role: isHere ? role : (box.role ?? "alone"),
+    here: isHere,
+    executor: box.id === executor,
+    state: box.removed ? "removed" : isHere || status?.silent === false ? "reached" : "silent",
+    addresses: [...(box.addresses ?? [])],
+    ...defined({ version: boxVersion }),
+    late,
+    ...(box.passedOver ? { passedOver: box.passedOver.at } : {}),
+    ...(box.overdraft ? { overdraft: box.overdraft } : {}),
+    ...held(box.id),
+    ...defined({ storage, seenAt: status?.at }),
+    ...(halt === undefined || box.removed ? {} : { halt }),
+    ...defined({ joinedAt: box.joinedAt }),
+    // A removed box has no revision any more.
+    ...(box.removed ? { removed: box.removed } : { ...defined({ behind, undrained }) }),
+  };
+  const standIn = parts.boxes.find(({ id }) => id === box.standIn)?.name;
+  const sentence = box.awaited ? say(parts.language, "cluster.box.awaited") : describeBox(parts, view);
+  const isReplaced = view.state === "silent" && standIn !== undefined;
+  return {
+    ...view,
+    sentence: isReplaced
+      ? `${sentence} ${fill(parts.language, "cluster.box.replaced", { name: standIn })}`
+      : sentence,
+  };
+}
+
+/** How many revisions this box is behind the most advanced other box. */
+const computeOwnLag = ({ boxes, link, seen }: ClusterViewParts): number =>
+  Math.max(0, ...boxes.map(({ id }) => (seen(id)?.health?.revision ?? 0) - link.revision));
+
+/** A lag of up to this many revisions is normal and not reported. */
+const normalLagRevisions = 50;
+
+function describeBox(
+  { language, zone, seen }: ClusterViewParts,
+  box: Omit<ClusterBoxView, "sentence">,
+): string {
+  const date = (at: number): string => formatDate(language, at, zone);
+  if (box.removed)
+    return fill(language, "cluster.box.removed", { at: date(box.removed.at), reason: box.removed.reason });
+  if (box.passedOver !== undefined)
+    return fill(language, "cluster.box.passed-over", { at: date(box.passedOver) });
+  if (box.state === "silent")
+    return box.seenAt === undefined
+      ? say(language, "cluster.box.silent.never")
+      : fill(language, "cluster.box.silent", { since: date(box.seenAt) });
+  if (box.halt !== undefined) return describeHalt(language, box.halt, box.name);
+  const { aheadMs = 0 } = seen(box.id) ?? {};
+  if (isClockOff({ aheadMs })) {
+    return fill(language, aheadMs > 0 ? "cluster.box.ahead" : "cluster.box.late", {
+      by: formatDuration(language, Math.abs(aheadMs)),
+    });
+  }
+  if ((box.undrained ?? 0) > 0)
+    return fill(language, "cluster.box.undrained", { undrained: String(box.undrained) });
+  if ((box.behind ?? 0) > normalLagRevisions)
+    return fill(language, "cluster.box.behind", { behind: String(box.behind) });
+  return say(language, "cluster.box.reached");
+}

@@ -1,0 +1,139 @@
+// Polls the other boxes' health every few seconds and caches it, so that reading it never waits.
+import { RequestRejected, type StoreSize } from "../../cluster/index.ts";
+import type { Halt } from "../domain/offline-status.ts";
+import type { Clock } from "../runtime/clock.ts";
+import type { Log } from "../runtime/log.ts";
+
+/** Health report of a box. */
+export interface Health {
+  /** The newest revision it has applied. */
+  readonly revision: number;
+  readonly version: string;
+  /** Number of entries in that box's offline journal that are not in the ledger yet. */
+  readonly undrained: number;
+  /** Whether that box is currently the executor. */
+  readonly executor: boolean;
+  /** Why that box has stopped printing, if it has. */
+  readonly halt?: Halt | undefined;
+  /** That box's clock, in ms since 1970. Older versions do not send it. */
+  readonly at?: number;
+  /** Whether that box is able and allowed to replace a lost voter. */
+  readonly mayStandIn?: boolean;
+  /** Earlier incarnations of the state, ended by a recovery (see Meta in state/keys). */
+  readonly former?: readonly string[];
+  /** Size of the store; voters only. */
+  readonly store?: StoreSize;
+  /** The oldest past revision currently being read from that voter, which compaction must keep. */
+  readonly reads?: number;
+}
+
+export interface NeighbourStatus {
+  readonly health?: Health;
+  /** How many revisions that box was behind this one at its last answer. */
+  readonly behind?: number;
+  /** When that box last answered, in ms since 1970. */
+  readonly at?: number;
+  /** How far that box's clock is ahead of this one's, in ms. */
+  readonly aheadMs?: number;
+  /** True if the last poll got no answer. */
+  readonly silent: boolean;
+  /** Set if that box answered that this box is not a member. */
+  readonly disowns?: true;
+}
+
+export interface NeighboursParts {
+  readonly boxes: () => readonly string[];
+  /** Returns the newest store revision that this box has applied. */
+  readonly revision: () => number;
+  readonly fetchHealth: (box: string) => Promise<Health>;
+  readonly clock: Pick<Clock, "now" | "after">;
+  readonly log: Pick<Log, "warn">;
+}
+
+const pollIntervalMs = 3_000;
+/** Tolerated clock difference; far more than any response time could explain. */
+const maxClockOffsetMs = 5 * 60_000;
+
+/** Says whether another box's clock differs from this one's by more than is tolerated. */
+export const isClockOff = ({ aheadMs = 0 }: Pick<NeighbourStatus, "aheadMs">): boolean =>
+  Math.abs(aheadMs) > maxClockOffsetMs;
+
+/** Polls the other boxes for their health, from its construction until it is closed. */
+export class Neighbours {
+  readonly #parts: NeighboursParts;
+  readonly #statuses = new Map<string, NeighbourStatus>();
+  readonly #listeners = new Set<() => void>();
+  #cancel: () => void = () => undefined;
+  #closed = false;
+
+  constructor(parts: NeighboursParts) {
+    this.#parts = parts;
+    void this.#pollAll();
+  }
+
+  /** Whether the cluster has any other boxes. */
+  any(): boolean {
+    return this.#parts.boxes().length > 0;
+  }
+
+  of(box: string): NeighbourStatus | undefined {
+    return this.#statuses.get(box);
+  }
+
+  all(): readonly NeighbourStatus[] {
+    return [...this.#statuses.values()];
+  }
+
+  /** Calls `listener` when a box stops or resumes answering. Returns a function that unsubscribes. */
+  follow(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Whether a reachable box reports that this incarnation of the state was ended by a recovery. */
+  hasLeft(incarnation: string): boolean {
+    return [...this.#statuses.values()].some(
+      ({ health, silent }) => !silent && health?.former?.includes(incarnation) === true,
+    );
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#cancel();
+  }
+
+  async #pollAll(): Promise<void> {
+    const boxes = this.#parts.boxes();
+    for (const box of this.#statuses.keys()) if (!boxes.includes(box)) this.#statuses.delete(box);
+    await Promise.all(boxes.map((box) => this.#pollAndNotify(box)));
+    if (!this.#closed) this.#cancel = this.#parts.clock.after(pollIntervalMs, () => void this.#pollAll());
+  }
+
+  async #pollAndNotify(box: string): Promise<void> {
+    const wasSilent = this.#statuses.get(box)?.silent ?? false;
+    await this.#fetchStatus(box);
+    if (this.#statuses.get(box)?.silent !== wasSilent) for (const listener of this.#listeners) listener();
+  }
+
+  async #fetchStatus(box: string): Promise<void> {
+    try {
+      const health = await this.#parts.fetchHealth(box);
+      // Compare the revisions now, since both boxes will have moved on a second later.
+      const behind = Math.max(0, this.#parts.revision() - health.revision);
+      const at = this.#parts.clock.now();
+      const status: NeighbourStatus = { health, behind, at, aheadMs: (health.at ?? at) - at, silent: false };
+      if (isClockOff(status) && !isClockOff(this.#statuses.get(box) ?? {}))
+        this.#parts.log.warn("the clocks of two boxes differ: one of them is wrong", {
+          box,
+          aheadMs: status.aheadMs,
+        });
+      this.#statuses.set(box, status);
+    } catch (error) {
+      const { disowns: _before, ...status } = this.#statuses.get(box) ?? {};
+      this.#statuses.set(box, { ...status, silent: true, ...(isDisowned(error) ? { disowns: true } : {}) });
+    }
+  }
+}
+
+const isDisowned = (error: unknown): boolean =>
+  error instanceof RequestRejected && error.code === "no-member";

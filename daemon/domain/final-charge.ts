@@ -1,0 +1,158 @@
+// Computes the charge for a print, from what the printer reported and the prices fixed in the reservation.
+// The box that received the printer's report computes the charge, and other boxes book it unchanged.
+import { hasBlankBacks, toBilledFacts } from "./blank-backs.ts";
+import { defined } from "./defined.ts";
+import { copiesOf, sidesOf } from "./document.ts";
+import type { AccountId } from "./ids.ts";
+import { type Money, money } from "./money.ts";
+import { maxExplainedCount } from "./overrun.ts";
+import {
+  type CountingProfile,
+  type Evidence,
+  type ExpectedPages,
+  judgeEvidence,
+  type ReviewReason,
+  type Verdict,
+} from "./page-count-evidence.ts";
+import { isLarge } from "./paper-size.ts";
+import { type PriceLine, quoteCheapestImpressions, quoteFirstImpressions } from "./price.ts";
+import { type PrintUse, usedOf } from "./quota.ts";
+import type { QuotaHold, Reservation } from "./reservation.ts";
+
+export interface Settlement {
+  readonly evidence: Evidence;
+  readonly impressions: number;
+  readonly impressionsColor: number;
+  readonly sheets: number;
+  readonly lines: readonly PriceLine[];
+  /** The charge for each account of the reservation. An amount of 0 writes no row. */
+  readonly charges: readonly { readonly account: AccountId; readonly amount: Money }[];
+  /** Use of each quota of the reservation. */
+  readonly used?: readonly { readonly account: AccountId; readonly amount: Money }[];
+  readonly verified: boolean;
+  /** True if nothing was printed; the job is then held again. */
+  readonly none: boolean;
+  /** True if fewer sides were printed than reserved, or the printer did not complete the job. */
+  readonly stopped: boolean;
+  readonly review?: ReviewReason;
+  /**
+   * The printer's page count. Set only if the printer got the driver's file unconverted and counted more
+   * pages than were reserved.
+   */
+  readonly overrun?: number;
+}
+
+/** The pages that a reservation expects to come out. */
+export function expectedPagesOf({ facts, ticket, quote }: Reservation): ExpectedPages {
+  return {
+    impressions: quote.impressions,
+    copies: copiesOf(toBilledFacts(facts, ticket), ticket),
+    duplex: sidesOf(facts, ticket) !== "one-sided",
+    ...defined({ large: largeSidesOf(quote.lines) || undefined }),
+    ...(hasBlankBacks(facts, ticket) ? { drawnBacks: true } : {}),
+  };
+}
+
+/** Says whether the printer keeps the job until its owner types a PIN there. */
+export const isLockedPrint = ({ original, facts }: Reservation): boolean =>
+  original !== undefined && facts.driver?.options?.includes("locked-print") === true;
+
+/**
+ * Returns the printer's page count if the printer got the driver's file unconverted and counted more pages
+ * than the job can account for.
+ */
+function overrunOf(
+  reservation: Reservation,
+  { impressions, sheets }: Evidence,
+  expected: ExpectedPages,
+): number | undefined {
+  const counted = impressions || sheets || 0;
+  const isCounted = reservation.original !== undefined && !reservation.facts.original?.uncounted;
+  return isCounted && counted > maxExplainedCount(expected) ? counted : undefined;
+}
+
+/**
+ * Decides how many sides to charge, from what the printer reported. Two kinds of job are charged as reserved,
+ * without verification: those that the printer holds for a PIN and so prints later, and those whose pages
+ * could not be counted.
+ */
+function verdictOf(
+  reservation: Reservation,
+  evidence: Evidence,
+  counting: CountingProfile | undefined,
+): Verdict {
+  const expected = expectedPagesOf(reservation);
+  const isUnverifiable = isLockedPrint(reservation) || reservation.facts.original?.uncounted;
+  if (
+    isUnverifiable &&
+    evidence.sent &&
+    evidence.final === "completed" &&
+    overrunOf(reservation, evidence, expected) === undefined
+  )
+    return { impressions: expected.impressions, verified: false, none: false };
+  // The printer sees copies that the driver rendered into the file as a single copy.
+  const isOneCopy = expected.drawnBacks && reservation.ticket.copies === 1;
+  return judgeEvidence(
+    evidence,
+    expected,
+    isOneCopy && typeof counting === "object" ? { ...counting, perCopy: false } : counting,
+  );
+}
+
+/** Number of sides of A3 and larger paper. */
+export const largeSidesOf = (lines: readonly PriceLine[]): number =>
+  lines.reduce((sum, line) => sum + (isLarge(line.size) ? line.impressions : 0), 0);
+
+/** Computes a reservation's settlement. `counting` is the counting profile of its printer. */
+export function computeSettlement(
+  reservation: Reservation,
+  evidence: Evidence,
+  counting: CountingProfile | undefined,
+): Settlement {
+  const { facts, ticket } = reservation;
+  const expected = expectedPagesOf(reservation);
+  const { large = 0 } = expected;
+  const verdict = verdictOf(reservation, evidence, counting);
+  // With several copies, or with A3 sides whose count is unverified, it is unknown which sides were printed.
+  // The user then pays for the cheapest ones.
+  const orderKnown = expected.copies === 1 && (verdict.verified || large === 0);
+  const priceOf = orderKnown ? quoteFirstImpressions : quoteCheapestImpressions;
+  const { total, lines, impressionsColor, sheets } = priceOf(
+    facts,
+    ticket,
+    reservation.profile,
+    verdict.impressions,
+  );
+  return {
+    evidence,
+    impressions: verdict.impressions,
+    impressionsColor,
+    sheets,
+    lines,
+    charges: reservation.holds.map(({ account, amount }) => ({
+      account,
+      amount: money(Math.min(amount, total)),
+    })),
+    ...(reservation.quotas
+      ? {
+          used: computeQuotaUse(reservation.quotas, {
+            impressions: verdict.impressions,
+            impressionsColor,
+            sheets,
+            total,
+          }),
+        }
+      : {}),
+    verified: verdict.verified && !facts.estimated,
+    none: verdict.none,
+    stopped: evidence.final !== "completed" || verdict.impressions < expected.impressions,
+    ...(verdict.review ? { review: verdict.review } : {}),
+    ...defined({ overrun: overrunOf(reservation, evidence, expected) }),
+  };
+}
+
+const computeQuotaUse = (quotas: readonly QuotaHold[], use: PrintUse): NonNullable<Settlement["used"]> =>
+  quotas.map(({ account, amount, counts }) => ({
+    account,
+    amount: money(Math.min(amount, usedOf(counts, use))),
+  }));

@@ -1,0 +1,54 @@
+// The queue of outgoing mails and push messages: notifications to users, and alerts about incidents. Each
+// entry is sent by exactly one box of the cluster.
+import type { BoxId, UserId } from "./ids.ts";
+import type { Message } from "./user-notification.ts";
+
+/** An incident's description and remedy, by language. */
+export type IncidentTexts = Readonly<Record<string, { readonly sentence: string; readonly remedy: string }>>;
+
+export type MailOrder = {
+  readonly id: string;
+  readonly at: number;
+  /** When a box claimed this entry of the mail queue and began sending its mails. */
+  readonly takenAt?: number;
+} & (
+  | { readonly kind: "message" | "push"; readonly user: UserId; readonly message: Message }
+  | {
+      readonly kind: "incident";
+      readonly texts: IncidentTexts;
+      readonly since: number;
+      readonly isOver: boolean;
+    }
+);
+
+/** Lease on a claimed entry. After it expires, another box sends the mails. */
+const claimLeaseMs = 60_000;
+
+/** Whether a box may claim an entry: it is unclaimed, or its lease has expired. */
+export const isMailClaimable = ({ takenAt }: Pick<MailOrder, "takenAt">, now: number): boolean =>
+  takenAt === undefined || now - takenAt >= claimLeaseMs;
+
+/** A problem at one or more boxes. It lasts as long as any box reports it. */
+export interface Incident {
+  readonly texts: IncidentTexts;
+  /** The boxes that currently report the problem; empty once it is over. */
+  readonly boxes: readonly BoxId[];
+  /** When the current occurrence began, in ms since 1970. */
+  readonly since: number;
+  /** Whether the current occurrence has been mailed. */
+  readonly isMailed: boolean;
+  /** When the last mail announcing this incident was sent. */
+  readonly mailedAt?: number;
+}
+
+/** A flapping incident is mailed at most once in this interval. */
+export const mailPauseMs = 60 * 60_000;
+
+/**
+ * Whether to mail an incident now: this occurrence has not been mailed, and the pause since the last mail is
+ * over.
+ */
+export const isIncidentMailDue = (
+  { isMailed, mailedAt }: Pick<Incident, "isMailed" | "mailedAt">,
+  now: number,
+): boolean => !isMailed && (mailedAt === undefined || now - mailedAt >= mailPauseMs);

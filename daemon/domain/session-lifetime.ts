@@ -1,0 +1,42 @@
+// Browser sessions, and how long they last.
+import type { BoxId, ProviderName, UserId } from "./ids.ts";
+import { hourMs } from "./time-units.ts";
+import type { User } from "./user.ts";
+
+/** A browser in which a user signed in. */
+export interface BrowserSession {
+  /** Hash of the session token, so that reading the record does not allow using the session. */
+  readonly id: string;
+  readonly user: UserId;
+  readonly createdAt: number;
+  /** Time of the last request, updated at most once an hour. */
+  readonly seenAt: number;
+  readonly address: string;
+  /** User-Agent of the browser. */
+  readonly agent: string;
+  /**
+   * Set to a non-voting box if only that box verified the password. No other box then accepts the session.
+   */
+  readonly onlyAt?: BoxId;
+  /** The identity provider at which the user signed in; `ticket` is the hash of its session id. */
+  readonly provider?: ProviderName;
+  readonly ticket?: string;
+  /** The user's `returns` count when the session began. */
+  readonly returns?: number;
+}
+
+/** A session expires after 12 idle hours, and after 30 days in any case. */
+const sessionIdleTimeoutMs = 12 * hourMs;
+const maxSessionAgeMs = 30 * 24 * hourMs;
+export const sessionTouchIntervalMs = hourMs;
+
+/**
+ * Whether a browser session began after the user last left the organisation and came back. Earlier sessions
+ * are invalid.
+ */
+export const isSessionOfCurrentStay = (session: BrowserSession, user: User): boolean =>
+  session.returns === user.returns;
+
+/** Whether a session has expired. Setting the clock back does not extend it. */
+export const isSessionExpired = ({ createdAt, seenAt }: BrowserSession, now: number): boolean =>
+  Math.abs(now - seenAt) >= sessionIdleTimeoutMs || Math.abs(now - createdAt) >= maxSessionAgeMs;

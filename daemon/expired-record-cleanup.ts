@@ -1,0 +1,199 @@
+// Deletes expired records from the store, which would otherwise grow forever: idempotency records, failed
+// sign-in attempts, ended sessions, delegations and more.
+import type { BoxAccounting } from "./accounting.ts";
+import type { Books } from "./books/index.ts";
+import type { Account } from "./domain/account.ts";
+import { readBookedPayment } from "./domain/booked-payment.ts";
+import { dateAt, firstDayOfNextSpan } from "./domain/calendar.ts";
+import { type CommandId, ownerOf, type UserId } from "./domain/ids.ts";
+import { type Allowance, outstandingAllowance } from "./domain/offline-allowance.ts";
+import { type Payment, type PaymentState, reversalWindowMs } from "./domain/payment.ts";
+import { isOpenOrder, type PrintRoomOrder } from "./domain/print-room-order.ts";
+import { isQuotaAccount, type QuotaAccount } from "./domain/quota.ts";
+import type { QuotaUsage } from "./domain/quota-usage.ts";
+import type { RefundRequest } from "./domain/refund-request.ts";
+import { isRefusal } from "./domain/refusal.ts";
+import { isSessionExpired } from "./domain/session-lifetime.ts";
+import { hourMs } from "./domain/time-units.ts";
+import type { User } from "./domain/user.ts";
+import type { Clock } from "./runtime/clock.ts";
+import type { Command } from "./state/commands.ts";
+import type { IdempotencyRecord } from "./state/keys.ts";
+
+/**
+ * How long idempotency records are kept. A client that lost its response retries within minutes, and is
+ * answered without a ledger lookup.
+ */
+export const idempotencyRetentionMs = 24 * hourMs;
+/**
+ * How long quota counters are kept after their period ends, so that setting the clock forward a few days and
+ * back does not reset them.
+ */
+const quotaRetentionMs = 14 * 24 * hourMs;
+/**
+ * How long failed attempts are kept. No lockout window exceeds an hour, but setting the clock forward a day
+ * and back must not clear them.
+ */
+export const failedAttemptRetentionMs = 48 * hourMs;
+
+/** How long a delegation is kept after it ends, so that a clock briefly set forward does not delete it. */
+const delegationRetentionMs = 48 * hourMs;
+
+/**
+ * Time for which the store keeps a credited payment after its last change. Later it is read from the ledger.
+ */
+const paidRetentionMs = 60 * 24 * hourMs;
+/**
+ * How long failed payments and decided refunds stay visible: longer than any bank takes to confirm a debit.
+ */
+const unpaidRetentionMs = 30 * 24 * hourMs;
+
+export interface TrimmingParts {
+  readonly accounting: Pick<BoxAccounting, "trim" | "query">;
+  readonly books: Pick<Books, "findCommand">;
+  readonly clock: Pick<Clock, "now" | "sleep">;
+  /** The store revision up to which every box of the cluster has copied rows into its ledger. */
+  readonly allHave?: number;
+}
+
+/**
+ * Deletes obsolete records and returns how many were deleted. A command's stored result (its idempotency
+ * record) is deleted only once a repeat of the command can be detected without it: the ledger has the
+ * command's row or, for a release, the job is gone. A wrong clock is therefore harmless. The stored results
+ * of other commands that wrote no ledger row are kept.
+ */
+export async function trimStore({
+  accounting,
+  books,
+  clock,
+  allHave = Number.POSITIVE_INFINITY,
+}: TrimmingParts): Promise<{ receipts: number; locks: number; sessions: number }> {
+  const now = clock.now();
+  const breathe = (): Promise<void> => clock.sleep(0);
+  const isOld = isOldAt(now);
+  const isRedundant = ({ fingerprint, outcome }: IdempotencyRecord, id: string): boolean => {
+    if (isRefusal(outcome)) return true; // any retry of a refused command has long since arrived
+    const command = JSON.parse(fingerprint) as Command;
+    if (command.name === "reserve") return accounting.query({ name: "job", id: command.job }) === undefined;
+    return books.findCommand(id as CommandId).length > 0;
+  };
+  const receipts = await accounting.trim(
+    "/k/receipt/",
+    (record, id, revision) =>
+      revision <= allHave && isOld(record.at, idempotencyRetentionMs) && isRedundant(record, id),
+    breathe,
+  );
+  const locks = await accounting.trim(
+    "/q/lock/",
+    ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
+    breathe,
+  );
+  // Keep an old quota account while it still has pages reserved or set aside for a box, because those pages
+  // count in the quota period of that account.
+  const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
+  const isFormer = (account: Account): boolean =>
+    isQuotaAccount(account.id) &&
+    account.reserved === 0 &&
+    account.allowances === 0 &&
+    (account as QuotaAccount).next < cutoffDay;
+  await accounting.trim("/q/account/", isFormer, breathe);
+  const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean =>
+    year !== undefined && firstDayOfNextSpan("year", year.first) < cutoffDay;
+  await accounting.trim("/q/usage/", isFormerUsage, breathe);
+  const isSpent = (lent: Allowance): boolean =>
+    isQuotaAccount(lent.account) && outstandingAllowance(lent) === 0 && isOld(lent.at, quotaRetentionMs);
+  await accounting.trim("/q/allowance/", isSpent, breathe);
+  const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now), breathe);
+  await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, breathe);
+  await trimMoney({ accounting, clock });
+  await trimPayments({ accounting, books, clock, allHave });
+  await trimVisits({ accounting, clock });
+  return { receipts, locks, sessions };
+}
+
+/**
+ * Says whether a record is old. One dated far in the future counts too, since the clock must have been set
+ * back.
+ */
+const isOldAt =
+  (now: number) =>
+  (at: number, retentionMs: number): boolean =>
+    Math.abs(now - at) >= retentionMs;
+
+type TrimmingAccess = Pick<TrimmingParts, "accounting" | "clock">;
+
+/** Deletes refund requests and print-room orders that ended some weeks ago. */
+async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
+  const isOld = isOldAt(clock.now());
+  const breathe = (): Promise<void> => clock.sleep(0);
+  const isErased = (id: UserId): boolean => accounting.query({ name: "user", id })?.erasedAt !== undefined;
+  const isDecided = ({ decision, user }: RefundRequest): boolean =>
+    (decision !== undefined && isOld(decision.at, unpaidRetentionMs)) || isErased(user);
+  await accounting.trim("/q/refund/", isDecided, breathe);
+  const isOverOrder = (order: PrintRoomOrder): boolean =>
+    !isOpenOrder(order) && (isOld(order.changedAt, unpaidRetentionMs) || isErased(order.user));
+  await accounting.trim("/q/order/", isOverOrder, breathe);
+}
+
+/** Deletes online payments that have ended. A credited one is deleted only when every box's ledger has it. */
+async function trimPayments({ accounting, books, clock, allHave }: Required<TrimmingParts>): Promise<void> {
+  const isOld = isOldAt(clock.now());
+  const breathe = (): Promise<void> => clock.sleep(0);
+  // Keep open payments much longer. Their provider has not confirmed the outcome (for example after an old
+  // backup was restored), and must be asked before they are deleted.
+  const retentionMs = (state: PaymentState): number =>
+    state === "open" || state === "pending"
+      ? reversalWindowMs
+      : state === "doubt"
+        ? paidRetentionMs
+        : unpaidRetentionMs;
+  await accounting.trim(
+    "/q/payment/",
+    ({ at, endedAt = at, state }) => isOld(endedAt, retentionMs(state)),
+    breathe,
+  );
+  const isInLedger = (payment: Payment): boolean => {
+    const booked = readBookedPayment(payment.id, (commandId) => books.findCommand(commandId));
+    if (
+      !booked ||
+      (booked.reversed ?? 0) !== (payment.reversed ?? 0) ||
+      booked.reinstatements !== payment.reinstatements
+    )
+      return false;
+    // Ledger rows from older versions lack the provider's payment reference, which is needed to check for
+    // disputes. Keep the payment's record in that case, until the payment can no longer be reversed.
+    return booked.reference === payment.reference || isOld(payment.at, reversalWindowMs);
+  };
+  await accounting.trim(
+    "/q/paid/",
+    (payment, _name, revision) =>
+      revision <= allHave && isOld(payment.reversedAt ?? payment.at, paidRetentionMs) && isInLedger(payment),
+    breathe,
+  );
+}
+
+/**
+ * Deletes visitors who have no money left, once none of their payments can be reversed. The account is
+ * deleted first, then the user.
+ */
+async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> {
+  const now = clock.now();
+  const isOld = isOldAt(now);
+  const breathe = (): Promise<void> => clock.sleep(0);
+  const isOverVisit = ({ visit, closed, endsAt = now }: User): boolean =>
+    visit !== undefined && closed && isOld(endsAt, paidRetentionMs);
+  const isEmpty = ({ id, balance, granted, reserved, allowances }: Account): boolean => {
+    const owner =
+      balance === 0 && granted === undefined && reserved === 0 && allowances === 0 && !isQuotaAccount(id)
+        ? ownerOf(id)
+        : undefined;
+    const user = owner && accounting.query({ name: "user", id: owner });
+    return user !== undefined && isOverVisit(user);
+  };
+  await accounting.trim("/q/account/", isEmpty, breathe);
+  await accounting.trim(
+    "/q/user/",
+    (user) => isOverVisit(user) && accounting.query({ name: "user-credit", user: user.id }) === undefined,
+    breathe,
+  );
+}

@@ -1,0 +1,532 @@
+// Runs one copier next to a terminal of this box: polls its counters, unlocks it for the signed-in user, and
+// books the pages made.
+import type { Accounting } from "../../accounting.ts";
+import {
+  type Copier,
+  type CopierFunction,
+  type CopierService,
+  type CopierTerms,
+  controlOf,
+} from "../../domain/copier.ts";
+import { defined } from "../../domain/defined.ts";
+import type { JobId, UserId } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { type Money, money } from "../../domain/money.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { type Random, uuidv7 } from "../../runtime/random.ts";
+import { listAffordableFunctions, priceUnbookedPages } from "./allowed-functions.ts";
+import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
+import { applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
+import type { CopierFile, CopierRecord, UnbookedPages } from "./copier-state-file.ts";
+import type { Counts } from "./counts.ts";
+import { addSides, type Sides, tallySides } from "./made-pages.ts";
+import type { CopierMeter } from "./meters/meter-interface.ts";
+import { filterUnsettledSessions } from "./sessions.ts";
+
+/** The copies made so far in a session, and the price of everything made in it. */
+export interface CopierSessionTotals {
+  readonly pages: number;
+  readonly amount: Money;
+}
+
+export interface CopierUser {
+  readonly user: UserId;
+  copied(soFar: CopierSessionTotals): void;
+}
+
+/** A handle for controlling the session of a user who is signed in at a copier. */
+export interface CopierSessionHandle {
+  /** Charges all further copies to this activity. */
+  copyFor(activity: string): void;
+  end(): void;
+}
+
+interface ActiveSession extends CopierUser {
+  /** When the session began, in ms since 1970. */
+  readonly since: number;
+  activity?: string;
+  /** The amount booked so far in this session. */
+  charged: Money;
+  /** Booked copies. */
+  copies: Sides;
+}
+
+export interface CopierPointParts {
+  readonly copier: Copier;
+  readonly meter: CopierMeter;
+  readonly file: CopierFile;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly by: Actor;
+  /** Returns the title under which a service's pages appear in job lists. */
+  readonly titleOf: (service: CopierService | "fax-in") => string;
+  readonly nextNumber: () => Promise<number>;
+  /** Says whether the same machine is printing a job now. */
+  readonly isPrinting: () => boolean;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly log: Log;
+}
+
+/**
+ * Polling interval while nobody is signed in: often enough to notice copies made without signing in, yet rare
+ * enough to let the copier sleep.
+ */
+const idlePollMs = 30_000;
+/** Pages less than this far apart are booked as one job. */
+const jobGapMs = 1_500;
+const responseTimeoutMs = 3_000;
+/**
+ * If the counters keep rising for this long, they are processed without waiting for them to settle. This
+ * keeps the user signed in during a long copy job.
+ */
+const maxSettleMs = 5_000;
+/** How often an ongoing session is recorded on disk. */
+const heartbeatMs = 10_000;
+/**
+ * How long a terminal keeps a user signed in after losing contact with its box: the idle timeout plus the
+ * sign-out countdown.
+ */
+const terminalSignOutMs = 40_000;
+/** Delay before retrying a failed booking, for example while the box is cut off from the cluster. */
+const bookingRetryMs = 10_000;
+
+export class CopierPoint {
+  readonly #parts: CopierPointParts;
+  #session: ActiveSession | undefined;
+  /** The counters at the last reading (possibly still moving), and when they first had these values. */
+  #lastCounts: Counts | undefined;
+  #lastCountsAt = 0;
+  /** When a reading was last processed, even if no counter had moved. */
+  #processedAt: number;
+  #printedAt: number;
+  #silentSince: number | undefined;
+  /**
+   * The functions currently unlocked. Undefined means unknown, as after a restart, and forces the next lock
+   * command to be sent.
+   */
+  #unlockedFunctions: string | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+  #cancel: () => void = () => undefined;
+  #isClosed = false;
+  #triedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(parts: CopierPointParts) {
+    this.#parts = parts;
+    const { movedAt } = parts.copier;
+    // Another box has read this copier's counters since this box saved them. Drop the saved counter values,
+    // or the pages that the other box booked would be booked again.
+    if (movedAt !== undefined && movedAt !== parts.file.record.movedAt)
+      void this.#write(({ unbooked }) => ({ visits: [], unbooked, movedAt }));
+    const { look, visits, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
+    this.#printedAt = printedAt;
+    this.#processedAt = look?.at ?? parts.clock.now();
+    // If the box stopped during a session, end that session at the time when the terminal would have signed
+    // the user out.
+    const until = Math.min(parts.clock.now(), this.#processedAt + heartbeatMs + terminalSignOutMs);
+    if (visits.some(({ to }) => to === undefined))
+      void this.#write((record) => endOpenSessions(record, until));
+    this.#schedulePoll(0);
+  }
+
+  /** When the copier stopped responding, in ms since 1970; undefined while it responds. */
+  get silentSince(): number | undefined {
+    return this.#silentSince;
+  }
+
+  get record(): CopierRecord {
+    return this.#parts.file.record;
+  }
+
+  /** Starts a session and unlocks the copier for a user who signed in at its terminal. */
+  visit(visitor: CopierUser): CopierSessionHandle {
+    const since = this.#parts.clock.now();
+    const session: ActiveSession = { ...visitor, since, charged: money(0), copies: { mono: 0, color: 0 } };
+    this.#session = session;
+    void this.#enqueue(() => this.#begin(session));
+    return {
+      copyFor: (activity) => {
+        session.activity = activity;
+        void this.#enqueue(() => this.#applyActivity(session));
+      },
+      end: () => {
+        if (this.#session === session) this.#session = undefined;
+        void this.#enqueue(() => this.#end());
+      },
+    };
+  }
+
+  /**
+   * Records that a print job started or ended on the same machine, since a whole job can fall between two
+   * readings.
+   */
+  notePrint(): void {
+    if (!this.#parts.meter.countsPrints) return;
+    const printedAt = this.#parts.clock.now();
+    this.#printedAt = printedAt;
+    void this.#enqueue(() => this.#write((record) => ({ ...record, printedAt }))).catch(() => undefined);
+  }
+
+  /**
+   * Runs a copier trial, in which the operator makes test copies that are not charged. If any test copies are
+   * counted, the current counter values are trusted from then on.
+   */
+  trial<T extends object>(action: (meter: CopierMeter) => Promise<T | undefined>): Promise<T | undefined> {
+    return this.#enqueue(async () => {
+      const first = await this.#read();
+      if (first) await this.#processCounts(first);
+      const { look } = this.record;
+      try {
+        const trial = await action(this.#parts.meter);
+        if (trial && !isRefusal(trial)) await this.#write((record) => applyCounterTrial(record, look));
+        return trial;
+      } finally {
+        const counts = await this.#read();
+        this.#processedAt = this.#parts.clock.now();
+        if (counts) await this.#write((record) => ({ ...record, look: { at: this.#processedAt, counts } }));
+        this.#unlockedFunctions = undefined;
+      }
+    });
+  }
+
+  /** Imports a file of per-user counters and books the new pages. */
+  readCodes(reading: CodeReading): Promise<ReadingOutcome> {
+    return this.#enqueue(async () => {
+      const { record, outcome } = applyCodeReading(this.record, reading, this.#parts.clock.now());
+      await this.#write(() => record);
+      this.#schedulePoll(jobGapMs);
+      return outcome;
+    });
+  }
+
+  /**
+   * Records that these users' codes were exported for the copier. Users exported for the first time start at
+   * 0 pages.
+   */
+  listCodes(people: readonly UserId[]): Promise<void> {
+    return this.#enqueue(async () => {
+      // Earlier counter files were imported at another box, so this box does not know the counter values
+      // until the next import.
+      if (this.#parts.copier.trial && !this.record.files) return;
+      await this.#write((record) => ({
+        ...record,
+        codes: { ...Object.fromEntries(people.map((user) => [user, {}])), ...record.codes },
+      }));
+    });
+  }
+
+  /** Stops polling and locks the copier, because copies would be free while nothing counts them. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#cancel();
+    this.#session = undefined;
+    await this.#enqueue(() => this.#end()).catch(() => undefined);
+  }
+
+  /** Books the remaining pages. Call it after `close` when this box no longer counts the copier. */
+  bookRest(): Promise<void> {
+    return this.#enqueue(async () => {
+      for (const pages of this.record.unbooked) if (!(await this.#bookOne(pages))) return;
+    });
+  }
+
+  /** Runs operations one at a time, because each reads and updates the same record. */
+  #enqueue<T>(action: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(action);
+    this.#queue = done.catch((error: unknown) =>
+      this.#parts.log.warn("a copier was not followed", { copier: this.#name, error }),
+    );
+    return done;
+  }
+
+  get #name(): string {
+    return this.#parts.copier.name;
+  }
+
+  #schedulePoll(ms: number): void {
+    this.#cancel();
+    if (this.#isClosed) return;
+    this.#cancel = this.#parts.clock.after(ms, () => {
+      void this.#enqueue(() => this.#poll())
+        .catch(() => undefined)
+        .then(() => this.#schedulePoll(this.#isBusy ? this.#parts.meter.lookMs : idlePollMs));
+    });
+  }
+
+  get #isBusy(): boolean {
+    const { file, clock, meter } = this.#parts;
+    // The counters lag behind the printed pages, so keep polling until one reading is taken after that lag
+    // has passed. Pages counted later belong to no session.
+    const last = this.#silentSince === undefined ? this.#processedAt : clock.now();
+    return (
+      this.#session !== undefined ||
+      !areCountsEqual(this.#lastCounts, file.record.look?.counts) ||
+      file.record.unbooked.length > 0 ||
+      filterUnsettledSessions(file.record.visits, last, meter.lateMs).length > 0
+    );
+  }
+
+  async #poll(): Promise<void> {
+    const before = this.#lastCounts;
+    const counts = await this.#read();
+    if (counts) {
+      const isStill = areCountsEqual(before, counts);
+      // Prefer settled counters: while they move, a colour side may briefly be counted as black.
+      const isLong = this.#parts.clock.now() - this.#processedAt >= maxSettleMs;
+      if (isStill || isLong || this.#parts.meter.open) await this.#processCounts(counts);
+      await this.#updateLock();
+    }
+    await this.#book();
+  }
+
+  /** Reads the counters. Returns undefined if the copier does not respond. */
+  async #read(): Promise<Counts | undefined> {
+    const { meter, clock, log, isPrinting } = this.#parts;
+    if (meter.countsPrints && isPrinting()) this.#printedAt = clock.now();
+    try {
+      const counts = await meter.read(clock.timeout(responseTimeoutMs));
+      if (!areCountsEqual(counts, this.#lastCounts)) this.#lastCountsAt = clock.now();
+      this.#lastCounts = counts;
+      if (this.#silentSince !== undefined) log.info("a copier answers again", { copier: this.#name });
+      this.#silentSince = undefined;
+      return this.#lastCounts;
+    } catch (error) {
+      if (this.#silentSince === undefined)
+        log.info("a copier does not answer", { copier: this.#name, error });
+      this.#silentSince ??= clock.now();
+      return undefined;
+    }
+  }
+
+  async #processCounts(counts: Counts): Promise<void> {
+    const { file, clock, meter, copier } = this.#parts;
+    const at = clock.now();
+    const { look } = file.record;
+    const hasMoved = !areCountsEqual(look?.counts, counts);
+    if (hasMoved || (this.#session !== undefined && at - (look?.at ?? 0) >= heartbeatMs)) {
+      const hasPrinted = meter.countsPrints === true && this.#printedAt + meter.lateMs > this.#processedAt;
+      const since = look && { ...look, at: this.#processedAt };
+      const printedAt = hasPrinted ? this.#printedAt : undefined;
+      await this.#write((record) =>
+        applyCounterReading(
+          { ...record, ...defined({ look: since, printedAt }) },
+          {
+            at: hasMoved ? this.#lastCountsAt : at,
+            counts,
+            lateMs: meter.lateMs,
+            control: controlOf(copier),
+            hasPrinted,
+            ...defined({ a3: copier.trial?.a3 }),
+          },
+        ),
+      );
+    }
+    this.#processedAt = at;
+    if (hasMoved) this.#reportTotals();
+  }
+
+  async #begin(visitor: ActiveSession): Promise<void> {
+    const { meter, clock } = this.#parts;
+    // Wait until all pages of the previous session are counted. The monotonic deadline bounds the wait in
+    // case the clock is set back.
+    const until = clock.monotonic() + meter.lateMs;
+    while (
+      meter.open &&
+      clock.monotonic() < until &&
+      filterUnsettledSessions(this.record.visits, clock.now(), meter.lateMs).length > 0
+    ) {
+      await clock.sleep(meter.lookMs);
+      const late = await this.#read();
+      if (late) await this.#processCounts(late);
+    }
+    if (this.#session !== visitor) return;
+    const from = clock.now();
+    const counts = await this.#read();
+    if (counts) await this.#processCounts(counts);
+    await this.#write((record) => ({
+      ...record,
+      visits: [
+        ...record.visits,
+        {
+          user: visitor.user,
+          from: counts ? this.#processedAt : from,
+          ...defined({ activity: visitor.activity }),
+        },
+      ],
+    }));
+    await this.#updateLock();
+    if (!this.#termsOf(visitor)?.asksActivity) this.#reportTotals();
+    this.#schedulePoll(meter.lookMs);
+  }
+
+  /** Applies the activity that the user just chose to all further pages. */
+  async #applyActivity(visitor: ActiveSession): Promise<void> {
+    if (this.#session !== visitor) return;
+    const counts = await this.#read();
+    if (counts) await this.#processCounts(counts);
+    await this.#write((record) => ({
+      ...record,
+      visits: record.visits.map((visit) =>
+        visit.to === undefined && visit.user === visitor.user
+          ? { ...visit, ...defined({ activity: visitor.activity }) }
+          : visit,
+      ),
+    }));
+    await this.#updateLock();
+    this.#reportTotals();
+  }
+
+  async #end(): Promise<void> {
+    await this.#updateLock();
+    if (this.record.visits.some(({ to }) => to === undefined))
+      await this.#write((record) => endOpenSessions(record, this.#parts.clock.now()));
+  }
+
+  /** Unlocks the functions that the user may use and can afford, and locks the rest. */
+  async #updateLock(): Promise<void> {
+    const { meter, clock, log } = this.#parts;
+    if (!meter.open) return;
+    const functions = this.#allowedFunctions();
+    const functionsKey = functions.join(" ");
+    if (functionsKey === this.#unlockedFunctions) return;
+    try {
+      await meter.open(new Set(functions), clock.timeout(responseTimeoutMs));
+      this.#unlockedFunctions = functionsKey;
+    } catch (error) {
+      log.warn("a copier was neither opened nor closed", { copier: this.#name, error });
+    }
+  }
+
+  #allowedFunctions(): readonly CopierFunction[] {
+    const visitor = this.#session;
+    const terms = visitor && this.#termsOf(visitor);
+    // Stay locked while the counters are in doubt, because copies would be free.
+    if (!terms || terms.asksActivity || this.record.doubt) return [];
+    return listAffordableFunctions(
+      terms,
+      this.record.unbooked.filter((each) => each.user === visitor.user),
+      this.#parts.copier.trial?.runsOn,
+    );
+  }
+
+  /** The user's current prices and limits, given what they have copied in this session. */
+  #termsOf(visitor: ActiveSession): CopierTerms | undefined {
+    const { accounting, copier } = this.#parts;
+    const { user, activity } = visitor;
+    const made = tallySides(this.#copiesOf(visitor));
+    return accounting.query({
+      name: "copier-terms",
+      copier: copier.name,
+      user,
+      made,
+      ...defined({ activity }),
+    });
+  }
+
+  /** All copies of this session, booked or not. */
+  #copiesOf(visitor: ActiveSession): Sides {
+    const waiting = this.#unbookedPagesOf(visitor).filter(({ service }) => service === "copy");
+    return waiting.reduce(addSides, visitor.copies);
+  }
+
+  /** The pages of this session that are not booked yet. */
+  #unbookedPagesOf({ user, since }: ActiveSession): readonly UnbookedPages[] {
+    return this.record.unbooked.filter((each) => each.user === user && each.at >= since);
+  }
+
+  /** Sends the session's running page count and price to the terminal. */
+  #reportTotals(): void {
+    const visitor = this.#session;
+    const terms = visitor && this.#termsOf(visitor);
+    if (!terms) return;
+    const { mono, color } = this.#copiesOf(visitor);
+    const amount = this.#unbookedPagesOf(visitor).reduce(
+      (sum, each) => sum + priceUnbookedPages(each, terms),
+      visitor.charged as number,
+    );
+    visitor.copied({ pages: mono + color, amount: money(amount) });
+  }
+
+  /**
+   * Books the pending pages in order, once no further pages are being added to them. Pages that cannot be
+   * booked now are retried later.
+   */
+  async #book(): Promise<void> {
+    const { file, clock } = this.#parts;
+    const now = clock.now();
+    if (now - this.#triedAt < bookingRetryMs) return;
+    for (const pages of file.record.unbooked) {
+      if (pages.job === undefined && now - pages.at < jobGapMs) continue;
+      if (!(await this.#bookOne(pages))) {
+        this.#triedAt = now;
+        return;
+      }
+    }
+  }
+
+  async #bookOne(pages: UnbookedPages): Promise<boolean> {
+    const { accounting, copier, by, clock, random, nextNumber, titleOf, log } = this.#parts;
+    const job = pages.job ?? { id: uuidv7(clock.now(), random) as JobId, number: await nextNumber() };
+    // Save the job id before sending, so that a retry after a crash reuses it and the pages are charged only
+    // once.
+    if (!pages.job) await this.#write((record) => replaceUnbookedPages(record, pages, { ...pages, job }));
+    const { service, user, activity, review, received } = pages;
+    const sides = tallySides(pages);
+    const booked = await accounting
+      .execute({
+        name: "book-copies" as const,
+        by,
+        copier: copier.name,
+        job: job.id,
+        number: job.number,
+        service,
+        title: titleOf(received ? "fax-in" : service),
+        sides,
+        ...defined({ user, activity, review, received }),
+        madeAt: pages.at,
+      })
+      .catch((error: unknown) => {
+        log.info("copies wait to be booked", { copier: this.#name, error });
+        return undefined;
+      });
+    if (booked === undefined) return false;
+    if (isRefusal(booked)) {
+      log.warn("copies were not booked yet", { copier: this.#name, refused: booked.refused });
+      return false;
+    }
+    const visitor = this.#session;
+    if (visitor && visitor.user === user && pages.at >= visitor.since) {
+      visitor.charged = money(visitor.charged + booked.charged);
+      if (service === "copy") visitor.copies = addSides(visitor.copies, pages);
+    }
+    await this.#write((record) => ({
+      ...record,
+      unbooked: record.unbooked.filter((each) => each.job?.id !== job.id),
+    }));
+    return true;
+  }
+
+  #write(change: (record: CopierRecord) => CopierRecord): Promise<void> {
+    return this.#parts.file.change(change);
+  }
+}
+
+const areCountsEqual = (a: Counts | undefined, b: Counts | undefined): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
+
+const endOpenSessions = (record: CopierRecord, to: number): CopierRecord => ({
+  ...record,
+  visits: record.visits.map((visit) =>
+    visit.to === undefined ? { ...visit, to: Math.max(visit.from, to) } : visit,
+  ),
+});
+
+const replaceUnbookedPages = (
+  record: CopierRecord,
+  before: UnbookedPages,
+  after: UnbookedPages,
+): CopierRecord => ({
+  ...record,
+  unbooked: record.unbooked.map((each) => (each === before ? after : each)),
+});

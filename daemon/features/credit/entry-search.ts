@@ -1,0 +1,55 @@
+// Searches the ledger for movements of money.
+
+import type { Entry } from "../../books/index.ts";
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { MoneyRow } from "../../domain/ledger.ts";
+import type { Call } from "../../http/handler.ts";
+import { foldForSearch, type Language } from "../../words/index.ts";
+import { describeMovementReason } from "./credit-breakdown-view.ts";
+import type { EntryView, entryRoutes } from "./routes/entries.ts";
+import { actorName } from "./statement-view.ts";
+
+const searchableTextOf = ({ login, title = "", reason = title, by }: MoneyRow): string =>
+  foldForSearch(`${login} ${reason} ${by.name}`);
+
+function toEntryView(language: Language, { seq, row }: Entry): EntryView {
+  const [own] = row.legs;
+  return {
+    seq,
+    id: row.id,
+    at: row.at,
+    kind: row.kind,
+    login: row.login,
+    amount: own?.amount ?? 0,
+    balance: own?.balance ?? 0,
+    by: row.by.name,
+    ...defined({ reason: describeMovementReason(language, row), job: row.job }),
+  };
+}
+
+type EntrySearch = Call<(typeof entryRoutes)["GET /api/v1/ledger/entries"]>;
+
+/**
+ * Finds one page of matching entries. It yields to the event loop while it reads, and stops if the caller is
+ * gone.
+ */
+export async function searchEntries(
+  core: Core,
+  { query, signal, language }: EntrySearch,
+): Promise<{ entries: EntryView[]; next?: number }> {
+  const { search = "", least = 0, most = Number.MAX_SAFE_INTEGER, limit, ...ledgerQuery } = query;
+  const searchText = foldForSearch(search.trim());
+  const found: EntryView[] = [];
+  for (const entry of core.books.entries(ledgerQuery)) {
+    if (signal.aborted) break;
+    if (entry === undefined) await core.clock.sleep(0);
+    else {
+      const moved = Math.abs(entry.row.legs[0]?.amount ?? 0);
+      if (moved < least || moved > most || !searchableTextOf(entry.row).includes(searchText)) continue;
+      if (found.length === limit) return { entries: found, next: found.at(-1)?.seq ?? 0 };
+      found.push({ ...toEntryView(language, entry), by: actorName(core, entry.row.by.name) });
+    }
+  }
+  return { entries: found };
+}

@@ -1,0 +1,45 @@
+// Computes how much money a request adds to recurring grants, to decide whether the request needs approval.
+
+import type { Core } from "../../core.ts";
+import { findGrantPlan, type GrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";
+import type { UserId } from "../../domain/ids.ts";
+import { money } from "../../domain/money.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
+
+/**
+ * Measures a group's new regular grant by its yearly total. Returns undefined, so that no approval is needed,
+ * if it gives no more than before.
+ */
+export function measureGrantRaise(
+  { accounting }: Core,
+  group: string,
+  plan: Pick<GrantPlan, "amount" | "span">,
+): ActSize | undefined {
+  if (yearlyAmount(plan) <= yearlyAmount(findGrantPlan(accounting.query({ name: "grant-plans" }), [group])))
+    return undefined;
+  const matchingGroups = accounting
+    .query({ name: "units", kind: "group" })
+    .filter(({ unit }) => foldForSearch(unit.name) === foldForSearch(group));
+  const people = matchingGroups.reduce((sum, { members }) => sum + members, 0);
+  // Count an empty group as one member, because members may be added later.
+  return { kind: "grant", people, amount: money(yearlyAmount(plan) * Math.max(1, people)) };
+}
+
+/** Measures how much more regular grant money the users would receive in a year by joining the groups. */
+export function measureGroupJoin(
+  { accounting }: Core,
+  users: readonly string[],
+  groups: readonly string[],
+): ActSize | undefined {
+  const plans = accounting.query({ name: "grant-plans" });
+  const after = yearlyAmount(findGrantPlan(plans, groups));
+  const raises = users
+    .map(
+      (id) =>
+        after -
+        yearlyAmount(findGrantPlan(plans, accounting.query({ name: "user", id: id as UserId })?.groups)),
+    )
+    .filter((raise) => raise > 0);
+  return raises.length === 0 ? undefined : { kind: "grant", people: raises.length, amount: sumMoney(raises) };
+}

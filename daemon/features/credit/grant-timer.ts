@@ -1,0 +1,44 @@
+// Books recurring grants and grant expiries for users who have not printed or paid since these fell due, so
+// that the ledger is up to date.
+import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
+import type { BoxId, UserId } from "../../domain/ids.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+
+interface DueGrantsParts {
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly box: BoxId;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const checkIntervalMs = 10 * 60_000;
+/** Users processed per batch. */
+const batchSize = 100;
+/** The pause between batches, which lets other work run. */
+const pauseMs = 20;
+
+/** Starts the task that regularly books the grants that are due. */
+export const startBookingDueGrants = (parts: DueGrantsParts): ScheduledTask =>
+  runEvery(checkIntervalMs, "book regular grants", () => bookGrants(parts), parts);
+
+/**
+ * Books the grants that are due, one batch of users at a time. Any voting box of the cluster may run this,
+ * because each grant is booked only once, whichever box submits it.
+ */
+export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
+  if (
+    accounting.query({ name: "box", id: box })?.role === "observer" ||
+    accounting.query({ name: "level" }) < 2
+  )
+    return;
+  for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
+    const { users, next } = accounting.query({ name: "due-grants", limit: batchSize, ...defined({ after }) });
+    if (users.length > 0)
+      await accounting.execute({ name: "book-grants", by: { kind: "box", name: box }, users });
+    if (next === undefined) return;
+    after = next;
+  }
+}

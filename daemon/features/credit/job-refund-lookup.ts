@@ -1,0 +1,137 @@
+// Finds the charges of an ended job with their refunds, and refunds one of them.
+
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { type JobId, type ReservationId, refundCommandId, rowId } from "../../domain/ids.ts";
+import type { Actor, JobRow, MoneyRow } from "../../domain/ledger.ts";
+import { money } from "../../domain/money.ts";
+import {
+  type ChargeRows,
+  chargeIdOf,
+  orderOfCharge,
+  priceOfPages,
+  type Refundable,
+  refundableOf,
+  refundedPages,
+} from "../../domain/refund-amount.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { JobMoney } from "./routes/refunds.ts";
+
+export interface JobCharge extends ChargeRows {
+  readonly id: ReservationId;
+  readonly whole: Refundable;
+  readonly refund?: MoneyRow;
+}
+
+/** Finds the ledger row that refunded a charge. */
+export function refundRowOf({ books }: Pick<Core, "books">, id: ReservationId): MoneyRow | undefined {
+  const row = books.entry(rowId(refundCommandId(id), 0))?.row;
+  return row?.kind === "refund" ? row : undefined;
+}
+
+/**
+ * Returns a job's charges, starting with the one named in the job's own ledger row. A job has several charges
+ * if a box that was cut off from the cluster also printed it. A free job has one charge, for which no money
+ * movement is recorded.
+ */
+export function chargesOfJob(context: Pick<Core, "books">, ending: JobRow): readonly JobCharge[] {
+  const own = chargeIdOf(ending);
+  const charges = context.books
+    .chargesOfJob(ending.job)
+    .map((charge) => ({ id: chargeIdOf({ ...charge, job: ending.job }), charge }));
+  const all: readonly { id: ReservationId; charge?: MoneyRow }[] =
+    charges.length > 0 ? charges : [{ id: own }];
+  return all
+    .toSorted((a, b) => Number(b.id === own) - Number(a.id === own))
+    .flatMap(({ id, charge }) => {
+      const rows = defined({ charge, ending: id === own ? ending : undefined });
+      const whole = refundableOf(rows);
+      return whole ? [{ id, ...rows, whole, ...defined({ refund: refundRowOf(context, id) }) }] : [];
+    });
+}
+
+function refundablePagesOf(charge: JobCharge): NonNullable<JobMoney["refundablePages"]> {
+  const { pages, colorPages } = charge.whole;
+  return {
+    charge: charge.id,
+    pages,
+    colorPages,
+    colorPrice: colorPages === 0 ? 0 : priceOfPages(charge, charge.whole, colorPages, colorPages),
+  };
+}
+
+/** Summarises a job's money: its price lines, what was refunded and what still can be. */
+export function summarizeJobMoney(context: Pick<Core, "books">, ending: JobRow | undefined): JobMoney {
+  const charges = ending ? chargesOfJob(context, ending) : [];
+  const lines = charges[0]?.charge?.lines;
+  const refunds = charges.flatMap(({ refund }) => refund ?? []);
+  const sum = (partOf: (refund: MoneyRow) => number | undefined): number =>
+    refunds.reduce((total, each) => total + (partOf(each) ?? 0), 0);
+  const pagesGivenBack = sum(({ pages }) => pages);
+  const open = charges.find(({ refund }) => !refund);
+  return {
+    ...(lines ? { lines: [...lines] } : {}),
+    ...(refunds.length > 0 ? { givenBack: sum(({ legs }) => legs[0]?.amount) } : {}),
+    ...(pagesGivenBack > 0 ? { pagesGivenBack } : {}),
+    ...(open && open.whole.paid > 0 ? { refundable: open.whole.paid } : {}),
+    ...(open ? { refundablePages: refundablePagesOf(open) } : {}),
+  };
+}
+
+/** What an operator wants to refund. Without an amount or pages it is the whole charge. */
+interface RefundBody {
+  readonly amount?: number;
+  readonly pages?: number;
+  readonly colorPages?: number;
+  /** Selects the charge if the job has several. Defaults to the first. */
+  readonly charge?: string;
+  readonly reason: string;
+}
+
+/**
+ * Finds the charge that an operator wants to refund and computes the amount. Returns undefined if the job has
+ * no such charge.
+ */
+export function planRefund(core: Core, id: JobId, body: RefundBody) {
+  const ending = core.books.endedJob(id);
+  const found = (ending ? chargesOfJob(core, ending) : []).find(
+    (each) => (body.charge ?? each.id) === each.id,
+  );
+  if (!found) return undefined;
+  const pages = body.pages ?? body.colorPages;
+  const price =
+    pages === undefined ? found.whole.paid : priceOfPages(found, found.whole, pages, body.colorPages);
+  return { found, pages, amount: money(body.amount ?? price) };
+}
+
+/**
+ * Refunds a job at an operator's request. `name` is the job's id or number as given in the request; it is
+ * quoted if the refund is refused.
+ */
+export async function refundJob(
+  core: Core,
+  id: JobId,
+  name: string | number,
+  { body, by }: { readonly body: RefundBody; readonly by: Actor },
+) {
+  const plan = planRefund(core, id, body);
+  if (!plan) return refuse("job-not-possible", { uncharged: name });
+  const { found, pages, amount } = plan;
+  const { whole, charge } = found;
+  const { colorPages, reason } = body;
+  const size = defined({ pages, colorPages, order: orderOfCharge(charge) });
+  const command = {
+    name: "refund",
+    by,
+    id: refundCommandId(found.id),
+    user: whole.user,
+    reservation: found.id,
+    amount,
+    reason,
+    ...size,
+  } as const;
+  const outcome = await core.accounting.execute(command);
+  if (isRefusal(outcome))
+    return outcome.refused === "command-conflict" ? refuse("refunded-before") : (outcome as Refusal);
+  return { givenBack: amount, pages: refundedPages(whole, command).pages, ...outcome };
+}

@@ -1,0 +1,42 @@
+// Presents a charge or a top-up as a receipt for its user.
+
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { type RowId, suspenseAccount, userAccount } from "../../domain/ids.ts";
+import { chargeIdOf } from "../../domain/refund-amount.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { User } from "../../domain/user.ts";
+import { refundRowOf } from "./job-refund-lookup.ts";
+import type { ReceiptView } from "./routes/receipts.ts";
+import { jobDetailsOf } from "./statement-view.ts";
+
+/** Returns the receipt for a ledger row. Refuses if that row does not concern the user's own account. */
+export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refusal {
+  const found = core.books.entry(id);
+  const own = found?.row.legs.find(({ account }) => account === userAccount(me.id));
+  if (!found || !own || (found.row.kind !== "charge" && found.row.kind !== "top-up"))
+    return refuse("no-such-thing", { kind: "receipt", name: id });
+  const { at, by, title, reason = title, lines, login, legs, box, job } = found.row;
+  const vat = found.row.vat ?? core.books.correctedVat(found.row.id)[0];
+  const refund = job && refundRowOf(core, chargeIdOf({ ...found.row, job }));
+  const issuer = core.accounting.query({ name: "issuer", box, at });
+  const owed = own.amount < 0 ? Math.min(-own.amount, -(own.balance ?? 0)) : 0;
+  const uncovered = -(legs.find(({ account }) => account === suspenseAccount)?.amount ?? 0);
+  return {
+    number: found.seq,
+    ...defined({ till: found.row.till?.receipt }),
+    at,
+    kind: found.row.kind,
+    by: by.name,
+    name: me.name,
+    login,
+    ...defined({ issuer, reason }),
+    ...jobDetailsOf(core, found.row),
+    total: Math.abs(own.amount),
+    ...(owed > 0 ? { owed } : {}),
+    ...(uncovered > 0 ? { uncovered } : {}),
+    ...defined({ givenBack: refund?.legs[0]?.amount }),
+    ...(vat ? { vat } : {}),
+    lines: [...(lines ?? [])],
+  };
+}

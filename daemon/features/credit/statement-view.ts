@@ -1,0 +1,52 @@
+// Presents rows of the ledger as the statement of one account.
+
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { AccountId, BoxId, JobId } from "../../domain/ids.ts";
+import type { MoneyRow } from "../../domain/ledger.ts";
+import type { Language } from "../../words/index.ts";
+import { describeMovementReason } from "./credit-breakdown-view.ts";
+import type { StatementRow } from "./routes/ledger.ts";
+
+/** Extracts one account's movements from ledger rows. */
+export const toStatementRows = (
+  language: Language,
+  rows: readonly MoneyRow[],
+  account: AccountId,
+): StatementRow[] =>
+  rows.flatMap((row) =>
+    row.legs
+      .filter((leg) => leg.account === account && leg.currency === "money")
+      .map((leg) => ({
+        id: row.id,
+        at: row.at,
+        // A negative top-up is a reversed payment, shown as an adjustment.
+        kind: row.kind === "top-up" && leg.amount < 0 ? "adjustment" : row.kind,
+        amount: leg.amount,
+        balance: leg.balance ?? 0,
+        n: leg.n ?? 0,
+        by: row.by.name,
+        ...defined({ reason: describeMovementReason(language, row), means: row.means, job: row.job }),
+      })),
+  );
+
+/** Returns an actor's display name, replacing a box's id with its name. */
+export const actorName = ({ accounting }: Pick<Core, "accounting">, by: string): string =>
+  accounting.query({ name: "box", id: by as BoxId })?.name ?? by;
+
+/**
+ * Returns the job's title and printer for a charge or refund row. Only a charge also gets `refunded`, the
+ * amount returned for unprinted pages.
+ */
+export function jobDetailsOf(
+  core: Core,
+  { job: id, kind }: { readonly job?: string; readonly kind: string },
+): Pick<StatementRow, "title" | "printer" | "refunded"> {
+  const job = id === undefined ? undefined : core.books.endedJob(id as JobId);
+  if (!job) return {};
+  return {
+    title: job.title,
+    ...defined({ printer: job.printer }),
+    ...(job.refunded === undefined || kind !== "charge" ? {} : { refunded: job.refunded }),
+  };
+}

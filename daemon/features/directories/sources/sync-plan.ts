@@ -1,0 +1,122 @@
+// Compares a source's current users with those imported from it before, to find who is new, changed or gone,
+// and whether suspiciously many have left. Pure.
+
+import type { UserId } from "../../../domain/ids.ts";
+import type { SourceRun } from "../../../domain/user-source.ts";
+import type { CheckedPerson, FoundPerson, PersonProblem } from "./source-person.ts";
+
+/** A user previously imported from the source. */
+export interface KnownPerson {
+  readonly user: UserId;
+  readonly login: string;
+  readonly name: string;
+  readonly digest: string;
+  /**
+   * True if the user has left or their account is closed. The stored hash of their data then no longer
+   * applies.
+   */
+  readonly isGone: boolean;
+  /** True if the user has left but is not closed yet, because a job of theirs was printing. */
+  readonly isLeaving: boolean;
+}
+
+/** A user to add or update, with a hash of their data that lets the next synchronisation detect changes. */
+export interface ChangedPerson {
+  readonly person: FoundPerson;
+  readonly digest: string;
+  readonly isNew: boolean;
+}
+
+/** Collects the changed users and the problems during one read of a source. */
+export class SourceComparison {
+  readonly changed: ChangedPerson[] = [];
+  readonly problems: PersonProblem[] = [];
+  read = 0;
+  readonly #known: ReadonlyMap<string, KnownPerson>;
+  readonly #digestOf: (person: FoundPerson) => string;
+  /** The ids of all users read so far. */
+  readonly #seenIds = new Set<string>();
+  readonly #disabled = new Set<string>();
+  /** Maps logins and cards to their rows, to detect duplicates. */
+  readonly #rows = new Map<string, string>();
+
+  constructor(known: ReadonlyMap<string, KnownPerson>, digestOf: (person: FoundPerson) => string) {
+    this.#known = known;
+    this.#digestOf = digestOf;
+  }
+
+  add({ person, problems }: CheckedPerson): void {
+    this.problems.push(...problems);
+    if (!person) return;
+    if (this.#seenIds.has(person.id))
+      return void this.#addProblem(person, "twice", this.#rows.get(`login ${person.login}`) ?? person.row);
+    this.#seenIds.add(person.id);
+    this.read += 1;
+    if (person.disabled) return void this.#disabled.add(person.id);
+    const before = this.#rows.get(`login ${person.login}`);
+    if (before !== undefined) return void this.#addProblem(person, "twice", before);
+    this.#rows.set(`login ${person.login}`, person.row);
+    const unique = this.#withOwnCards(person);
+    const digest = this.#digestOf(unique);
+    const known = this.#known.get(person.id);
+    if (!known || known.isGone || known.digest !== digest)
+      this.changed.push({ person: unique, digest, isNew: !known });
+  }
+
+  /** Removes duplicate cards from a user. A card belongs to the first user listed with it. */
+  #withOwnCards(person: FoundPerson): FoundPerson {
+    if (!person.cards || person.cards.length === 0) return person;
+    const cards = person.cards.filter((card) => {
+      const before = this.#rows.get(`card ${card}`);
+      if (before !== undefined && before !== person.row) this.#addProblem(person, "card-twice", before);
+      else this.#rows.set(`card ${card}`, person.row);
+      return before === undefined || before === person.row;
+    });
+    return { ...person, cards };
+  }
+
+  #addProblem({ row }: FoundPerson, problem: PersonProblem["why"], detail: string): void {
+    this.problems.push({ row, why: problem, what: detail });
+  }
+
+  /**
+   * Lists the users that the source has dropped or disabled. Dropped users are detected only after a `full`
+   * read.
+   */
+  leavers(full: boolean): readonly KnownPerson[] {
+    return this.#known
+      .entries()
+      .filter(([id, { isGone }]) => !isGone && (this.#disabled.has(id) || (full && !this.#seenIds.has(id))))
+      .map(([, person]) => person)
+      .toArray();
+  }
+}
+
+const minLeaverLimit = 50;
+const leaverLimitShare = 0.1;
+
+/**
+ * Says whether so many users are leaving that an administrator must confirm it. Users who left in the last
+ * seven days count too, because a broken directory may lose users gradually (49 an hour) as well as all at
+ * once (5,000).
+ */
+export function hasTooManyLeavers(leavers: number, people: number, before: SourceRun["left"] = []): boolean {
+  const recentLeavers = before.reduce((sum, { people: left }) => sum + left, 0);
+  return (
+    leavers > 0 &&
+    recentLeavers + leavers >
+      Math.max(minLeaverLimit, Math.floor((people + recentLeavers) * leaverLimitShare))
+  );
+}
+
+/**
+ * Leaves out new users who have the same login as a leaving user whose departure is not confirmed yet. This
+ * matters when a directory tree is moved, which makes every user look both gone and new.
+ */
+export function withoutReplacements(
+  changed: readonly ChangedPerson[],
+  leavers: readonly KnownPerson[],
+): readonly ChangedPerson[] {
+  const logins = new Set(leavers.map(({ login }) => login));
+  return changed.filter(({ isNew, person }) => !isNew || !logins.has(person.login));
+}

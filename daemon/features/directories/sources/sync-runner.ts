@@ -1,0 +1,533 @@
+// Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
+// written in small batches, so that printing and web requests are not held up.
+import { createHash } from "node:crypto";
+import type { Accounting } from "../../../accounting.ts";
+import type { Actor } from "../../../domain/actor.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { BoxId, CommandId, SourceName, UserId } from "../../../domain/ids.ts";
+import type { Money } from "../../../domain/money.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { RunCounts, Source, SourceRun } from "../../../domain/user-source.ts";
+import type { Clock } from "../../../runtime/clock.ts";
+import type { Log } from "../../../runtime/log.ts";
+import { runEvery } from "../../../runtime/periodic-tasks.ts";
+import type { Secrets } from "../../../runtime/secrets.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { closeUser } from "../../people/index.ts";
+import type { ImportedPins } from "../imported-pins.ts";
+import { affiliationTitle, isSupann } from "./affiliations.ts";
+import type { DirectorySample, ReadEnd, ReadPage } from "./ldap-reader.ts";
+import { type DirectoryOptions, directoryOptions } from "./ldap-settings.ts";
+import { type ListOptions, listOptions } from "./list-options.ts";
+import { fileMarker, readList, saveListFile } from "./list-reader.ts";
+import { deriveUserId } from "./person-id.ts";
+import type { FoundPerson, PersonProblem } from "./source-person.ts";
+import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
+import { SourceUnits } from "./source-units.ts";
+import {
+  type ChangedPerson,
+  hasTooManyLeavers,
+  type KnownPerson,
+  SourceComparison,
+  withoutReplacements,
+} from "./sync-plan.ts";
+import { type DueRun, dueRun } from "./sync-schedule.ts";
+
+export interface SourceRunsDeps {
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "unseal">;
+  readonly pins: Pick<ImportedPins, "add">;
+  /** Says whether the command with this id has been booked in the ledger. */
+  readonly isBooked: (id: CommandId) => boolean;
+  /**
+   * The site's language. It is used for texts on account statements, and for the titles of groups that a
+   * directory identifies by codes.
+   */
+  readonly language: () => Language;
+  readonly box: BoxId;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** The folder of the list files that serve as sources. */
+  readonly folder: string;
+  /** Time zone of the site. */
+  readonly zone: string;
+  readonly currency: string;
+  /** False on observer boxes, which run no scheduled synchronisations. */
+  readonly mayRead: boolean;
+}
+
+/** What a synchronisation run would do. */
+export interface RunPreview {
+  readonly read: number;
+  readonly added: readonly string[];
+  readonly changed: readonly string[];
+  readonly left: readonly KnownPerson[];
+  readonly problems: readonly PersonProblem[];
+  /** True if so many users would leave that an administrator must confirm. */
+  readonly asks: boolean;
+}
+
+/** Progress of a synchronisation that is running on this box. */
+export interface RunProgress {
+  readonly read: number;
+  readonly done: number;
+  /** The number of changes to apply. Absent while the source is still being read. */
+  readonly total?: number;
+}
+
+interface RunRequest {
+  readonly by: Actor;
+  readonly full: boolean;
+  /** The number of leavers that an administrator has confirmed. */
+  readonly leavers?: number;
+}
+
+/**
+ * How many users are written at once. Concurrent commands are committed in one batch, and a larger batch
+ * would delay the release of print jobs.
+ */
+const concurrency = 16;
+/** Users scanned before yielding to the event loop (about 10 ms). */
+const usersPerYield = 1_000;
+const checkIntervalMs = 60_000;
+/** The most problems kept per run. */
+const maxProblems = 1_000;
+
+const creditId = (source: SourceName, user: UserId): CommandId =>
+  `opening.source.${source}.${user}` as CommandId;
+
+export class SourceRuns {
+  readonly #deps: SourceRunsDeps;
+  readonly #by: Actor;
+  readonly #progress = new Map<SourceName, RunProgress>();
+  readonly #problems = new Map<SourceName, readonly PersonProblem[]>();
+  readonly #running = new Set<Promise<unknown>>();
+  #isStopped = false;
+
+  constructor(context: SourceRunsDeps) {
+    this.#deps = context;
+    this.#by = { kind: "box", name: context.box };
+  }
+
+  /** Starts the scheduler. Returns a function that stops it and any run in progress. */
+  start(): () => Promise<void> {
+    const { clock, log, mayRead } = this.#deps;
+    const task = mayRead
+      ? runEvery(checkIntervalMs, "read people from their sources", () => this.runDue(), { clock, log })
+      : undefined;
+    return async () => {
+      this.#isStopped = true;
+      await task?.stop();
+      await Promise.all(this.#running);
+    };
+  }
+
+  /** Runs all sources that are due, one after the other. */
+  async runDue(): Promise<void> {
+    for (const source of this.#deps.accounting.query({ name: "sources" })) {
+      const due = source.paused ? undefined : await this.#due(source);
+      if (due === undefined || this.#isStopped) continue;
+      const started = await this.#begin(source, { by: this.#by, full: due === "full" });
+      if (!isRefusal(started)) await started.ended;
+    }
+  }
+
+  /** Starts a run and returns while it continues in the background. */
+  async run(name: SourceName, request: RunRequest): Promise<SourceRun | Refusal> {
+    const source = this.#deps.accounting.query({ name: "source", source: name });
+    if (!source) return refuse("no-such-thing", { kind: "source", name });
+    const started = await this.#begin(source, request);
+    return isRefusal(started) ? started : started.run;
+  }
+
+  /** Reads the whole source and returns what a run would do, without changing anything. */
+  async preview(source: Source): Promise<RunPreview | SourceProblem> {
+    const compared = await this.#compare(source, true).finally(() => this.#progress.delete(source.name));
+    if (isSourceProblem(compared)) return compared;
+    const { comparison, known } = compared;
+    const left = comparison.leavers(true);
+    const run = this.#deps.accounting.query({ name: "run", source: source.name });
+    return {
+      read: comparison.read,
+      added: comparison.changed.filter(({ isNew }) => isNew).map(displayNameOf),
+      changed: comparison.changed.filter(({ isNew }) => !isNew).map(displayNameOf),
+      left,
+      problems: comparison.problems,
+      asks: hasTooManyLeavers(left.length, countPresent(known), run?.left),
+    };
+  }
+
+  /** Tests unsaved directory options by reading ten users. */
+  async try(
+    options: DirectoryOptions,
+    password: string | undefined,
+  ): Promise<DirectorySample | SourceProblem> {
+    const { tryDirectory } = await loadDirectoryReader();
+    return tryDirectory({ options, password, clock: this.#deps.clock });
+  }
+
+  /**
+   * Returns the opening balances that a list file would give, without booking them. Users who already got one
+   * from this source are left out. If `document` is given, it is read instead of the stored file.
+   */
+  async dueCredits(
+    source: SourceName,
+    options: ListOptions,
+    document?: AsyncIterable<Uint8Array>,
+  ): Promise<readonly Money[]> {
+    const { clock, folder, currency, isBooked } = this.#deps;
+    const { known } = await this.#loadKnownUsers(source);
+    const due: Money[] = [];
+    for await (const page of readList({ options, folder, clock, currency }, document))
+      for (const { person } of page) {
+        const amount = person?.credit;
+        const user = known.get(person?.id ?? "")?.user;
+        if (amount !== undefined && amount > 0 && !(user && isBooked(creditId(source, user))))
+          due.push(amount);
+      }
+    return due;
+  }
+
+  /** Saves an uploaded file in the lists folder. */
+  keepFile(name: string, document: AsyncIterable<Uint8Array>): Promise<Refusal | undefined> {
+    return saveListFile(this.#deps.folder, name, document);
+  }
+
+  progress(source: SourceName): RunProgress | undefined {
+    return this.#progress.get(source);
+  }
+
+  /** The per-user problems of the last run, if it ran on this box. */
+  problems(source: SourceName): readonly PersonProblem[] {
+    return this.#problems.get(source) ?? [];
+  }
+
+  async #due({ name, kind, options }: Source): Promise<DueRun> {
+    const { accounting, clock, folder, zone, box } = this.#deps;
+    const run = accounting.query({ name: "run", source: name });
+    if (kind === "directory") {
+      const { data } = directoryOptions.safeParse(options);
+      return data && dueRun(data.schedule, run, clock.now(), zone);
+    }
+    const { data } = listOptions.safeParse(options);
+    if (!data || (data.box ?? box) !== box) return undefined;
+    const marker = await fileMarker(folder, data.file);
+    // Wait until the file has been unchanged for a while, in case it is still being copied.
+    const isSettled =
+      marker !== undefined && clock.now() - Number(marker.split(":")[0]) > checkIntervalMs / 2;
+    return isSettled && marker !== run?.marker ? "full" : undefined;
+  }
+
+  async #begin(
+    source: Source,
+    request: RunRequest,
+  ): Promise<{ readonly run: SourceRun; readonly ended: Promise<void> } | Refusal> {
+    const { accounting, box } = this.#deps;
+    const before = accounting.query({ name: "run", source: source.name });
+    const number = (before?.run ?? 0) + 1;
+    const { by, full } = request;
+    const run = await accounting.execute({
+      name: "begin-run",
+      by,
+      source: source.name,
+      run: number,
+      box,
+      full,
+    });
+    if (isRefusal(run)) return run;
+    const ended = this.#execute(source, run, request);
+    this.#running.add(ended);
+    void ended.finally(() => this.#running.delete(ended));
+    return { run, ended };
+  }
+
+  /** Executes a run. Never rejects; failures are recorded in the run. */
+  async #execute(source: Source, run: SourceRun, request: RunRequest): Promise<void> {
+    const { accounting, log } = this.#deps;
+    const end = (result: RunResult): Promise<unknown> =>
+      accounting.execute({ name: "end-run", by: request.by, source: source.name, run: run.run, ...result });
+    try {
+      const result = await this.#synchronize(source, run, request);
+      if (result.problem !== undefined)
+        log.warn("people could not be read", { source: source.name, problem: result.problem });
+      await end(result);
+    } catch (error) {
+      log.error("a run broke off", { source: source.name, error });
+      await end({ counts: noCounts, problem: "broken-off" }).catch(() => undefined);
+    } finally {
+      this.#progress.delete(source.name);
+    }
+  }
+
+  async #synchronize(
+    source: Source,
+    run: SourceRun,
+    { by, full, leavers = 0 }: RunRequest,
+  ): Promise<RunResult> {
+    const compared = await this.#compare(source, full, run.marker);
+    if (isSourceProblem(compared)) return { counts: noCounts, ...compared };
+    const { comparison, known, units, marker, titles } = compared;
+    this.#problems.set(source.name, comparison.problems.slice(0, maxProblems));
+    const leaving = comparison.leavers(full);
+    const needsConfirmation =
+      leaving.length > leavers && hasTooManyLeavers(leaving.length, countPresent(known), run.left);
+    const changed = needsConfirmation ? withoutReplacements(comparison.changed, leaving) : comparison.changed;
+    const counts = { ...noCounts, read: comparison.read, refused: comparison.problems.length };
+    const count = (counter: keyof RunCounts): void => {
+      counts[counter] += 1;
+      this.#progress.set(source.name, {
+        read: counts.read,
+        done: counts.added + counts.changed + counts.left,
+        total,
+      });
+    };
+    const total = changed.length + (needsConfirmation ? 0 : leaving.length);
+    const context = { by, source: source.name, run: run.run };
+    // Process leavers first, so that their logins and cards are free for new users.
+    if (!needsConfirmation)
+      await forEachConcurrently(
+        leaving,
+        async ({ user }) => void ((await this.#leave(context, user)) && count("left")),
+      );
+    const returningIds = new Set(changed.map(({ person }) => person.id));
+    const before = known
+      .entries()
+      .flatMap(([id, person]) => (person.isLeaving && !returningIds.has(id) ? [person] : []));
+    await this.#closeLeavers(by, [...before, ...leaving]);
+    await forEachConcurrently(changed, async (person) =>
+      count((await this.#sync(context, person)) ?? "refused"),
+    );
+    if (this.#isStopped) return { counts, problem: "broken-off" };
+    await units.update(this.#deps.accounting, by, source.name);
+    if (isSupann(source)) await this.#setUnitTitles(by, source.name, titles);
+    return {
+      counts,
+      ...defined({ marker }),
+      ...(needsConfirmation ? { awaits: leaving.length } : {}),
+      ...(leavers > 0 && !needsConfirmation ? { confirmed: true } : {}),
+    };
+  }
+
+  async #compare(source: Source, full: boolean, since?: string): Promise<RunComparison | SourceProblem> {
+    const { known, units } = await this.#loadKnownUsers(source.name);
+    const comparison = new SourceComparison(known, (person) => this.#digest(person));
+    const pages = await this.#read(source, full ? undefined : since);
+    for (;;) {
+      const { done, value } = await pages.next();
+      if (done) {
+        if (isSourceProblem(value)) return value;
+        // Treat an empty result as an error (a broken filter, an empty file, a server being restored), never
+        // as a site without users.
+        if (full && comparison.read === 0)
+          return { problem: "nobody-found", ...(source.kind === "list" ? value : {}) };
+        return { comparison, known, units, marker: value.marker, titles: value.titles ?? new Map() };
+      }
+      for (const person of value) comparison.add(person);
+      this.#progress.set(source.name, { read: comparison.read, done: 0 });
+      if (this.#isStopped) return { problem: "broken-off" };
+    }
+  }
+
+  async #read(
+    { kind, options, secret }: Source,
+    since: string | undefined,
+  ): Promise<AsyncGenerator<ReadPage, ReadEnd>> {
+    const { clock, folder, secrets } = this.#deps;
+    if (kind === "list")
+      return readList({ options: listOptions.parse(options), folder, clock, currency: this.#deps.currency });
+    const password = secret === undefined ? undefined : secrets.unseal(secret);
+    const { readDirectory } = await loadDirectoryReader();
+    return readDirectory({ options: directoryOptions.parse(options), password, clock, since });
+  }
+
+  /**
+   * Collects the users previously imported from a source, keyed by their id in that source. Also collects the
+   * groups, departments and activities that the source put them in.
+   */
+  async #loadKnownUsers(source: SourceName): Promise<Pick<RunComparison, "known" | "units">> {
+    const { accounting, clock } = this.#deps;
+    const known = new Map<string, KnownPerson>();
+    const units = new SourceUnits();
+    for (let after: UserId | undefined; ; ) {
+      const users = accounting.query({ name: "users-after", limit: usersPerYield, ...defined({ after }) });
+      for (const user of users) {
+        const { id, login, name, sources, closed, leavingSince } = user;
+        const link = sources?.find((each) => each.name === source);
+        const isLeaving = !closed && leavingSince !== undefined;
+        if (link)
+          known.set(link.id, {
+            user: id,
+            login,
+            name,
+            digest: link.digest,
+            isGone: closed || isLeaving,
+            isLeaving,
+          });
+        if (link && !closed) units.add(user, link);
+      }
+      after = users.at(-1)?.id;
+      if (users.length < usersPerYield || after === undefined) return { known, units };
+      await clock.sleep(0);
+    }
+  }
+
+  /**
+   * Hashes everything that a source provides about a user. Cards and codes are included only as HMACs, so the
+   * hash cannot reveal their numbers.
+   */
+  #digest({ login, fields, cards, code, pin, credit }: FoundPerson): string {
+    const { secrets } = this.#deps;
+    const parts: unknown[] = [
+      login,
+      fields,
+      cards?.map((card) => secrets.cardIndex(card)),
+      code && secrets.codeIndex(code),
+    ];
+    // PIN and credit are applied only once, so only their presence counts, not their values.
+    if (pin !== undefined || credit !== undefined) parts.push(pin !== undefined, credit !== undefined);
+    return createHash("sha256").update(JSON.stringify(parts)).digest("base64url").slice(0, 16);
+  }
+
+  /** Adds or updates one user. Returns undefined if refused. */
+  async #sync(
+    context: RunContext,
+    { person, digest }: ChangedPerson,
+  ): Promise<"added" | "changed" | undefined> {
+    const { accounting, clock, secrets } = this.#deps;
+    const { id: personId, login, fields, cards, code, pin, credit } = person;
+    if (this.#isStopped) return undefined;
+    const synced = await accounting.execute({
+      name: "sync-person",
+      ...context,
+      user: deriveUserId(context.source, personId),
+      personId,
+      digest,
+      login,
+      fields,
+      adopts: true,
+      returning: deriveUserId(context.source, personId, clock.now()),
+      ...(cards
+        ? {
+            cards: cards.map((card) => ({
+              index: secrets.cardIndex(card),
+              ends: card.slice(-2).toUpperCase(),
+            })),
+          }
+        : {}),
+    });
+    if (isRefusal(synced)) return undefined;
+    const index = code && /^\d{4,16}$/.test(code) ? secrets.codeIndex(code) : undefined;
+    if (index !== undefined && code !== undefined && synced.user.code !== index)
+      await accounting.execute({
+        name: "set-code",
+        by: context.by,
+        user: synced.user.id,
+        index,
+        digits: code.length,
+      });
+    if (pin !== undefined && synced.user.pin === undefined) this.#deps.pins.add(synced.user.id, pin);
+    if (credit !== undefined) await this.#giveCredit(context, synced.user.id, credit);
+    return synced.change;
+  }
+
+  /**
+   * Gives titles to departments and groups that the directory identifies by codes. A title set by an
+   * administrator is kept.
+   */
+  async #setUnitTitles(
+    by: Actor,
+    source: SourceName,
+    departments: ReadonlyMap<string, string>,
+  ): Promise<void> {
+    const { accounting, language } = this.#deps;
+    const titleOf = {
+      department: (code: string) => departments.get(code),
+      group: (code: string) => affiliationTitle(language(), code),
+    };
+    for (const kind of ["department", "group"] as const)
+      for (const { unit } of accounting.query({ name: "units", kind })) {
+        const title = titleOf[kind](unit.name);
+        const isOurs = unit.title === undefined || unit.source === source;
+        if (title === undefined || title === unit.title || !isOurs) continue;
+        await accounting.execute({ name: "set-unit", by, unit: { kind, name: unit.name, title, source } });
+      }
+  }
+
+  /**
+   * Books a user's opening credit. The command id makes this happen once per source and user, even if the
+   * amount changes.
+   */
+  async #giveCredit({ by, source }: RunContext, user: UserId, amount: Money | undefined): Promise<void> {
+    const { accounting, language } = this.#deps;
+    const id = creditId(source, user);
+    if (amount)
+      await accounting.execute({
+        name: "adjust",
+        by,
+        id,
+        user,
+        amount,
+        reason: say(language(), "import.opening.list"),
+        own: true,
+      });
+  }
+
+  async #leave(context: RunContext, user: UserId): Promise<boolean> {
+    if (this.#isStopped) return false;
+    const left = await this.#deps.accounting.execute({ name: "leave-source", ...context, user });
+    return !isRefusal(left) && left.leavingSince !== undefined;
+  }
+
+  /**
+   * Closes the accounts of users who left, unless a job of theirs is printing. Their remaining credit is kept
+   * and listed.
+   */
+  async #closeLeavers(by: Actor, leavers: readonly KnownPerson[]): Promise<void> {
+    const { accounting } = this.#deps;
+    await forEachConcurrently(leavers, async ({ user: id }) => {
+      const user = accounting.query({ name: "user", id });
+      if (this.#isStopped || user?.leavingSince === undefined || user.closed) return;
+      await closeUser(accounting, user, by, "left");
+    });
+  }
+}
+
+type RunContext = { readonly by: Actor; readonly source: SourceName; readonly run: number };
+
+interface RunComparison {
+  readonly comparison: SourceComparison;
+  readonly known: ReadonlyMap<string, KnownPerson>;
+  readonly units: SourceUnits;
+  readonly marker: string | undefined;
+  readonly titles: ReadonlyMap<string, string>;
+}
+
+interface RunResult {
+  readonly counts: RunCounts;
+  readonly problem?: string;
+  readonly detail?: string;
+  readonly awaits?: number;
+  readonly marker?: string;
+  readonly confirmed?: boolean;
+}
+
+/** Loaded lazily, so that a box without a directory never loads the LDAP library. */
+const loadDirectoryReader = () => import("./ldap-reader.ts");
+
+const noCounts = { read: 0, added: 0, changed: 0, left: 0, refused: 0 };
+
+const displayNameOf = ({ person }: ChangedPerson): string => person.fields.name || person.login;
+
+const countPresent = (known: ReadonlyMap<string, KnownPerson>): number =>
+  known.values().reduce((sum, { isGone }) => sum + (isGone ? 0 : 1), 0);
+
+async function forEachConcurrently<T>(
+  items: readonly T[],
+  action: (item: T) => Promise<void>,
+): Promise<void> {
+  const waiting = items.values();
+  const worker = async (): Promise<void> => {
+    for (const item of waiting) await action(item);
+  };
+  await Promise.all(Array.from({ length: concurrency }, worker));
+}

@@ -1,0 +1,316 @@
+// The print service behind IPP. Jobs that are still arriving are handled by the intake module; jobs already
+// recorded are handled by the accounting module.
+import type { Accounting } from "../../../accounting.ts";
+import type { DocumentFormat } from "../../../domain/document.ts";
+import type { BoxId, JobId, QueueName } from "../../../domain/ids.ts";
+import type { Job, Sender } from "../../../domain/job.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import { isRefusal, type Refusal, type RefusalCode } from "../../../domain/refusal.ts";
+import { isUserActive, type User } from "../../../domain/user.ts";
+import type { IppSubmission, JobView, PrintService } from "../../../ipp/server/print-service-interface.ts";
+import { separateDocuments } from "../../../printing/documents/banner-pages.ts";
+import type { DocumentStream } from "../../../printing/documents/document-stream.ts";
+import type { Arrivals } from "../../../printing/jobs/accepted-jobs.ts";
+import type { Delivery } from "../../../printing/jobs/delivery.ts";
+import type { Intake, RequestDocuments } from "../../../printing/jobs/intake.ts";
+import type { Pools } from "../../../printing/jobs/pool-release.ts";
+import type { Releases } from "../../../printing/jobs/release.ts";
+import type { Stops } from "../../../printing/jobs/stop-printing.ts";
+import type { Submission } from "../../../printing/jobs/submission.ts";
+import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.ts";
+import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
+import type { Clock } from "../../../runtime/clock.ts";
+import type { Log } from "../../../runtime/log.ts";
+import type { EndedJob } from "../../../state/job-index.ts";
+import type { SignedInPeople } from "../../sign-in/index.ts";
+import { createOperatorService, progressOf } from "./operator-service.ts";
+
+export interface PrintServiceParts extends Pick<PrintService, "reads"> {
+  readonly accounting: Accounting;
+  readonly box: BoxId;
+  readonly intake: Intake;
+  readonly arrivals: Pick<Arrivals, "resumeUnheld">;
+  readonly releases: Pick<Releases, "release" | "running">;
+  readonly pools: Pick<Pools, "release">;
+  readonly stops: Pick<Stops, "isPrinting" | "stop">;
+  readonly monitor: Pick<PrinterMonitor, "condition" | "follow" | "probe">;
+  readonly delivery: Pick<Delivery, "next">;
+  readonly reprints: () => boolean;
+  readonly printed: PrintService["printed"];
+  readonly signIn: (login: string, password: string, address: string) => Promise<User | Refusal>;
+  readonly tokenHash: (token: string) => string;
+  readonly hashSecret: (text: string) => Promise<string>;
+  readonly signedInPeople: Pick<SignedInPeople, "at">;
+  /** Pauses document analysis while a document is arriving. Returns a function that resumes it. */
+  readonly giveWay: () => () => void;
+  /** Handles Identify-Printer by signalling on the terminals beside the queue's printers. */
+  readonly identify: PrintService["identify"];
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/**
+ * Limits on hashing job PINs. Anybody can send a job with a PIN, and a hash takes 0.2 s. Job PINs therefore
+ * get only one of the two hashing slots, so that a flood of such jobs cannot block sign-ins.
+ */
+const pinHashLimits = { mostRunning: 1, mostWaiting: 32, patienceMs: 0 };
+
+/**
+ * How long a cancel request waits for the printer, which may take minutes to stop. Answering early is safe:
+ * the box never resends a job by itself once sending has begun.
+ */
+const stopWaitMs = 1_000;
+
+const canceledBySender = "canceled by its sender";
+
+export function createPrintService(parts: PrintServiceParts): PrintService {
+  const { accounting, box, intake, arrivals, releases, stops, monitor, clock, log } = parts;
+  const { signIn, tokenHash, giveWay, identify } = parts;
+  const findLiveJob = (id: JobId): Job | undefined =>
+    accounting.query({ name: "job", id }) ?? intake.fresh(id);
+
+  /** View of a job. One that waits for a busy printer is `pending` in IPP, not `processing`. */
+  const toJobView = (job: Job): JobView => {
+    const running = job.state === "processing" ? releases.running(job.id) : undefined;
+    const isWaiting = running !== undefined && progressOf(running).state === "waiting";
+    return isWaiting
+      ? { job, state: "pending", reasons: ["none"] }
+      : { job, state: job.state, reasons: job.reasons };
+  };
+
+  const change: PrintService["change"] = async (id, changes, by) => {
+    await intake.whenRecorded(id);
+    const changed = await accounting.execute({ name: "change-job", job: id, ...changes, by });
+    // On a queue that prints without a card, printing resumes once the client lifts its hold.
+    if (!isRefusal(changed) && !changed.heldByClient) arrivals.resumeUnheld(changed);
+    return changed;
+  };
+
+  /**
+   * Cancels one job. It first waits for the job's record to be committed, because a client may cancel right
+   * after submitting.
+   */
+  const cancel = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
+    await intake.whenRecorded(id);
+    if (!accounting.query({ name: "job", id })) {
+      const abandoned = await intake.abandon(id);
+      return isRefusal(abandoned) ? abandoned : { done: true };
+    }
+    const running = releases.running(id);
+    if (running) {
+      running.stop();
+      // A job still waiting for its printer ends at once, so its cancellation is on disk before the reply and
+      // survives a power cut.
+      await Promise.race([endIfHeldAgain(running.done, id, by), clock.sleep(stopWaitMs)]);
+      return { done: true };
+    }
+    if (!stops.isPrinting(id)) return cancelHeldJob(id, by);
+    // The job is printing on another box, or was left printing by a crash.
+    const stopped = await stops.stop({ job: id, by, delete: canceledBySender });
+    return isRefusal(stopped) ? stopped : { done: true };
+  };
+
+  /**
+   * Cancels a job together with the jobs made from its further documents, since the client sees them all as
+   * one job. The last is cancelled first, so that it cannot start printing when an earlier one is cancelled.
+   */
+  const cancelWhole = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
+    for (const further of intake.furtherDocuments(id).toReversed())
+      if (findLiveJob(further)) await cancel(further, by);
+    return cancel(id, by);
+  };
+
+  const cancelHeldJob = (id: JobId, by: Actor): Promise<{ done: true } | Refusal> =>
+    accounting.execute({ name: "cancel-job", job: id, reason: canceledBySender, by });
+
+  /**
+   * A job that is stopped before any page is printed goes back to being held. In that case cancel it, as the
+   * sender asked.
+   */
+  const endIfHeldAgain = async (
+    done: Promise<{ heldAgain: boolean }>,
+    id: JobId,
+    by: Actor,
+  ): Promise<void> => {
+    try {
+      if ((await done).heldAgain) await cancelHeldJob(id, by);
+    } catch (error) {
+      log.warn("a job that was to be canceled is held", { job: id, error });
+    }
+  };
+
+  const endedJobs = (): readonly EndedJob[] => accounting.query({ name: "ended-jobs" });
+  /**
+   * For each purged queue, the time up to which ended jobs are hidden. Kept in memory only, like the ended
+   * jobs themselves.
+   */
+  const purgedUntil = new Map<QueueName, number>();
+
+  const notify = createRefusalNotifier(accounting, log);
+  const notifyIfRefused = async (
+    submitted: Pick<Job, "sender" | "title"> | undefined,
+    take: () => Promise<Job | Refusal>,
+  ): Promise<Job | Refusal> => {
+    const outcome = await take();
+    if (submitted) notify(submitted, outcome);
+    return outcome;
+  };
+
+  const pins = createBoundedQueue({ name: "PINs of jobs", clock, ...pinHashLimits });
+  /** Replaces a submission's PIN with a slow hash before it reaches the spool. */
+  const hashPin = async ({ password, source = "ipp", ...rest }: IppSubmission): Promise<Submission> => {
+    const submission = { ...rest, source };
+    return password === undefined
+      ? submission
+      : { ...submission, pin: await pins.run(() => parts.hashSecret(password)) };
+  };
+
+  const splitDocuments = createDocumentSplitter(accounting);
+  const ifPresent = (user: User | undefined): User | undefined =>
+    user && isUserActive(user, clock.now()) ? user : undefined;
+
+  return {
+    reads: parts.reads,
+    query: (query) => accounting.query(query),
+    execute: (command) => accounting.execute(command),
+    submit: (submission, format, document) =>
+      notifyIfRefused(submission, () =>
+        withPriority(giveWay, async () =>
+          intake.submit(
+            await hashPin(submission),
+            format as DocumentFormat,
+            splitDocuments(submission.queue.name, format, document),
+          ),
+        ),
+      ),
+    open: (submission) => notifyIfRefused(submission, async () => intake.open(await hashPin(submission))),
+    receive: (id, format, document, last) =>
+      notifyIfRefused(intake.fresh(id), () =>
+        withPriority(giveWay, () =>
+          intake.receive(
+            id,
+            format as DocumentFormat,
+            splitDocuments(intake.fresh(id)?.queue, format, document),
+            last,
+          ),
+        ),
+      ),
+    closeJob: (id) => notifyIfRefused(intake.fresh(id), () => intake.closeJob(id)),
+    notifyRefusal: notify,
+    find: (number) => {
+      const job = accounting.query({ name: "job-by-number", number }) ?? intake.fresh(number);
+      if (job) return toJobView(job);
+      const ended = accounting.query({ name: "ended-job", number });
+      return ended && toEndedJobView(ended);
+    },
+    list: ({ ended }) =>
+      ended
+        ? endedJobs()
+            .filter(({ job, endedAt }) => endedAt > (purgedUntil.get(job.queue) ?? 0))
+            .map(toEndedJobView)
+        : [
+            ...accounting.query({ name: "jobs" }),
+            ...intake.freshJobs().filter((job) => !accounting.query({ name: "job", id: job.id })),
+          ].map(toJobView),
+    cancel: async (id, by) => (findLiveJob(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
+    change,
+    identify,
+    get reprints() {
+      return parts.reprints();
+    },
+    printed: parts.printed,
+    operators: createOperatorService({
+      ...parts,
+      forget: ({ name }) => void purgedUntil.set(name, endedJobs()[0]?.endedAt ?? 0),
+    }),
+    follow: (notify) => {
+      const unsubscribers = [
+        // Report only this box's jobs, because job numbers are per box.
+        accounting.follow((fact) => {
+          if (fact.kind === "job" && fact.job.spoolBox === box)
+            notify({ kind: "job", number: fact.job.number });
+          else if (fact.kind === "config") notify({ kind: "queues" });
+        }),
+        monitor.follow(() => notify({ kind: "printers" })),
+      ];
+      return () => unsubscribers.forEach((end) => void end());
+    },
+    conditions: ({ printers }) => printers.map((printer) => monitor.condition(printer)),
+    signIn,
+    userOfToken: (token) => ifPresent(accounting.query({ name: "user-by-token", hash: tokenHash(token) })),
+    present: (address) => {
+      const browser = parts.signedInPeople.at(address);
+      // Ignore a browser whose session has since been signed out.
+      const session = browser && accounting.query({ name: "session", id: browser.session });
+      return ifPresent(session && accounting.query({ name: "user", id: session.user }));
+    },
+  };
+}
+
+/**
+ * Returns a function that splits a request into its documents, except on a raw queue, which must not change
+ * any byte.
+ */
+const createDocumentSplitter =
+  (accounting: Pick<Accounting, "query">) =>
+  (queue: QueueName | undefined, format: string, stream: DocumentStream): RequestDocuments =>
+  async () =>
+    queue !== undefined && accounting.query({ name: "queue", queue })?.raw
+      ? { first: stream }
+      : separateDocuments(stream, format as DocumentFormat);
+
+const toEndedJobView = ({ job, state, endedAt, impressions }: EndedJob): JobView => ({
+  job,
+  state,
+  endedAt,
+  impressions,
+  reasons: endedReasons[state] ?? [],
+});
+
+/** The job-state-reasons of ended jobs (RFC 8011 §5.3.8). */
+const endedReasons: Partial<Record<Job["state"], readonly string[]>> = {
+  completed: ["job-completed-successfully"],
+  aborted: ["aborted-by-system"],
+  canceled: ["job-canceled-by-user"],
+};
+
+/**
+ * Refusals caused by a client's requests arriving out of order. They are not about the document, so the user
+ * is not notified.
+ */
+const clientOrderRefusals: ReadonlySet<RefusalCode> = new Set(["job-not-found", "job-not-possible"]);
+
+type RefusalNotifier = (
+  to: { readonly sender: Sender; readonly title: string },
+  outcome: Job | Refusal,
+) => void;
+
+/**
+ * Returns a function that notifies a user of a refused job in the background, so that the client gets its
+ * refusal even if the store does not answer.
+ */
+const createRefusalNotifier =
+  (accounting: Pick<Accounting, "execute">, log: Pick<Log, "warn">): RefusalNotifier =>
+  ({ sender: { user, named, strength }, title }, outcome) => {
+    if (user === undefined || !isRefusal(outcome) || clientOrderRefusals.has(outcome.refused)) return;
+    accounting
+      .execute({
+        name: "tell-refusal",
+        user,
+        title,
+        refusal: outcome,
+        strength,
+        by: { kind: "user", name: named },
+      })
+      .catch((error: unknown) => log.warn("a refusal was not told", { error, refused: outcome.refused }));
+  };
+
+/** Runs `take` while the inspection of other documents is paused. */
+async function withPriority<T>(giveWay: PrintServiceParts["giveWay"], take: () => Promise<T>): Promise<T> {
+  const resume = giveWay();
+  try {
+    return await take();
+  } finally {
+    resume();
+  }
+}

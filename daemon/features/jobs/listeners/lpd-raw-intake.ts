@@ -1,0 +1,171 @@
+// Accepts jobs over LPD and the raw port, with the same service and limits as IPP. The sender is known only
+// by an unverified name. The spool must know a job's owner before storing it, and LPD gives the owner in a
+// control file. A document that arrives before its control file therefore waits in an encrypted temporary
+// file.
+import { type DocumentFormat, maxTicketCopies } from "../../../domain/document.ts";
+import { formatAsOriginal } from "../../../domain/driver-passthrough.ts";
+import type { JobId } from "../../../domain/ids.ts";
+import type { JobSource } from "../../../domain/job.ts";
+import type { Queue } from "../../../domain/printing.ts";
+import { defaultTicket } from "../../../domain/queue-defaults.ts";
+import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { mayCallerAccessJob } from "../../../ipp/server/caller-job-access.ts";
+import { identifySender } from "../../../ipp/server/job-sender.ts";
+import type { PrintService } from "../../../ipp/server/print-service-interface.ts";
+import { getQueueOffer } from "../../../ipp/server/queue-capabilities.ts";
+import { stripControlCharacters } from "../../../ipp/server/request-validation.ts";
+import { formatQueueState } from "../../../lpd/codec.ts";
+import type { LpdService } from "../../../lpd/conversation.ts";
+import type { LpdDocument } from "../../../lpd/received-job.ts";
+import { Scratch } from "../../../printing/documents/convert/encrypted-temp-file.ts";
+import { recognizeDocument } from "../../../printing/documents/format-detection.ts";
+import { isFault } from "../../../runtime/faults.ts";
+import type { Log } from "../../../runtime/log.ts";
+import type { Random } from "../../../runtime/random.ts";
+
+export interface LegacyJobsParts {
+  readonly service: Pick<PrintService, "query" | "present" | "reads" | "submit" | "notifyRefusal" | "list">;
+  /**
+   * Directory for the temporary files of documents that wait for their LPD control file. The files are
+   * encrypted, and unlinked while still open.
+   */
+  readonly directory: string;
+  readonly maxDocumentBytes: number;
+  readonly keepFreeBytes: number;
+  readonly random: Random;
+  readonly log: Log;
+}
+
+export interface LegacyJobs extends LpdService {
+  /** Submits to the default queue, without a sender. */
+  submitBare(document: AsyncIterable<Uint8Array>, address: string): Promise<boolean>;
+}
+
+/**
+ * Maximum length of a name or title from LPD. RFC 1179 §7 allows 31 characters for names and 99 or 131 for
+ * titles. CUPS truncates to those lengths, but other clients do not.
+ */
+const maxNameLength = 131;
+/** Maximum number of jobs in an `lpq` listing, which has no paging. */
+const maxListedJobs = 100;
+
+export function createLegacyJobs({
+  service,
+  directory,
+  maxDocumentBytes,
+  keepFreeBytes,
+  random,
+  log,
+}: LegacyJobsParts): LegacyJobs {
+  const queueOf = (name: string): Queue | undefined => service.query({ name: "queue-by-name", typed: name });
+
+  const submit = async (
+    queue: Queue | undefined,
+    { source = "lpd", partOf, ...details }: LpdDocument & { readonly source?: JobSource },
+    bytes: AsyncIterable<Uint8Array>,
+    address: string,
+  ): Promise<JobId | undefined> => {
+    if (queue === undefined) return undefined;
+    const named = stripControlCharacters(details.user).slice(0, maxNameLength);
+    const submission = {
+      queue,
+      sender: identifySender({ named, proven: undefined, connection: { address } }, queue, service),
+      title: stripControlCharacters(details.title).slice(0, maxNameLength) || queue.name,
+      ticket: { ...defaultTicket(queue), copies: Math.min(maxTicketCopies, Math.max(1, details.copies)) },
+      heldByClient: false,
+      source,
+      ...(partOf ? { partOf } : {}),
+    };
+    const { isEmpty, format, document, close } = await recognizeDocument(bytes);
+    try {
+      // An empty connection is a port scan.
+      if (isEmpty) return undefined;
+      const acceptedFormat =
+        formatAsOriginal(queue, format) ??
+        (isRefusal(format) || acceptsFormat(queue, format)
+          ? format
+          : refuse("document-format-not-supported"));
+      if (isRefusal(acceptedFormat)) service.notifyRefusal(submission, acceptedFormat);
+      const outcome = isRefusal(acceptedFormat)
+        ? acceptedFormat
+        : await service.submit(submission, acceptedFormat, document);
+      if (isRefusal(outcome))
+        log.info("a document was refused", {
+          queue: queue.name,
+          address,
+          format: isRefusal(format) ? undefined : format,
+          refused: outcome.refused,
+        });
+      return isRefusal(outcome) ? undefined : outcome.id;
+    } catch (error) {
+      if (!isFault(error)) throw error;
+      log.warn("a document could not be taken", { queue: queue.name, address, error });
+      return undefined;
+    } finally {
+      close();
+    }
+  };
+
+  const acceptsFormat = (queue: Queue, format: DocumentFormat): boolean => {
+    const { formats, oldFormats } = getQueueOffer(queue, service);
+    return formats.includes(format) || oldFormats.includes(format);
+  };
+
+  return {
+    takes(name) {
+      const queue = queueOf(name);
+      return queue !== undefined && !queue.closed;
+    },
+    submit: (name, details, document, address) => submit(queueOf(name), details, document, address),
+    submitBare: async (document, address) =>
+      (await submit(
+        service.query({ name: "default-queue" }),
+        { user: "", title: "", copies: 1, source: "socket" },
+        document,
+        address,
+      )) !== undefined,
+    async keep(document, bytes) {
+      if (bytes > maxDocumentBytes) return undefined;
+      const scratch = await Scratch.open(directory, random, { mostBytes: maxDocumentBytes, keepFreeBytes });
+      try {
+        for await (const chunk of document) await scratch.write(chunk);
+        await scratch.end();
+        return scratch;
+      } catch (error) {
+        await scratch.close();
+        if (!isFault(error)) throw error;
+        log.warn("a document could not be kept until its control file comes", { error });
+        return undefined;
+      }
+    },
+    state(name, { long, about, address }) {
+      const queue = queueOf(name);
+      if (queue === undefined) return `there is no queue ${stripControlCharacters(name)}\n`;
+      const waiting = service.list({ ended: false }).filter(({ job }) => job.queue === queue.name);
+      const own = waiting.filter(({ job }) => mayCallerAccessJob({ address, named: "" }, job, service));
+      const matching = own.filter(
+        ({ job }) =>
+          about.length === 0 ||
+          about.some((term) => term === String(job.number) || term === job.sender.named),
+      );
+      const jobs = matching
+        .slice(0, maxListedJobs)
+        .map(({ job: { number, sender, title, document }, state }) => ({
+          number,
+          title,
+          owner: sender.named || "nobody",
+          bytes: document?.bytes ?? 0,
+          state: state === "processing" ? "printing" : "waiting",
+        }));
+      return formatQueueState(
+        {
+          queue: queue.name,
+          open: !queue.closed,
+          jobs,
+          others: about.length === 0 ? waiting.length - own.length : 0,
+        },
+        long,
+      );
+    },
+  };
+}

@@ -1,0 +1,44 @@
+// Lists the budgets that a manager may see.
+import type { Core } from "../../core.ts";
+import { reachOf } from "../../domain/role-permissions.ts";
+import type { User } from "../../domain/user.ts";
+import type { HandlerAnswer } from "../../http/route.ts";
+import type { budgetRoutes } from "./routes/budgets.ts";
+import { toQuotaLineViews } from "./views.ts";
+
+const maxLines = 20;
+
+/**
+ * Returns a filter for the budgets that a user may see. A department head sees only their departments, and no
+ * activities.
+ */
+function budgetFilterFor({ accounting }: Core, me: User | undefined) {
+  const headed = accounting
+    .query({ name: "units", kind: "department" })
+    .flatMap(({ unit }) => (unit.manager === me?.id ? [unit.name] : []));
+  const reach = me ? reachOf(me, "reports.see", headed) : "everywhere";
+  return ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
+    reach === "everywhere"
+      ? kind === "department" || kind === "activity"
+      : kind === "department" && reach.departments.includes(name);
+}
+
+/** Lists the budgets that are closest to being used up. */
+export function listBudgets(
+  core: Core,
+  me: User | undefined,
+): HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> {
+  const { accounting } = core;
+  const isSeen = budgetFilterFor(core, me);
+  const owners = accounting.query({ name: "quotas" }).flatMap(({ owner }) => (isSeen(owner) ? [owner] : []));
+  const lines = owners.flatMap((owner) => {
+    const kind = owner.kind as "department" | "activity";
+    const title = accounting.query({ name: "unit", kind, unit: owner.name })?.unit.title ?? owner.name;
+    return toQuotaLineViews(core, accounting.query({ name: "quota-lines", owner })).map((line) => ({
+      ...line,
+      title,
+    }));
+  });
+  const part = ({ left, limit }: (typeof lines)[number]): number => (limit === 0 ? 0 : left / limit);
+  return { lines: lines.toSorted((a, b) => part(a) - part(b)).slice(0, maxLines) };
+}

@@ -1,0 +1,152 @@
+// Sends queued incident mails, and users' notifications by mail or push. Each is sent by the one box that
+// claims it.
+import { hash } from "node:crypto";
+import { isMailClaimable, type MailOrder } from "../../domain/mail-queue.ts";
+import { roles } from "../../domain/user.ts";
+import type { Message } from "../../domain/user-notification.ts";
+import type { Mail } from "../../runtime/mail/smtp.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import { formatWhen } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import { messageSentence } from "../../words/messages.ts";
+import { publicOrigin } from "../network/index.ts";
+import { findRecipientsByRole, mailLanguageOf } from "./mail-recipients.ts";
+import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
+import type { NotificationsContext } from "./service.ts";
+
+/**
+ * How often to look for mails to send. A mail's cause must be seen twice before a box claims the mail; this
+ * interval still lets the mail leave within ten seconds.
+ */
+const claimEveryMs = 2_000;
+
+/** Starts the task that regularly sends waiting mails and push messages. */
+export const startMailSender = (context: NotificationsContext): ScheduledTask =>
+  runEvery(claimEveryMs, "mail orders", () => sendQueuedMessages(context), context);
+
+/**
+ * Claims the queued messages, and sends those that no other box claimed first. A box without a mail server
+ * claims only push messages.
+ */
+export async function sendQueuedMessages(
+  context: NotificationsContext,
+  send = createPushSender(context),
+): Promise<void> {
+  const { accounting, mailer, log } = context;
+  const now = context.clock.now();
+  const waiting = accounting
+    .query({ name: "mail-orders" })
+    .filter((order) => isMailClaimable(order, now) && (order.kind === "push" || mailer.isSetUp));
+  if (waiting.length === 0) return;
+  const claim = { name: "claim-mail-orders", by: { kind: "box", name: context.box } } as const;
+  const claimed = await accounting.execute({ ...claim, ids: waiting.map(({ id }) => id) });
+  const ids = "mine" in claimed ? claimed.mine : [];
+  const mine = waiting.filter(({ id }) => ids.includes(id));
+  for (const order of mine) {
+    if (order.kind === "push") continue;
+    for (const mail of await buildMails(context, order))
+      if (!(await mailer.send(mail, hash("sha256", `${order.id}\n${mail.to}`, "base64url"))))
+        log.error("a mail was not sent: too many wait", { order: order.id });
+  }
+  if (mine.length > 0) await accounting.execute({ ...claim, ids, isOver: true });
+  // Push messages are never retried, because the message is in the portal anyway.
+  for (const order of mine) if (order.kind === "push") await pushToBrowsers(context, order, send);
+}
+
+type MessageOrder = MailOrder & { readonly kind: "message" | "push" };
+
+/** Pushes a message to all of a user's browsers, and removes subscriptions that have ended. */
+async function pushToBrowsers(
+  context: NotificationsContext,
+  { user: id, message }: MessageOrder,
+  send: PushSender,
+): Promise<void> {
+  const language = mailLanguageOf(context, context.accounting.query({ name: "user", id }));
+  const page = pageOf(message);
+  const notification = {
+    title: say(language, `portal.notice.${message.event}`),
+    text: formatMessage(context, language, message),
+    page,
+  };
+  const by = { kind: "box", name: context.box } as const;
+  for (const address of context.accounting.query({ name: "push-addresses", user: id }))
+    if ((await sendPush(context, address, notification, send)) === "gone")
+      await context.accounting.execute({ name: "remove-push", by, user: id, endpoint: address.endpoint });
+}
+
+/** Page of the portal where a person acts on a message. */
+const pageOf = ({ event }: Message): string => (event === "credit-low" ? "/my/account" : "/");
+
+const formatMessage = (
+  { currency, zone }: NotificationsContext,
+  language: Language,
+  message: Message,
+): string =>
+  messageSentence(language, message, currency, message.title || say(language, "portal.untitled"), zone);
+
+async function buildMails(context: NotificationsContext, order: MailOrder): Promise<readonly Mail[]> {
+  if (order.kind === "incident") return buildIncidentMails(context, order);
+  const user = context.accounting.query({ name: "user", id: order.user });
+  if (!user?.email || user.closed) return [];
+  const language = mailLanguageOf(context, user);
+  const text = formatMessage(context, language, order.message);
+  const origin = publicOrigin(context);
+  return [
+    {
+      to: user.email,
+      language,
+      subject: say(language, `portal.notice.${order.message.event}`),
+      text: [
+        text,
+        ...(origin === undefined ? [] : [new URL(pageOf(order.message), origin).href]),
+        say(language, "mail.message.why"),
+      ].join("\n\n"),
+    },
+  ];
+}
+
+async function buildIncidentMails(
+  context: NotificationsContext,
+  { texts, since, isOver }: MailOrder & { readonly kind: "incident" },
+): Promise<readonly Mail[]> {
+  const site = context.config.box.name;
+  const origin = publicOrigin(context);
+  return (await findIncidentRecipients(context)).flatMap(({ to, language }) => {
+    const found = texts[language];
+    if (!found) return [];
+    const at = formatWhen(language, since, context.zone);
+    const subject = isOver
+      ? say(language, "mail.incident.over", { sentence: found.sentence })
+      : found.sentence;
+    const text = isOver
+      ? [say(language, "mail.incident.since", { at })]
+      : [found.remedy, say(language, "mail.incident.since", { at })];
+    return [
+      {
+        to,
+        language,
+        subject: `${site}: ${subject}`,
+        text: [subject, ...text, ...(origin ? [`${origin}/admin`] : [])].join("\n\n"),
+      },
+    ];
+  });
+}
+
+/**
+ * Returns the recipients of incident mails. The setting lists mail addresses and roles; a role stands for all
+ * users who have it.
+ */
+async function findIncidentRecipients(
+  context: NotificationsContext,
+): Promise<readonly { readonly to: string; readonly language: Language }[]> {
+  const configured = context.settings.config.mail.anomalies;
+  const found = new Map(
+    configured.filter((each) => each.includes("@")).map((to) => [to.toLowerCase(), context.config.language]),
+  );
+  const people = await findRecipientsByRole(
+    context,
+    roles.filter((role) => configured.includes(role)),
+  );
+  for (const user of people) found.set(user.email.toLowerCase(), mailLanguageOf(context, user));
+  return [...found].map(([to, language]) => ({ to, language }));
+}

@@ -1,0 +1,124 @@
+// Applies a bulk action to users.
+
+import type { Core } from "../../core.ts";
+import type { CommandId, UserId } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { UnitKind } from "../../domain/organisational-unit.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { User } from "../../domain/user.ts";
+import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
+import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
+import { noSuchUser } from "../../http/find-user.ts";
+import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
+import type { Command } from "../../state/commands.ts";
+import { measureGroupJoin } from "../credit/index.ts";
+import { closeUser } from "./account-closing.ts";
+import type { UserAct } from "./routes/user-acts.ts";
+
+/**
+ * Applies an action to each of the given users. Each user's command gets its own id, so that a repeated
+ * request does nothing twice.
+ */
+export function actOnUsers(
+  core: Core,
+  users: readonly UserId[],
+  action: UserAct,
+  { by, id, language }: ActRequest,
+): Promise<BulkResultView> {
+  const find = (user: UserId): User | undefined => core.accounting.query({ name: "user", id: user });
+  const act = async (userId: UserId): Promise<Refusal | undefined> => {
+    const user = find(userId);
+    if (!user) return noSuchUser(userId);
+    const outcome = await actOnUser(core, user, action, by, `${id}.${userId}` as CommandId);
+    return isRefusal(outcome) ? outcome : undefined;
+  };
+  return applyToEach(core, language, users, act, (userId) => find(userId)?.name ?? userId);
+}
+
+/** Measures an action for the approval rule. Returns undefined for actions that never need approval. */
+export function measureUserAct(core: Core, users: readonly string[], action: UserAct): ActSize | undefined {
+  if ("amount" in action) return creditSize(action.amount, users.length);
+  if (action.act === "groups") return measureGroupJoin(core, users, action.groups);
+  if (action.act === "join" && action.kind === "group") return measureGroupJoin(core, users, [action.unit]);
+  if (action.act === "limit" && !action.limited) return { kind: "unlimited", people: users.length };
+  return action.act === "close" ? { kind: "close", people: users.length } : undefined;
+}
+
+/** The total credit that an action moves, over all its users. */
+export const amountOfUserAct = (users: readonly string[], action: UserAct): number =>
+  "amount" in action ? action.amount * users.length : 0;
+
+async function actOnUser(
+  core: Core,
+  user: User,
+  action: UserAct,
+  by: Actor,
+  id: CommandId,
+): Promise<object | Refusal> {
+  const { accounting } = core;
+  // Administrators may not close their own account, which would lock them out.
+  if (action.act === "close" && by.name === user.login) return refuse("account-authorization-failed");
+  if (action.act === "close") return user.closed ? user : closeUser(core.accounting, user, by, action.reason);
+  if (user.closed) return refuse("account-closed");
+  switch (action.act) {
+    case "department":
+      return accounting.execute({
+        name: "change-user",
+        by,
+        id,
+        user: user.id,
+        change: { department: action.department },
+      });
+    case "groups":
+      return accounting.execute({
+        name: "change-user",
+        by,
+        id,
+        user: user.id,
+        change: { groups: action.groups },
+      });
+    case "join":
+    case "leave": {
+      const change = unitChange(user, action.kind, action.unit, action.act === "join");
+      return change ? accounting.execute({ name: "change-user", by, id, user: user.id, change }) : user;
+    }
+    case "limit":
+      return accounting.execute({
+        name: "change-user",
+        by,
+        id,
+        user: user.id,
+        change: { limited: action.limited },
+      });
+    case "top-up":
+    case "adjust":
+      return accounting.execute({
+        name: action.act,
+        by,
+        id,
+        user: user.id,
+        amount: action.amount,
+        reason: action.reason,
+      });
+  }
+}
+
+/**
+ * Returns the change that adds a user to a unit or removes them from it, or undefined if nothing would
+ * change.
+ */
+function unitChange(
+  user: User,
+  kind: UnitKind,
+  unit: string,
+  joins: boolean,
+): Command<"change-user">["change"] | undefined {
+  if (kind === "site" || kind === "department") {
+    if (joins === (user[kind] === unit)) return undefined;
+    return { [kind]: joins ? unit : "" };
+  }
+  const field = kind === "group" ? "groups" : "activities";
+  const before = user[field] ?? [];
+  if (joins === before.includes(unit)) return undefined;
+  return { [field]: joins ? [...before, unit] : before.filter((applyToOne) => applyToOne !== unit) };
+}

@@ -1,0 +1,161 @@
+// Counts the print logs of other servers and computers, and tells their sender which lines were not counted.
+import { createHash } from "node:crypto";
+import {
+  type CountedPrint,
+  maxAheadMs,
+  maxCountedAgeMs,
+  maxCountedPerCommand,
+  type SkipReason,
+  skipReasons,
+} from "../../domain/counted-print.ts";
+import type { JobId, PrinterName } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { suggestUnusedName } from "../../domain/unused-name.ts";
+import { type Language, say } from "../../words/index.ts";
+import type { LoggedPrint, PrintLog, SkippedLine } from "./logged-print.ts";
+import type { PrintLogAnswer } from "./routes/print-servers.ts";
+import type { PrintServersContext } from "./service.ts";
+
+/** Maximum number of skipped lines quoted in the response for each reason. */
+const maxQuotedLines = 20;
+const maxTextLength = 255;
+
+interface LogSender {
+  readonly by: Actor;
+  readonly language: Language;
+  /** Name of the server, for a log that does not contain it. */
+  readonly server: string | undefined;
+}
+
+/** Records the prints of a log. After a refusal the same log can be sent again: nothing counts twice. */
+export async function countLog(
+  context: PrintServersContext,
+  log: PrintLog,
+  { by, language, server }: LogSender,
+): Promise<PrintLogAnswer | Refusal> {
+  const prints: LoggedPrint[] = [];
+  const skipped = [...log.skipped];
+  for (const print of log.prints) {
+    const reason = skipReasonOf(context, print, server);
+    if (reason) skipped.push({ ...print.source, reason });
+    else prints.push(print);
+  }
+  const outcome = { found: prints.length, counted: 0, impressions: 0, printers: [] as string[] };
+  for (const [uri, logged] of Map.groupBy(prints, ({ computer = server ?? "cups", printer }) =>
+    countedUri(computer, printer),
+  )) {
+    const printer = await findOrAddPrinter(context, by, uri, logged[0]?.printer ?? "");
+    if (isRefusal(printer)) return printer;
+    if (printer.isNew) outcome.printers.push(printer.name);
+    for (let i = 0; i < logged.length; i += maxCountedPerCommand) {
+      const batch = logged
+        .slice(i, i + maxCountedPerCommand)
+        .map((print) => toCountedPrint(context, uri, print));
+      const counted = await context.accounting.execute({
+        name: "count-prints",
+        by,
+        printer: printer.name,
+        prints: batch,
+      });
+      if (isRefusal(counted)) return counted;
+      outcome.counted += counted.counted;
+      outcome.impressions += counted.impressions;
+    }
+  }
+  return { ...outcome, skipped: describeSkipped(skipped, language) };
+}
+
+function skipReasonOf(
+  { accounting, clock }: PrintServersContext,
+  { at, computer, printer }: LoggedPrint,
+  server?: string,
+): SkipReason | undefined {
+  if (at <= clock.now() - maxCountedAgeMs) return "too-old";
+  if (at > clock.now() + maxAheadMs) return "in-the-future";
+  // A server's complete page_log also covers the queues that print through the box. The box already counts
+  // those jobs itself.
+  const isWholeLog = computer === undefined && server === undefined;
+  return isWholeLog && accounting.query({ name: "queue-by-name", typed: printer }) !== undefined
+    ? "through-box"
+    : undefined;
+}
+
+function describeSkipped(skipped: readonly SkippedLine[], language: Language): PrintLogAnswer["skipped"] {
+  const byReason = Map.groupBy(skipped, ({ reason }) => reason);
+  return skipReasons.flatMap((reason) => {
+    const lines = byReason.get(reason)?.sort((a, b) => a.line - b.line);
+    if (!lines) return [];
+    return {
+      reason,
+      count: lines.length,
+      sentence: say(language, `print-log.skipped.${reason}`, { n: lines.length }),
+      lines: lines
+        .slice(0, maxQuotedLines)
+        .map(({ line, text }) => ({ line, text: text.slice(0, maxTextLength) })),
+    };
+  });
+}
+
+/** Builds the URI of a printer on another computer, whose pages are only counted. */
+export const countedUri = (computer: string, printer: string): string =>
+  `counted:/${encodeURIComponent(computer)}/${encodeURIComponent(printer)}`;
+
+/** Finds the box's printer for one that a log names, adding it on first use. */
+async function findOrAddPrinter(
+  { accounting }: PrintServersContext,
+  by: Actor,
+  uri: string,
+  title: string,
+): Promise<{ readonly name: PrinterName; readonly isNew: boolean } | Refusal> {
+  const printers = accounting.query({ name: "printers" });
+  const known = printers.find((printer) => printer.uri === uri);
+  if (known) return { name: known.name, isNew: false };
+  const name = suggestUnusedName(title, new Set(printers.map((printer) => printer.name))) as PrinterName;
+  // Version 0 means create only, so a printer that another log has just added under this name is not
+  // overwritten.
+  const added = await accounting.execute({
+    name: "set-printer",
+    by,
+    printer: name,
+    uri,
+    title: title.slice(0, 64),
+    version: 0,
+  });
+  return isRefusal(added) ? added : { name, isNew: true };
+}
+
+function toCountedPrint(
+  { accounting, clock }: PrintServersContext,
+  uri: string,
+  print: LoggedPrint,
+): CountedPrint {
+  const { at, number, impressions, twoSided, earlierAt } = print;
+  const named = print.user.slice(0, maxTextLength);
+  const user =
+    named === "" ? undefined : accounting.query({ name: "user-by-name", typed: named, present: true });
+  const jobAt = (time: number): JobId => deriveJobId(`${uri} ${number} ${time}`);
+  return {
+    job: jobAt(at),
+    number,
+    at: Math.min(at, clock.now()),
+    named,
+    title: print.title.slice(0, maxTextLength),
+    impressions,
+    ...(user ? { user: user.id } : {}),
+    ...(twoSided ? { twoSided } : {}),
+    ...(earlierAt ? { earlier: earlierAt.map(jobAt) } : {}),
+  };
+}
+
+/** Derives a job's id (UUID version 8) from a log line, so that resending the line yields the same job. */
+function deriveJobId(line: string): JobId {
+  const hash = createHash("sha256").update(line).digest("hex");
+  return [
+    hash.slice(0, 8),
+    hash.slice(8, 12),
+    `8${hash.slice(13, 16)}`,
+    `8${hash.slice(17, 20)}`,
+    hash.slice(20, 32),
+  ].join("-") as JobId;
+}

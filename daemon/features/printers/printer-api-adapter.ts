@@ -1,0 +1,97 @@
+// The printers of this box, as the API uses them: their condition, probes, calibration and test pages.
+
+import type { Config } from "../../../config/index.ts";
+import type { Core } from "../../core.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { Capabilities } from "../../domain/printer-capabilities.ts";
+import type { Printer } from "../../domain/printing.ts";
+import type { Refusal } from "../../domain/refusal.ts";
+import { isReachable, type ListenAddresses } from "../../listen-addresses.ts";
+import { printTestPage } from "../../printing/documents/test-page.ts";
+import {
+  allInterfaces,
+  loopbackInterfaces,
+  type SearchedInterfaces,
+} from "../../printing/printers/discovery/interfaces.ts";
+import type { PageCounts } from "../../printing/printers/hourly-counter-log.ts";
+import { findOtherOpenPorts, type OpenPort } from "../../printing/printers/open-ports.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
+import type { Printing } from "../../printing/start.ts";
+import { checkFolderAddress } from "../../runtime/outgoing/address-guard.ts";
+
+export interface Printers extends Pick<PrinterMonitor, "condition" | "conditions" | "refuses"> {
+  /** Finds other ports on which the printer accepts documents from anyone, bypassing the box. */
+  openPorts(printer: Pick<Printer, "uri">): Promise<readonly OpenPort[]>;
+  /** Returns a device's page counter readings of the last days, or undefined if it reports no counter. */
+  readonly counted: PageCounts["of"];
+  /**
+   * Queries a newly set up printer, trusting the certificate that it presents now, and records its
+   * capabilities. Throws Fault printer-failed.
+   */
+  readonly probe: PrinterMonitor["probeAnew"];
+  /** Prints the calibration pages and records how the device counts. */
+  calibrate(printer: PrinterName): ReturnType<PrinterMonitor["calibrate"]>;
+  /** Prints a free test page, and resolves when the printer reports that the job has ended. */
+  testPage(printer: PrinterName, by: Actor): Promise<{ readonly done: true } | Refusal>;
+  /**
+   * Calls `changed` whenever a printer's condition changes (stopped, unreachable, ready again). Returns a
+   * function that unsubscribes.
+   */
+  follow(changed: () => void): () => void;
+}
+
+/** Searches for printers that are not set up yet. Implemented in printing/discovery. */
+export interface Discovery {
+  /** Lists the printers attached by cable, without sending anything over the network. */
+  pluggedIn(): Promise<readonly AnsweringPrinterView[]>;
+  /** Lists the printers attached by cable and those that announce themselves on the network. */
+  announced(): Promise<readonly AnsweringPrinterView[]>;
+  /** Like `announced`, but also finds printers that answer only SNMP. */
+  searchNetwork(): Promise<readonly AnsweringPrinterView[]>;
+  /** Probes an address that a person typed. Resolves to undefined if the text is not an address. */
+  at(address: string): Promise<
+    | readonly {
+        readonly uri: string;
+        readonly printer?: Pick<Capabilities, "makeModel" | "color" | "duplex">;
+        readonly trouble?: string;
+      }[]
+    | undefined
+  >;
+}
+
+export interface AnsweringPrinterView {
+  readonly name: string;
+  readonly uri: string;
+  readonly model?: string;
+  readonly place?: string;
+  readonly color?: boolean;
+  readonly duplex?: boolean;
+}
+
+/**
+ * Chooses the network interfaces on which to search for printers. A box that listens only on loopback never
+ * searches the network.
+ */
+export const chooseSearchInterfaces = ({
+  listen,
+  config,
+}: {
+  readonly listen: ListenAddresses;
+  readonly config: Config;
+}): SearchedInterfaces => (isReachable(listen, config) ? allInterfaces : loopbackInterfaces);
+
+export function createPrinterAccess({ data, clock, random, log }: Core, printing: Printing): Printers {
+  const { monitor, delivery, pages, follow } = printing;
+  return {
+    refuses: (uri) => monitor.refuses(uri) ?? checkFolderAddress(uri, data),
+    condition: (name) => monitor.condition(name),
+    conditions: () => monitor.conditions(),
+    openPorts: (printer) => findOtherOpenPorts(printer, printing.guard, clock),
+    counted: (device) => pages.of(device),
+    probe: (name) => monitor.probeAnew(name),
+    calibrate: (name) => monitor.calibrate(name, delivery),
+    testPage: (name, by) => printTestPage({ delivery, clock, random, log: log.child("printers") }, name, by),
+    follow,
+  };
+}

@@ -1,0 +1,120 @@
+// Finds pages that a printer's counter shows but no job explains, such as photocopies, jobs that bypassed the
+// box, and prints from a USB stick.
+
+import type { Core } from "../../core.ts";
+import { maxCounterLagMs } from "../../domain/lifetime-counter.ts";
+import { type Money, money } from "../../domain/money.ts";
+import { pricesAt } from "../../domain/price.ts";
+import { deviceOf, type Printer } from "../../domain/printing.ts";
+import { findUnexplainedPagesByDay } from "../../domain/unexplained-pages.ts";
+import { lastDays } from "../../runtime/days.ts";
+import type { PrintersContext } from "./service.ts";
+
+export interface UnexplainedDay {
+  /** Day at the site, such as `2026-12-20`. */
+  readonly day: string;
+  readonly pages: number;
+  /**
+   * The least that the pages would have cost, each priced as one A4 side. Pages that the printer counted as
+   * colour use the colour price.
+   */
+  readonly amount: Money;
+}
+
+const shownDays = 7;
+
+/**
+ * Lists a printer's unexplained pages by day, newest first. Returns undefined if the printer reports no page
+ * counter.
+ */
+export async function findUnexplainedPages(
+  context: Core & Pick<PrintersContext, "printers">,
+  printer: Printer,
+): Promise<readonly UnexplainedDay[] | undefined> {
+  const device = deviceOf(printer);
+  const counted = context.printers.counted(device);
+  if (counted === undefined) return undefined;
+  const [first] = counted.stretches;
+  if (first === undefined) return [];
+  const days = lastDays(context.clock.now(), shownDays, context.zone);
+  // Look further back in the ledger, because a job locked at the printer may have been sent days before it
+  // was printed.
+  const printedJobs = await context.books.printed(
+    listLedgerNames(context, device),
+    Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs,
+  );
+  const countsByDay = findUnexplainedPagesByDay(counted, printedJobs, {
+    days: days.map(({ from }) => from),
+    box: context.box,
+  });
+  const profile = context.accounting.query({ name: "price", price: printer.price });
+  return days
+    .flatMap(({ day, from }, i) => {
+      const { pages = 0, color: inColor = 0 } = countsByDay[i] ?? {};
+      const { mono = 0, color = 0 } = profile ? pricesAt(profile, from) : {};
+      return pages > 0 ? { day, pages, amount: money((pages - inColor) * mono + inColor * color) } : [];
+    })
+    .toReversed();
+}
+
+/**
+ * Lists the names under which the ledger records a device's pages. A copier that is not tied to a printer is
+ * recorded under its own name.
+ */
+const listLedgerNames = (
+  { accounting }: Core & Pick<PrintersContext, "printers">,
+  device: string,
+): string[] => [
+  ...accounting
+    .query({ name: "printers" })
+    .flatMap((printer) => (deviceOf(printer) === device ? printer.name : [])),
+  ...accounting
+    .query({ name: "copiers" })
+    .flatMap(({ name, address, printer }) => (address.toLowerCase() === device ? (printer ?? name) : [])),
+];
+
+export interface UnexplainedTotal extends Omit<UnexplainedDay, "day"> {
+  readonly printer: string;
+}
+
+/**
+ * The result is cached because every open console polls twice a minute, and computing it for 300 printers
+ * takes a second.
+ */
+const cacheTtlMs = 5 * 60_000;
+
+const cache = new WeakMap<
+  PrintersContext["books"],
+  { readonly at: number; readonly found: readonly UnexplainedTotal[] }
+>();
+
+/** Lists each printer's total of unexplained pages over the last `shownDays` days, most pages first. */
+export async function listUnexplainedTotals(
+  context: Core & Pick<PrintersContext, "printers">,
+): Promise<readonly UnexplainedTotal[]> {
+  const cached = cache.get(context.books);
+  if (cached && context.clock.monotonic() - cached.at < cacheTtlMs) return cached.found;
+  const totals = await computeUnexplainedTotals(context);
+  cache.set(context.books, { at: context.clock.monotonic(), found: totals });
+  return totals;
+}
+
+async function computeUnexplainedTotals(
+  context: Core & Pick<PrintersContext, "printers">,
+): Promise<readonly UnexplainedTotal[]> {
+  const devices = new Map(
+    context.accounting.query({ name: "printers" }).map((printer) => [deviceOf(printer), printer] as const),
+  );
+  const totals: UnexplainedTotal[] = [];
+  for (const printer of devices.values()) {
+    const days = (await findUnexplainedPages(context, printer)) ?? [];
+    const pages = days.reduce((sum, day) => sum + day.pages, 0);
+    if (pages > 0)
+      totals.push({
+        printer: printer.name,
+        pages,
+        amount: money(days.reduce((sum, day) => sum + day.amount, 0)),
+      });
+  }
+  return totals.sort((a, b) => b.pages - a.pages);
+}

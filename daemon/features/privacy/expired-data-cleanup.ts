@@ -1,0 +1,206 @@
+// Deletes expired personal data. Every box cleans its own ledger, memory, log and files; one box also cleans
+// the replicated state.
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { BoxAccounting } from "../../accounting.ts";
+import { type Books, ErasedPeople, findFieldsDueForDeletion } from "../../books/index.ts";
+import type { Erasure } from "../../domain/erasure.ts";
+import type { BoxId, UserId } from "../../domain/ids.ts";
+import { daysAfter, daysAgo } from "../../domain/personal-data-retention.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { isFault } from "../../runtime/faults.ts";
+import { replaceFile } from "../../runtime/files.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { LogFiles } from "../../runtime/log-files.ts";
+import { parseLogLine } from "../../runtime/log-line.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { Shutdown } from "../../runtime/shutdown.ts";
+import { expireBackups, saveErasedListBesideBackups } from "./backup-files.ts";
+import { eraseFromImportRecords } from "./erased-files.ts";
+import { saveErasedList } from "./erasing.ts";
+import { removeLeavers } from "./leaver-removal.ts";
+import { deleteLeftovers } from "./leftovers.ts";
+
+export interface PrivacyUpkeepParts {
+  readonly data: string;
+  readonly box: BoxId;
+  readonly accounting: Pick<
+    BoxAccounting,
+    "query" | "amend" | "forgetTitles" | "follow" | "execute" | "outbox" | "trim"
+  >;
+  readonly books: Pick<Books, "rows" | "file" | "statement">;
+  readonly logFiles: Pick<LogFiles, "forget">;
+  /** Returns false if the clock is wrong. A clock set a year ahead would make everything look expired. */
+  readonly isClockRight: () => boolean;
+  /** Says whether this box is the one that currently cleans the replicated state. */
+  readonly mayTrim: () => boolean;
+  /** Deletes the journals of outages that ended before this time (ms since 1970). */
+  readonly forgetJournal: (before: number) => Promise<void>;
+  /** Retries erasing the users that a restored backup brought back. */
+  readonly repeatErasures: () => Promise<void>;
+  /** Forgets the directory passwords of erased people. */
+  readonly forgetPasswords: (isErased: (user: UserId) => boolean) => void;
+  /** Compacts the store's files, which otherwise keep traces of deleted records. */
+  readonly rewriteState: () => Promise<void>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** The run interval, so data is deleted at most six hours after it expires. */
+const runIntervalMs = 6 * 60 * 60_000;
+/** The first run is delayed so that users waiting at a freshly started box come first. */
+const firstRunDelayMs = 5 * 60_000;
+/**
+ * How often the store's files are compacted to remove traces of deleted records. This blocks commands for a
+ * second per 100,000 records.
+ */
+const rewriteEveryMs = 7 * 24 * 60 * 60_000;
+/**
+ * The stored results of commands may name an erased user. They are kept for a day, so after this time they
+ * are certainly gone.
+ */
+const outcomeRetentionMs = 2 * 24 * 60 * 60_000;
+/**
+ * How long to keep retrying while text deleted from the ledger cannot be purged, because an open reader of
+ * the ledger still uses it.
+ */
+const readerWaitMs = 60_000;
+/** Rows processed before yielding to the event loop (about 5 ms). */
+const rowsPerBatch = 1_000;
+
+/**
+ * Starts the task that deletes personal data: soon after the start, regularly, and at once after an erasure.
+ */
+export function startPrivacyUpkeep(
+  parts: PrivacyUpkeepParts & { readonly shutdown: Shutdown },
+): ScheduledTask {
+  const { clock, log, shutdown } = parts;
+  const upkeep = new PrivacyUpkeep(parts);
+  const task = runEvery(runIntervalMs, "delete personal data", () => upkeep.run(), { clock, log });
+  const stopFirst = clock.after(firstRunDelayMs, () => void task.runNow());
+  // Run at once when any box erases a user, so that each box deletes its own copies.
+  const lastErasure = (): number =>
+    Math.max(0, ...parts.accounting.query({ name: "erasures" }).map(({ at }) => at));
+  let known = lastErasure();
+  const unfollow = parts.accounting.follow(({ kind }) => {
+    const last = kind === "rows" ? lastErasure() : known;
+    if (last > known) void task.runNow();
+    known = last;
+  });
+  shutdown.add("privacy", () => {
+    unfollow();
+    stopFirst();
+    return task.stop();
+  });
+  return task;
+}
+
+/** One pass of deleting the personal data that has expired on this box. */
+export class PrivacyUpkeep {
+  readonly #parts: PrivacyUpkeepParts;
+
+  constructor(parts: PrivacyUpkeepParts) {
+    this.#parts = parts;
+  }
+
+  async run(): Promise<void> {
+    const { data, accounting, log, clock } = this.#parts;
+    const now = clock.now();
+    if (!this.#parts.isClockRight()) return log.warn("no personal data is deleted: the clock is wrong");
+    await this.#parts.repeatErasures();
+    const retention = accounting.query({ name: "retention" });
+    const erasures = accounting.query({ name: "erasures" });
+    const erased = new ErasedPeople(erasures);
+    // Save the list of erased users first, in case a backup is restored before this run finishes.
+    await saveErasedList(data, erasures);
+    await saveErasedListBesideBackups(data, erasures);
+    const isErased = (id: UserId): boolean => {
+      const user = accounting.query({ name: "user", id });
+      return user?.erasedAt !== undefined && user.closed;
+    };
+    await eraseFromImportRecords(data, isErased);
+    this.#parts.forgetPasswords(isErased);
+    const rows = await this.#deleteWords({ retention, erased, now });
+    accounting.forgetTitles(
+      ({ job, endedAt }) => endedAt < daysAgo(now, retention.titles) || erased.has(job.sender.user, endedAt),
+    );
+    await this.#parts.logFiles.forget(
+      (raw) => {
+        const line = parseLogLine(raw);
+        if (line === undefined) return false;
+        return (
+          line.at < daysAgo(now, retention.log) ||
+          [line.event, ...Object.values(line.facts)].some((text) => erased.isMentionedIn(text, line.at))
+        );
+      },
+      () => clock.sleep(0),
+    );
+    const before = { formerData: daysAgo(now, retention.backups), imports: daysAgo(now, retention.titles) };
+    const leftovers = await deleteLeftovers(data, before);
+    await this.#parts.forgetJournal(before.formerData);
+    const backups = await expireBackups(data, before.formerData);
+    await this.#confirm(Math.max(0, ...erasures.map(({ at }) => at)));
+    if (this.#parts.mayTrim()) {
+      await accounting.amend("/q/message/", (messages) => {
+        const fresh = messages.filter(({ at }) => at >= daysAgo(now, retention.titles));
+        return fresh.length === 0 ? undefined : fresh;
+      });
+      // Drop an erasure's record once no backup and no box's ledger can contain the user any more.
+      const confirmed = Math.min(
+        ...accounting.query({ name: "boxes" }).flatMap((box) => (box.removed ? [] : [box.erasedUpTo ?? 0])),
+      );
+      const isOver = ({ at }: Erasure): boolean => daysAfter(at, retention.backups) < now && at <= confirmed;
+      await accounting.amend("/q/erased/", (each) => (isOver(each) ? undefined : each));
+      const people = await removeLeavers(this.#parts);
+      if (people > 0) log.info("people who left long ago were removed", { people });
+    }
+    await this.#compactIfDue(now, Math.max(0, ...erasures.map(({ at }) => at)));
+    if (rows + leftovers.length + backups.length > 0)
+      log.info("personal data was deleted", { rows, leftovers, backups });
+  }
+
+  /** Reports to the cluster that this box's ledger no longer names any user erased up to this time. */
+  async #confirm(erasedUpTo: number): Promise<void> {
+    const { accounting, box } = this.#parts;
+    const before = accounting.query({ name: "box", id: box })?.erasedUpTo ?? 0;
+    if (erasedUpTo > before)
+      await accounting.execute({ name: "report-box", by: { kind: "box", name: box }, box, erasedUpTo });
+  }
+
+  async #deleteWords(due: Parameters<typeof findFieldsDueForDeletion>[1]): Promise<number> {
+    const { books, clock } = this.#parts;
+    let changed = 0;
+    for (let first = 1; first <= books.rows; first += rowsPerBatch) {
+      changed += books.file.deleteDue(first, first + rowsPerBatch - 1, (row) =>
+        findFieldsDueForDeletion(row, due),
+      );
+      await clock.sleep(0);
+    }
+    for (let tries = 0; ; tries++) {
+      try {
+        books.file.emptyLog();
+        return changed;
+      } catch (error) {
+        if (!isFault(error, "data-in-use") || tries === 10) throw error;
+        await clock.sleep(readerWaitMs / 10);
+      }
+    }
+  }
+
+  /**
+   * Compacts the store's files to remove traces of deleted records. This happens weekly and after each
+   * erasure. It happens once more when the stored command results from the time of the erasure have expired,
+   * since they may name the user.
+   */
+  async #compactIfDue(now: number, erasedAt: number): Promise<void> {
+    const file = join(this.#parts.data, "privacy.json");
+    const text = await readFile(file, "utf8").catch(() => "{}");
+    const { rewrittenAt = erasedAt === 0 ? now : 0 } = JSON.parse(text) as { rewrittenAt?: number };
+    const isSince = (at: number): boolean => rewrittenAt <= at && at <= now;
+    const isDue =
+      Math.abs(now - rewrittenAt) >= rewriteEveryMs ||
+      (erasedAt > 0 && (isSince(erasedAt) || isSince(erasedAt + outcomeRetentionMs)));
+    if (isDue && rewrittenAt !== now) await this.#parts.rewriteState();
+    if (isDue || text === "{}") await replaceFile(file, JSON.stringify({ rewrittenAt: now }));
+  }
+}

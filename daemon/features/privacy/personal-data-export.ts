@@ -1,0 +1,284 @@
+// Exports all of one user's personal data as an HTML page, with the same data embedded as JSON.
+
+import type { CloudAccess } from "../../domain/cloud.ts";
+import { userAccount } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+import { endOfJob, isMoneyRow, type JobRow, type Row } from "../../domain/ledger.ts";
+import { money } from "../../domain/money.ts";
+import type { Payment } from "../../domain/payment.ts";
+import type { RefundRequest } from "../../domain/refund-request.ts";
+import type { BrowserSession } from "../../domain/session-lifetime.ts";
+import type { User, UserCard } from "../../domain/user.ts";
+import type { Message } from "../../domain/user-notification.ts";
+import type { QueueToken } from "../../state/keys.ts";
+import { formatDate, formatMoney } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import { messageSentence } from "../../words/messages.ts";
+import type { Scan } from "../scans/index.ts";
+
+export interface PersonData {
+  readonly user: User;
+  readonly cards: readonly UserCard[];
+  readonly devices: readonly QueueToken[];
+  readonly browsers: readonly BrowserSession[];
+  /** The cloud storage access that the user has granted. */
+  readonly clouds: readonly CloudAccess[];
+  readonly messages: readonly Message[];
+  readonly waiting: readonly Job[];
+  readonly refunds: readonly RefundRequest[];
+  readonly payments: readonly Payment[];
+  /** The user's scans that are still stored on a box. */
+  readonly scans: readonly Scan[];
+  /** Rows of the ledger, oldest first. */
+  readonly rows: readonly Row[];
+}
+
+export interface PersonalDataSettings {
+  readonly language: Language;
+  readonly currency: string;
+  readonly zone: string;
+  /** The time of the export, in ms since 1970. */
+  readonly now: number;
+}
+
+type Cells = readonly (string | number | undefined)[];
+
+/** Fields left out of the export: secrets and their hashes are of use only to the box. */
+const secretFields: ReadonlySet<string> = new Set([
+  "password",
+  "pin",
+  "code",
+  "cards",
+  "hash",
+  "secret",
+  "salt",
+  "salts",
+  "deleted",
+]);
+
+/** Serialises the data as JSON without secrets, escaped for embedding in HTML. */
+const toEmbeddedJson = (data: PersonData): string =>
+  JSON.stringify(data, (name, value: unknown) =>
+    secretFields.has(name) && name !== "" ? undefined : value,
+  ).replaceAll("<", "\\u003c");
+
+export function renderPersonalDataPage(data: PersonData, settings: PersonalDataSettings): string {
+  const { language, now } = settings;
+  const { user, cards, clouds, devices, browsers, messages, waiting, refunds, payments } = data;
+  const date = (at: number | undefined): string =>
+    at === undefined ? "" : formatDate(language, at, settings.zone);
+  const title = say(language, "privacy.file", { name: user.name || user.login });
+  const head = (...names: readonly ("date" | "title" | "what")[]): string[] =>
+    names.map((name) => say(language, `privacy.file.${name}`));
+  const sections = [
+    renderTable(settings, say(language, "privacy.file.profile"), [], profileOf(user)),
+    renderTable(
+      settings,
+      say(language, "privacy.file.cards"),
+      head("date", "what"),
+      cards.map(({ addedAt, ends = "?" }) => [date(addedAt), say(language, "privacy.file.ends", { ends })]),
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.devices"),
+      head("date", "what"),
+      devices.map(({ createdAt, device, queue }) => [date(createdAt), device ?? queue]),
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.browsers"),
+      head("date", "what"),
+      browsers.map(({ createdAt, address, agent }) => [date(createdAt), `${address} ${agent}`]),
+    ),
+    cloudTable(clouds, settings, date),
+    renderTable(
+      settings,
+      say(language, "privacy.file.messages"),
+      head("date", "what"),
+      messages.map((message) => [
+        date(message.at),
+        messageSentence(language, message, settings.currency, message.title ?? ""),
+      ]),
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.waiting"),
+      head("date", "title"),
+      waiting.map((job) => [date(job.createdAt), job.title]),
+    ),
+    scanTable(data, settings, date),
+    renderTable(
+      settings,
+      say(language, "admin.page.refunds"),
+      head("date", "what"),
+      refunds.map(({ at, reason, decision }) => [
+        date(at),
+        [reason, decision?.reason].filter(Boolean).join(" · "),
+      ]),
+    ),
+    renderTable(
+      settings,
+      say(language, "admin.page.payments"),
+      head("date", "what"),
+      payments.map(({ at, amount, state }) => [
+        date(at),
+        `${formatMoney(language, amount, settings.currency)} · ${say(language, `pay.state.${state}`)}`,
+      ]),
+    ),
+    ...ledgerTables(data, settings, date),
+  ];
+  return `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>
+<style>${style}</style><h1>${escapeHtml(title)}</h1><p>${escapeHtml(say(language, "privacy.file.made", { at: date(now) }))}</p>
+${sections.join("\n")}
+<script type="application/json" id="data">${toEmbeddedJson(data)}</script></html>
+`;
+}
+
+const scanTable = (
+  { scans }: PersonData,
+  settings: PersonalDataSettings,
+  date: (at: number) => string,
+): string => {
+  const heads = (["date", "title", "printer", "pages"] as const).map((name) =>
+    say(settings.language, `privacy.file.${name}`),
+  );
+  const rows = scans.map(({ at, name, arrived, scanner, pages }) => [
+    date(at),
+    arrived?.name ?? name,
+    scanner,
+    pages,
+  ]);
+  return renderTable(settings, say(settings.language, "privacy.file.scans"), heads, rows);
+};
+
+const cloudTable = (
+  clouds: PersonData["clouds"],
+  settings: PersonalDataSettings,
+  date: (at: number) => string,
+): string => {
+  const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
+  const rows = clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]);
+  return renderTable(settings, say(settings.language, "privacy.file.clouds"), heads, rows);
+};
+
+/** Lists the profile's simple fields under their stored names. */
+const profileOf = (user: User): Cells[] =>
+  Object.entries(user).flatMap(([name, value]) => {
+    if (secretFields.has(name) || value === undefined || (typeof value === "object" && !Array.isArray(value)))
+      return [];
+    const text = Array.isArray(value)
+      ? value
+          .map((each: unknown) =>
+            typeof each === "object" && each !== null ? String((each as { name?: string }).name ?? "") : each,
+          )
+          .join(", ")
+      : String(value);
+    return text === "" ? [] : [[name, text]];
+  });
+
+function ledgerTables(
+  { user, rows }: PersonData,
+  settings: PersonalDataSettings,
+  date: (at: number) => string,
+): string[] {
+  const { language, currency } = settings;
+  const heads = (...names: readonly (keyof typeof headKeys)[]): string[] =>
+    names.map((name) => say(language, headKeys[name]));
+  const amountOf = (amount: number): string => formatMoney(language, money(amount), currency);
+  const stateOf = (row: JobRow): string =>
+    say(
+      language,
+      row.service && row.service !== "print"
+        ? `copier.made.${row.service}`
+        : `timeline.state.${endOfJob(row)}`,
+    );
+  const jobs = rows.flatMap((row): Cells[] =>
+    row.kind === "job"
+      ? [[date(row.at), stateOf(row), row.title, row.printer, row.impressions, amountOf(row.charged)]]
+      : row.kind === "attempt"
+        ? [[date(row.at), say(language, "timeline.state.refused"), "", row.printer, 0, ""]]
+        : [],
+  );
+  const moneyRows = rows
+    .filter(isMoneyRow)
+    .flatMap((row): Cells[] =>
+      row.legs
+        .filter(({ account }) => account === userAccount(user.id))
+        .map(({ amount, balance = 0 }) => [
+          date(row.at),
+          row.kind === "charge"
+            ? say(language, "privacy.file.charge")
+            : say(language, `timeline.state.${row.kind}`),
+          row.title ?? row.reason,
+          row.by.name,
+          amountOf(amount),
+          amountOf(balance),
+        ]),
+    );
+  const auditRows = rows.flatMap((row): Cells[] =>
+    row.kind === "audit"
+      ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]]
+      : [],
+  );
+  return [
+    renderTable(
+      settings,
+      say(language, "privacy.file.jobs"),
+      heads("date", "state", "title", "printer", "pages", "amount"),
+      jobs,
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.money"),
+      heads("date", "what", "reason", "by", "amount", "balance"),
+      moneyRows,
+    ),
+    renderTable(
+      settings,
+      say(language, "privacy.file.acts"),
+      heads("date", "what", "reason", "by"),
+      auditRows,
+    ),
+  ];
+}
+
+const headKeys = {
+  date: "privacy.file.date",
+  state: "privacy.file.state",
+  title: "privacy.file.title",
+  printer: "privacy.file.printer",
+  pages: "privacy.file.pages",
+  amount: "privacy.file.amount",
+  balance: "privacy.file.balance",
+  reason: "privacy.file.reason",
+  what: "privacy.file.what",
+  by: "privacy.file.by",
+} as const;
+
+function renderTable(
+  { language }: PersonalDataSettings,
+  title: string,
+  heads: readonly string[],
+  rows: readonly Cells[],
+): string {
+  const cells = (row: Cells, tag: "td" | "th"): string =>
+    row.map((cell = "") => `<${tag}>${escapeHtml(String(cell))}</${tag}>`).join("");
+  const body = rows.map((row) => `<tr>${cells(row, "td")}</tr>`).join("\n");
+  const head = heads.length === 0 ? "" : `<thead><tr>${cells(heads, "th")}</tr></thead>`;
+  const content =
+    rows.length === 0
+      ? `<p>${escapeHtml(say(language, "privacy.file.none"))}</p>`
+      : `<table>${head}<tbody>${body}</tbody></table>`;
+  return `<h2>${escapeHtml(title)}</h2>\n${content}`;
+}
+
+const escapeHtml = (text: string): string =>
+  text
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;")
+    .replaceAll('"', "&quot;")
+    .replaceAll("'", "&#39;");
+
+const style = `body{font:15px/1.5 system-ui,sans-serif;max-width:1000px;margin:32px auto;padding:0 16px;color:#1d2630}h2{font-size:18px;margin-top:32px}
+table{border-collapse:collapse;width:100%}td,th{text-align:left;padding:4px 12px 4px 0;border-bottom:1px solid #e4ded4;overflow-wrap:anywhere;vertical-align:top}`;

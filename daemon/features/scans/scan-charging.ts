@@ -1,0 +1,85 @@
+// Charges scans and Internet faxes to their owners, once each, unless the machine's own counters already
+// count them.
+import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
+import type { BoxId, CopierName, JobId } from "../../domain/ids.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
+import type { ScanStore } from "./scan-store.ts";
+import { isCountedByCopier } from "./scanners.ts";
+import type { Scans } from "./scans.ts";
+
+export interface ScanBookingsParts {
+  readonly store: ScanStore;
+  readonly scans: Pick<Scans, "follow">;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly box: BoxId;
+  readonly nextNumber: () => Promise<number>;
+  /** Returns the title under which scans or faxes appear in job lists. */
+  readonly title: (service: "scan" | "fax") => string;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** The retry interval, for when the box is cut off from the cluster. */
+const retryIntervalMs = 30_000;
+
+export class ScanBookings {
+  readonly #parts: ScanBookingsParts;
+  readonly #task: ScheduledTask;
+  readonly #unfollow: () => void;
+
+  constructor(parts: ScanBookingsParts) {
+    this.#parts = parts;
+    this.#task = runEvery(retryIntervalMs, "book scans", () => this.#book(), parts);
+    this.#unfollow = parts.scans.follow(() => void this.#task.runNow());
+  }
+
+  async close(): Promise<void> {
+    this.#unfollow();
+    await this.#task.stop();
+  }
+
+  async #book(): Promise<void> {
+    const { store, accounting, box, nextNumber, title, log } = this.#parts;
+    for (const {
+      id,
+      scanner,
+      owner: user,
+      pages = 0,
+      faxTo,
+      problem,
+      isFromTerminal = false,
+    } of store.unbooked()) {
+      if (user === undefined) continue;
+      if (!isCountedByCopier(accounting, scanner, isFromTerminal)) {
+        const service = faxTo === undefined ? ("scan" as const) : ("fax" as const);
+        const booked = await accounting
+          .execute({
+            name: "book-copies" as const,
+            by: { kind: "box" as const, name: box },
+            copier: scanner as string as CopierName,
+            user,
+            // The scan's id serves as the job id, which makes booking idempotent.
+            job: id as string as JobId,
+            number: await nextNumber(),
+            service,
+            title: title(service),
+            ...defined({
+              isInternetFax: service === "fax" || undefined,
+              review: problem === "right-missing" ? ("copied-without-right" as const) : undefined,
+            }),
+            sides: [{ color: false, size: "a4", count: pages }],
+          })
+          .catch((error: unknown) => void log.info("scans wait to be booked", { error }));
+        if (booked === undefined) return;
+        if (isRefusal(booked)) log.warn("a scan was not booked", { scan: id, refused: booked.refused });
+        // Any other refusal is temporary, as during a cluster upgrade, so retry later.
+        if (isRefusal(booked) && booked.refused !== "bad-input") continue;
+      }
+      await store.booked(id);
+    }
+  }
+}

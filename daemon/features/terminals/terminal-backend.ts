@@ -1,0 +1,324 @@
+// The service behind a terminal: signs users in, lists and prices their jobs, releases and deletes.
+import type { Accounting } from "../../accounting.ts";
+import type { Ticket } from "../../domain/document.ts";
+import { listOmissions } from "../../domain/driver-passthrough.ts";
+import type { JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
+import { isPendingDeletion, type Job } from "../../domain/job.ts";
+import { listOfferedFinishings } from "../../domain/printer-capabilities.ts";
+import { displayName, type Terminal } from "../../domain/printing.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { hasPermission } from "../../domain/role-permissions.ts";
+import { foldForSearch } from "../../domain/search-text.ts";
+import { listOmittedOptions } from "../../domain/ticket-adaptation.ts";
+import type { User } from "../../domain/user.ts";
+import { isMessageCurrent } from "../../domain/user-notification.ts";
+import { mayKeepColor } from "../../printing/jobs/color-exemption.ts";
+import type { Releases } from "../../printing/jobs/release.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
+import type { Printing } from "../../printing/start.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Answer } from "../../state/queries.ts";
+import type { ListedJob, OtherPrinter, PrinterOutlook } from "../../terminals/job-selection.ts";
+import { choicesOnPage } from "../../terminals/states-and-timeouts.ts";
+import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
+import type { Copiers } from "../copiers/index.ts";
+import type { CardBinding, CardReading } from "../people/index.ts";
+import type { SignIn } from "../sign-in/index.ts";
+import type { PaymentDevices } from "../tills/index.ts";
+
+interface TerminalServiceParts extends Pick<Printing, "unreachableBox" | "follow" | "locks"> {
+  readonly accounting: Accounting;
+  readonly payments: Pick<
+    PaymentDevices,
+    | "visit"
+    | "takesCards"
+    | "payByCard"
+    | "cancelCard"
+    | "cardPrice"
+    | "beginSale"
+    | "sellCard"
+    | "followSales"
+  >;
+  readonly copiers: Pick<Copiers, "visit" | "asksActivity">;
+  readonly releases: Releases;
+  readonly monitor: Pick<PrinterMonitor, "condition">;
+  readonly signIn: SignIn;
+  readonly clock: Pick<Clock, "now">;
+  readonly cardReading: Pick<CardReading, "seen">;
+  readonly binding: CardBinding;
+  /** True if a user must set up a second factor before they may use their role. */
+  readonly asksSecondFactor: boolean;
+}
+
+export function createTerminalService({
+  accounting,
+  payments,
+  copiers,
+  releases,
+  signIn,
+  cardReading,
+  binding,
+  monitor,
+  unreachableBox,
+  locks,
+  follow,
+  clock,
+  asksSecondFactor,
+}: TerminalServiceParts): TerminalService {
+  /**
+   * The last user who typed their PIN or password at each terminal. A card can be found or lent, so a card
+   * alone never opens other users' documents.
+   */
+  const verifiedUsers = new Map<TerminalName, UserId>();
+  const recordVerifiedUser = (place: TerminalName, found: User | Refusal): User | Refusal => {
+    if (!isRefusal(found)) binding.signedIn(place, found.id);
+    if (!isRefusal(found)) verifiedUsers.set(place, found.id);
+    return found;
+  };
+  const mayActAsOperator = (user: UserId, { name }: Terminal): boolean =>
+    verifiedUsers.get(name) === user &&
+    (!asksSecondFactor || accounting.query({ name: "second-factor", user }) !== undefined);
+  const sharedJobs = (user: UserId, terminal: Terminal): readonly Job[] =>
+    accounting.query({
+      name: "shared-jobs",
+      user,
+      operates: mayActAsOperator(user, terminal),
+      printers: terminal.printers,
+    });
+  return {
+    signInByCard: async (number, place) => {
+      verifiedUsers.delete(place);
+      const found = await signIn.byCard(number, place);
+      const isUnknownCard = isRefusal(found) && found.refused === "sign-in-failed";
+      if (!isUnknownCard) binding.forget(place);
+      if (!isUnknownCard) return found;
+      if (cardReading.seen(place, number)) return refuse("card-awaited");
+      binding.seen(place, number);
+      return refuse("card-unknown");
+    },
+    signInByCode: async (code, place) => {
+      verifiedUsers.delete(place);
+      const found = await signIn.byCode(code, place);
+      // A user who has a PIN is not signed in until they have typed it.
+      if (!isRefusal(found) && found.pin === undefined) binding.signedIn(place, found.id);
+      return found;
+    },
+    signInByLogin: async (login, secret, place) =>
+      recordVerifiedUser(place, await signIn.byPasswordOrPin(login, secret, place)),
+    checkPin: async (id, pin, place) => {
+      const user = accounting.query({ name: "user", id });
+      return user
+        ? recordVerifiedUser(place, await signIn.checkPin(user, pin, place))
+        : { refused: "sign-in-failed" };
+    },
+    // Lists the user's own and shared held jobs. A job keeps its `pin` only while it is still locked at this
+    // box.
+    jobs: (user, terminal) => [
+      ...filterJobsForTerminal(accounting, accounting.query({ name: "jobs", user, held: true }), terminal)
+        .filter((job) => !isPendingDeletion(job, clock.now()))
+        .map(({ pin, ...job }) => (pin && locks.of({ ...job, pin }) ? { ...job, pin } : job)),
+      ...filterJobsForTerminal(accounting, sharedJobs(user, terminal), terminal)
+        .filter((job) => !isPendingDeletion(job, clock.now()))
+        .map((job) => withOwner(accounting, job)),
+    ],
+    automaticQueues: () =>
+      accounting
+        .query({ name: "queues" })
+        .flatMap(({ name, release }) => (release === "automatic" ? [name] : [])),
+    quote: (id, printer, ticket) => {
+      const job = accounting.query({ name: "job", id });
+      return job && locks.of(job) === "pin"
+        ? refuse("job-password-wait")
+        : accounting.query({ name: "quote", job: id, printer, ticket });
+    },
+    outlook: (id, printer, ticket) => {
+      const job = accounting.query({ name: "job", id });
+      const unavailable = job && unreachableBox(job);
+      const capabilities = accounting.query({ name: "printer", printer })?.capabilities;
+      const facts = job?.document?.facts;
+      const quote =
+        facts?.driver || facts?.original
+          ? accounting.query({ name: "quote", job: id, printer, ticket })
+          : undefined;
+      return {
+        ...getStopReasons(monitor, printer),
+        finishings: listOfferedFinishings([capabilities]),
+        ...(capabilities ? { options: capabilities } : {}),
+        ...(facts
+          ? {
+              leavesOut: listOmissions(
+                quote && !isRefusal(quote) ? quote : {},
+                facts,
+                listOmittedOptions(ticket, facts, capabilities, job?.document?.format),
+              ),
+            }
+          : {}),
+        ...(unavailable ? { away: unavailable } : {}),
+        ...(job && mayKeepColor(accounting, job, printer) ? { keepsColor: true } : {}),
+      };
+    },
+    elsewhere: (job, ticket, localPrinters) =>
+      findOtherPrinter(accounting, monitor, job, ticket, localPrinters),
+    activities: (subject, search, from, field) => {
+      if (field !== undefined) return searchFieldChoices(accounting, field, search, from);
+      const user =
+        "user" in subject ? subject.user : accounting.query({ name: "job", id: subject.job })?.sender.user;
+      if (user === undefined) return { activities: [], total: 0 };
+      return accounting.query({ name: "activities-of", user, search, from, limit: choicesOnPage });
+    },
+    messages: (user) => [
+      ...binding.question(user),
+      ...accounting
+        .query({ name: "messages", user })
+        .filter((message) => isMessageCurrent(message, clock.now())),
+    ],
+    confirmMessage: async (user, message, by) =>
+      (await binding.confirm(user, message, by)) ??
+      accounting.execute({ name: "confirm-message", user, message, by }),
+    userCredit: (user) => accounting.query({ name: "user-credit", user }),
+    release: async ({ said, at, ...request }) => {
+      const printer = accounting.query({ name: "printer", printer: request.printer });
+      if (printer?.pinNeeded && verifiedUsers.get(at.terminal) !== at.user)
+        return refuse("pin-needed", { name: displayName(printer) });
+      const changeOutcome =
+        said && (await accounting.execute({ name: "change-job", by: request.by, job: request.job, ...said }));
+      return isRefusal(changeOutcome) ? changeOutcome : releases.release(request);
+    },
+    refused: (request, refusal) => releases.refused(request, refusal),
+    unlock: (job, secret, by, lasts) => locks.unlock(job, secret, by, lasts),
+    deleteJob: (job, by) =>
+      accounting.execute({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
+    takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, heard: coin, backAsked }),
+    openCopier: (user, place, copied) =>
+      copiers.visit(place, { user, copied: ({ pages, amount }) => copied(pages, amount) }),
+    asksCopies: (user, place) => copiers.asksActivity(place, user),
+    takesCards: (place) => payments.takesCards(place),
+    payByCard: (user, amount, place) => payments.payByCard(place, user, amount),
+    cancelCard: (place) => payments.cancelCard(place),
+    cardPrice: (place) => payments.cardPrice(place),
+    beginSale: (place) => payments.beginSale(place),
+    sellCard: (user, place) => payments.sellCard(place, user),
+    followSales: (changed) => payments.followSales(changed),
+    follow: (user, changed) => {
+      const isShown = (owner: UserId | undefined): boolean =>
+        owner === user || mayReleaseFor(accounting, user, owner);
+      const unfollow = [
+        accounting.follow((fact) => {
+          if (
+            fact.kind === "config" ||
+            (fact.kind === "job" && isShown(fact.job.sender.user)) ||
+            fact.kind === "rows"
+          )
+            changed();
+        }),
+        follow(changed),
+      ];
+      return () => {
+        for (const end of unfollow) end();
+      };
+    },
+  };
+}
+
+/**
+ * Lists the choices of a custom job field that match the search. For a free-text field, returns the search
+ * text itself, with a `total` of 1 so that the screen offers a keyboard.
+ */
+function searchFieldChoices(
+  accounting: Accounting,
+  name: string,
+  search: string,
+  from: number,
+): Answer<"activities-of"> {
+  const field = accounting.query({ name: "job-fields" }).find((each) => each.name === name);
+  if (!field?.choices) return { activities: search === "" ? [] : [{ name: search }], total: 1 };
+  const found = field.choices
+    .filter((choice) => foldForSearch(choice).includes(foldForSearch(search)))
+    .map((choice) => ({ name: choice }));
+  return { activities: found.slice(from, from + choicesOnPage), total: found.length };
+}
+
+/** Says whether a user may release documents of this owner. */
+function mayReleaseFor(accounting: Accounting, user: UserId, owner: UserId | undefined): boolean {
+  const delegations = accounting.query({ name: "delegations", user });
+  if (delegations.some(({ from, to }) => from === owner && to === user)) return true;
+  const operator = accounting.query({ name: "user", id: user });
+  return operator !== undefined && hasPermission(operator, "jobs.release");
+}
+
+/** Adds the owner's name and credit to another user's job, because the owner pays for it. */
+function withOwner(accounting: Accounting, job: Job): ListedJob {
+  const owner = job.sender.user && accounting.query({ name: "user", id: job.sender.user });
+  const userCredit = job.sender.user && accounting.query({ name: "user-credit", user: job.sender.user });
+  return {
+    ...job,
+    owner: {
+      name: owner ? owner.name : job.sender.named,
+      ...(userCredit?.limited ? { limit: userCredit.spendable } : {}),
+    },
+  };
+}
+
+/** Keeps the jobs whose queue prints on one of the terminal's printers. */
+function filterJobsForTerminal(
+  accounting: Accounting,
+  jobs: readonly Job[],
+  { printers }: Terminal,
+): readonly Job[] {
+  const queueNames = new Set(
+    accounting
+      .query({ name: "queues" })
+      .filter((queue) => queue.printers.some((printer) => printers.includes(printer)))
+      .map((queue) => queue.name),
+  );
+  return jobs.filter((job) => queueNames.has(job.queue));
+}
+
+function getStopReasons(
+  monitor: Pick<PrinterMonitor, "condition">,
+  printer: PrinterName,
+): Pick<PrinterOutlook, "stopped"> {
+  const { state, reasons } = monitor.condition(printer);
+  if (state !== "stopped" && state !== "unreachable") return {};
+  return { stopped: state === "unreachable" && reasons.length === 0 ? ["printer-unreachable"] : reasons };
+}
+
+/**
+ * Finds another printer to offer: the one that a rule suggests, else the cheapest that supports all the job's
+ * options. Quotes only one printer per price profile, to stay fast with many printers.
+ */
+function findOtherPrinter(
+  accounting: Accounting,
+  monitor: Pick<PrinterMonitor, "condition">,
+  id: JobId,
+  ticket: Ticket,
+  localPrinters: readonly PrinterName[],
+): OtherPrinter | undefined {
+  const job = accounting.query({ name: "job", id });
+  const queue = job && accounting.query({ name: "queue", queue: job.queue });
+  const facts = job?.document?.facts;
+  if (!facts) return undefined;
+  const localQuote =
+    localPrinters[0] && accounting.query({ name: "quote", job: id, printer: localPrinters[0], ticket });
+  const suggested = localQuote && !isRefusal(localQuote) ? localQuote.ruled?.suggested : undefined;
+  const quotedProfiles = new Set<string>();
+  let cheapest: OtherPrinter | undefined;
+  for (const printer of queue?.printers ?? []) {
+    const other = accounting.query({ name: "printer", printer });
+    const isSuggested = printer === suggested;
+    if (
+      !other ||
+      localPrinters.includes(printer) ||
+      (quotedProfiles.has(other.price) && !isSuggested) ||
+      getStopReasons(monitor, printer).stopped
+    )
+      continue;
+    if (listOmittedOptions(ticket, facts, other.capabilities).length > 0) continue;
+    const quote = accounting.query({ name: "quote", job: id, printer, ticket });
+    if (isRefusal(quote)) continue;
+    quotedProfiles.add(other.price);
+    if (isSuggested) return { printer, price: quote.total };
+    if (!cheapest || quote.total < cheapest.price) cheapest = { printer, price: quote.total };
+  }
+  return cheapest;
+}

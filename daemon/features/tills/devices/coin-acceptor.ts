@@ -1,0 +1,291 @@
+// Runs a coin acceptor at a terminal. Its slot is open while a user is signed in. Each coin is saved to disk
+// before it is reported, then credited exactly once by a command with a unique id.
+import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "../../../../devices/index.ts";
+import type { Accounting } from "../../../accounting.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { BoxId, CommandId, TillName, UserId } from "../../../domain/ids.ts";
+import type { Actor } from "../../../domain/ledger.ts";
+import { currencyUnit, type Money, money } from "../../../domain/money.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import type { Clock } from "../../../runtime/clock.ts";
+import type { Log } from "../../../runtime/log.ts";
+import { type CoinPayOutParts, payOutCoins, planHopperOrders } from "./coin-pay-out.ts";
+import type { CashFile, CashMovement, HopperOrder } from "./device-state-file.ts";
+
+export interface CashPointParts {
+  readonly file: CashFile;
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly box: BoxId;
+  readonly till: TillName;
+  /** The till's display name, shown on account statements. */
+  readonly title: string;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Creates the till if needed, and returns whether this box may use it. */
+  readonly hasTill: () => Promise<boolean>;
+}
+
+/** The coin slot as used by one signed-in user. */
+export interface CashSession {
+  /** Whether the device can return coins. */
+  readonly givesBack: boolean;
+  /** Pays out as much of `amount` as the hoppers can, and returns the amount paid. */
+  giveBack(amount: Money): Promise<Money>;
+  end(): void;
+}
+
+interface CashCustomer {
+  readonly user: UserId;
+  readonly onCoin: (amount: Money) => void;
+  readonly backAsked: () => void;
+}
+
+/** Delay before retrying cash movements that could not be booked. */
+const retryDelayMs = 5_000;
+
+const centsToMoney = (cents: number): Money => money((cents * currencyUnit) / 100);
+
+export class CashPoint {
+  readonly #parts: CashPointParts;
+  #controls: CashControls | undefined;
+  #customer: CashCustomer | undefined;
+  /** Whether the coin slot is open. */
+  #open = false;
+  #slotQueue: Promise<void> = Promise.resolve();
+  #booking = false;
+  /**
+   * Sequence numbers of the coin pay-outs that are running now for a waiting user. The booking loop skips
+   * these, and reconciles only the other pay-outs.
+   */
+  readonly #activePayOuts = new Set<number>();
+  #cancelRetry: () => void = () => undefined;
+  #closed = false;
+
+  constructor(parts: CashPointParts) {
+    this.#parts = parts;
+    this.#book();
+  }
+
+  readonly reports: Omit<CashReports, "lost"> = {
+    position: () => this.#parts.file.record.position,
+    taken: (taken) => this.#recordCoins(taken),
+    backAsked: () => this.#customer?.backAsked(),
+    ready: (controls) => {
+      this.#controls = controls;
+      this.#open = false;
+      this.#queueSlotUpdate();
+      this.#book();
+    },
+  };
+
+  get isReady(): boolean {
+    return this.#controls?.takesMoney === true;
+  }
+
+  get trouble(): DeviceFault | undefined {
+    return this.#controls?.trouble;
+  }
+
+  get #workingHoppers(): readonly Hopper[] {
+    return this.#controls?.hoppers.filter(({ canGive }) => canGive) ?? [];
+  }
+
+  /** Opens the coin slot for a user who has signed in. */
+  visit(customer: CashCustomer): CashSession {
+    this.#customer = customer;
+    this.#queueSlotUpdate();
+    const canPayOut = (): boolean => this.#workingHoppers.length > 0;
+    return {
+      get givesBack() {
+        return canPayOut();
+      },
+      giveBack: (amount) => this.#payOut(customer.user, amount),
+      end: () => {
+        if (this.#customer !== customer) return;
+        this.#customer = undefined;
+        this.#queueSlotUpdate();
+      },
+    };
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#cancelRetry();
+  }
+
+  #queueSlotUpdate(): void {
+    this.#slotQueue = this.#slotQueue
+      .then(() => this.#setSlot())
+      .catch((error: unknown) => this.#parts.log.warn("the coin slot could not be turned", { error }));
+  }
+
+  /**
+   * Closes the slot for the previous user before opening it for the next. While the device is disconnected,
+   * its coins still belong to the previous user.
+   */
+  async #setSlot(): Promise<void> {
+    const { file } = this.#parts;
+    for (;;) {
+      const controls = this.#controls;
+      const nextOwner = this.#customer?.user;
+      const { owner } = file.record;
+      if (!controls || this.#closed || (nextOwner === owner && this.#open === (nextOwner !== undefined)))
+        return;
+      try {
+        if (this.#open) await controls.admit(false);
+        this.#open = false;
+        if (nextOwner !== owner)
+          await file.change(({ owner: _, ...record }) => ({ ...record, ...defined({ owner: nextOwner }) }));
+        if (nextOwner === undefined || !(await this.#parts.hasTill())) return;
+        await controls.admit(true);
+        this.#open = true;
+      } catch (error) {
+        if (this.#controls === controls) this.#controls = undefined;
+        throw error;
+      }
+    }
+  }
+
+  get #by(): Actor {
+    return { kind: "box", name: this.#parts.box };
+  }
+
+  async #recordCoins({ position, amounts, unseen }: CashTaken): Promise<void> {
+    const { file, clock } = this.#parts;
+    const at = clock.now();
+    const { owner } = file.record;
+    await file.change((record) => {
+      const movements = [
+        ...amounts.map((cents) => {
+          const amount = centsToMoney(cents);
+          return owner === undefined
+            ? { kind: "unclaimed" as const, amount, coins: 1 }
+            : { kind: "paid" as const, user: owner, amount };
+        }),
+        ...(unseen === undefined
+          ? []
+          : [{ kind: "unclaimed" as const, ...(unseen === "some" ? {} : { coins: unseen }) }]),
+      ].map((movement, i): CashMovement => ({ n: record.next + i, at, ...movement }));
+      return {
+        ...record,
+        position,
+        next: record.next + movements.length,
+        waiting: [...record.waiting, ...movements],
+      };
+    });
+    const customer = this.#customer;
+    if (customer && customer.user === owner)
+      for (const cents of amounts) customer.onCoin(centsToMoney(cents));
+    this.#book();
+  }
+
+  /**
+   * Books pending cash movements, oldest first. A pay-out whose hoppers are disconnected is skipped so that
+   * it does not block the rest.
+   */
+  #book(): void {
+    if (this.#booking || this.#closed) return;
+    this.#booking = true;
+    void this.#bookAll()
+      .catch((error: unknown) => {
+        this.#parts.log.warn("coins wait to be credited", { error, till: this.#parts.till });
+        this.#bookLater();
+      })
+      .finally(() => {
+        this.#booking = false;
+      });
+  }
+
+  #bookLater(): void {
+    this.#cancelRetry();
+    if (!this.#closed) this.#cancelRetry = this.#parts.clock.after(retryDelayMs, () => this.#book());
+  }
+
+  async #bookAll(): Promise<void> {
+    const { file } = this.#parts;
+    const isHopperConnected = ({ hopper }: HopperOrder): boolean =>
+      this.#controls?.hoppers.some(({ name }) => name === hopper) === true;
+    const isNext = (movement: CashMovement): boolean =>
+      movement.kind !== "back" ||
+      (movement.orders.every(isHopperConnected) && !this.#activePayOuts.has(movement.n));
+    for (
+      let next = file.record.waiting.find(isNext);
+      next && !this.#closed;
+      next = file.record.waiting.find(isNext)
+    ) {
+      if (next.kind === "back") await payOutCoins(this.#payOutParts(), next, false);
+      else await this.#bookOne(next);
+      await this.#removeMovement(next);
+    }
+    if (file.record.waiting.length > 0) this.#bookLater();
+  }
+
+  #removeMovement({ n }: CashMovement): Promise<void> {
+    return this.#parts.file.change((record) => ({
+      ...record,
+      waiting: record.waiting.filter((movement) => movement.n !== n),
+    }));
+  }
+
+  async #bookOne({ n, at, ...movement }: Exclude<CashMovement, { kind: "back" }>): Promise<void> {
+    const { accounting, till, title, log, file } = this.#parts;
+    const id = `coin.${file.record.id}.${n}` as CommandId;
+    if (movement.kind === "paid") {
+      const { user, amount } = movement;
+      const paid = await accounting.execute({
+        name: "top-up",
+        by: this.#by,
+        id,
+        user,
+        amount,
+        reason: title,
+        till: { name: till, form: "cash" },
+      });
+      if (!isRefusal(paid)) return;
+      log.warn("a coin could not be credited", { refused: paid.refused, till });
+    }
+    const unclaimed = {
+      at,
+      ...defined({ amount: movement.amount, coins: movement.kind === "paid" ? 1 : movement.coins }),
+    };
+    const outcome = await accounting.execute({
+      name: "report-unclaimed",
+      by: this.#by,
+      id: `${id}.unclaimed` as CommandId,
+      till,
+      unclaimed,
+    });
+    if (isRefusal(outcome)) throw new Error(`money without an owner cannot be listed: ${outcome.refused}`);
+  }
+
+  #payOutParts(): CoinPayOutParts {
+    const { accounting, till, title, file } = this.#parts;
+    return {
+      accounting,
+      till,
+      title,
+      by: this.#by,
+      file: file.record.id,
+      hoppers: this.#controls?.hoppers ?? [],
+    };
+  }
+
+  async #payOut(user: UserId, amount: Money): Promise<Money> {
+    const { file, clock } = this.#parts;
+    const orders = await planHopperOrders(this.#workingHoppers, Math.floor((amount * 100) / currencyUnit));
+    const sum = centsToMoney(orders.reduce((cents, order) => cents + order.cents * order.coins, 0));
+    if (sum === 0) return sum;
+    const n = file.record.next;
+    const order = { n, at: clock.now(), kind: "back", user, amount: sum, orders } as const;
+    this.#activePayOuts.add(n);
+    try {
+      await file.change((record) => ({ ...record, next: n + 1, waiting: [...record.waiting, order] }));
+      const paidOut = await payOutCoins(this.#payOutParts(), order, true);
+      await this.#removeMovement(order);
+      return paidOut;
+    } finally {
+      this.#activePayOuts.delete(n);
+      this.#book();
+    }
+  }
+}

@@ -1,0 +1,243 @@
+// Starts the API's listeners: the local Unix socket, whose caller is trusted as the machine's administrator,
+// and HTTP(S), where callers need a token or a session.
+import type { IncomingMessage } from "node:http";
+import { isIP } from "node:net";
+import { hostname } from "node:os";
+import { join } from "node:path";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { Core } from "../core.ts";
+import { defined } from "../domain/defined.ts";
+import { hasPermission, type Permission } from "../domain/role-permissions.ts";
+import type { Tls } from "../runtime/tls.ts";
+import { type Language, languageOf } from "../words/index.ts";
+import {
+  findApiKey,
+  loadToken,
+  mayUseRoute,
+  type Principal,
+  TokenVerifier,
+} from "./caller-authentication.ts";
+import { addressOf, type BrowserRequest, identifyByCookie, type SessionChecks } from "./cookies-and-csrf.ts";
+import { accessProblem, type Problem } from "./error-responses.ts";
+import { createLazyServer, createTlsServer, listen, listenLocally, type WebAddress } from "./listening.ts";
+import { type AdmittedListener, addLive } from "./live-updates.ts";
+import { buildOpenApiDocument } from "./openapi.ts";
+import { addPages, pagesAreBuilt } from "./pages.ts";
+import type { RouteAudience } from "./route.ts";
+import { type Authorize, buildServer, sendProblem } from "./server.ts";
+import type { LanguageOfRequest, WebApp } from "./web-app.ts";
+
+export interface ApiOptions {
+  /** The data directory, which holds the Unix socket and the API token. */
+  readonly data: string;
+  readonly http: WebAddress;
+  /** Address and TLS settings of the HTTPS listener. */
+  readonly https?: WebAddress & { readonly tls: Tls };
+  /** Whether to serve the web pages from webui/, if they are built. Defaults to true. */
+  readonly pages?: boolean;
+}
+
+export interface Api {
+  readonly addresses: { readonly http: string; readonly https?: string };
+  stop(): Promise<void>;
+}
+
+/**
+ * Connection limit: the 1,000 live sockets that `daemon/http/live-updates.ts` allows, plus 500 ordinary
+ * requests. More would be an attack or a leak.
+ */
+const maxConnections = 1_500;
+/** Time limit for receiving a request's headers, against slow-request attacks. */
+const headersTimeoutMs = 10_000;
+
+const socketPath = (data: string): string => join(data, "quoin.sock");
+
+export async function startApi(core: Core, webApp: WebApp, options: ApiOptions): Promise<Api> {
+  const context = { ...webApp.sessions, ...core };
+  const verifier = new TokenVerifier(await loadToken(options.data, context.random), context.clock, (token) =>
+    findApiKey(context, token),
+  );
+  const languageFor: LanguageOfRequest = (request) => {
+    const acceptLanguage = request.headers["accept-language"];
+    return acceptLanguage === undefined || acceptLanguage === "*"
+      ? context.config.language
+      : languageOf(acceptLanguage);
+  };
+
+  const owner: Authorize = () => ({ kind: "owner" });
+  const bearer: Authorize = (request, reply, audience) => {
+    const principal = identifyByToken(verifier, request, reply, languageFor(request), context.clock.now());
+    return "kind" in principal && principal.kind === "anonymous"
+      ? identifyByCookie(context, request, audience)
+      : principal;
+  };
+  const isOwnName = (name: string): boolean => name === hostname().toLowerCase() || webApp.isOwnName(name);
+  const web = buildServer(core, webApp, bearer, languageFor);
+  web.addHook("onRequest", async (request, reply) => {
+    const refused = detectForeignRequest(request, isOwnName);
+    const isExpectedCrossSite = refused === "foreign-origin" && webApp.takesForeignOrigin(request);
+    if (refused && !isExpectedCrossSite)
+      return sendProblem(reply, accessProblem(languageFor(request), refused));
+  });
+  webApp.addOtherAddresses(web, languageFor);
+  addProbes(web, core, webApp, bearer, languageFor);
+  addLive(web, { ...core, followPrinters: webApp.followPrinters }, createLiveAdmission(context, isOwnName));
+  if ((options.pages ?? true) && pagesAreBuilt()) addPages(web, webApp.isNew);
+  else addHome(web, webApp, languageFor);
+
+  const local = createLazyServer(() => {
+    const app = buildServer(core, webApp, owner, languageFor);
+    addProbes(app, core, webApp, owner, languageFor);
+    addHome(app, webApp, languageFor);
+    return app;
+  });
+  const tlsApp = options.https && createTlsServer(web, options.https.tls);
+  const servers = [web.server, local, ...(tlsApp ? [tlsApp.server] : [])];
+  for (const server of servers) {
+    server.maxConnections = maxConnections;
+    server.headersTimeout = headersTimeoutMs;
+  }
+  const http = await listen(web, options.http);
+  const https = options.https && tlsApp && (await listen(tlsApp, options.https));
+  await listenLocally(local, socketPath(options.data));
+  return {
+    addresses: { http, ...defined({ https }) },
+    stop: async () => {
+      local.close();
+      local.closeAllConnections();
+      await Promise.all([web.close(), tlsApp?.close()]);
+    },
+  };
+}
+
+/**
+ * Checks whether a host name is one of the box's own. IP addresses and local-only names are accepted
+ * separately.
+ */
+type NameCheck = (name: string) => boolean;
+
+/**
+ * Creates the function that decides who may open the live-update WebSocket. A signed-in user is sent only the
+ * changes that concern them. A user of the admin console is sent all changes.
+ */
+const createLiveAdmission =
+  (context: Core & SessionChecks, isOwnName: NameCheck) =>
+  (request: IncomingMessage): AdmittedListener | number => {
+    const ip = request.socket.remoteAddress ?? "";
+    const browserRequest: BrowserRequest = {
+      headers: request.headers,
+      ip,
+      protocol: "encrypted" in request.socket ? "https" : "http",
+    };
+    if (detectForeignRequest(browserRequest, isOwnName)) return 403;
+    const principal = identifyByCookie(context, browserRequest, "person");
+    if (principal.kind !== "person") return 401;
+    const { user } = principal;
+    return {
+      who: hasPermission(user, "console.open")
+        ? "all"
+        : { user: user.id, address: addressOf(browserRequest) },
+      isStillSignedIn: () => identifyByCookie(context, browserRequest, "person").kind === "person",
+    };
+  };
+
+function identifyByToken(
+  verifier: TokenVerifier,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  language: Language,
+  now: number,
+): Principal | Problem {
+  const principal = verifier.authenticate(
+    request.headers.authorization,
+    request.ip,
+    request.method === "GET",
+  );
+  if ("kind" in principal) {
+    if (principal.kind === "anonymous") reply.header("www-authenticate", 'Bearer realm="quoin"');
+    return principal;
+  }
+  reply.header("retry-after", String(Math.ceil((principal.until - now) / 1000)));
+  return accessProblem(language, "too-many-tries");
+}
+
+/** Detects a request from another site's page, or for an unknown host name, which could be DNS rebinding. */
+function detectForeignRequest(
+  request: BrowserRequest,
+  isOwnName: NameCheck,
+): "foreign-origin" | "unknown-host" | undefined {
+  const host = (request.headers.host ?? "").toLowerCase();
+  if (!isOwnHost(host, isOwnName)) return "unknown-host";
+  const origin = request.headers.origin;
+  if (origin !== undefined && origin.toLowerCase() !== `${request.protocol}://${host}`)
+    return "foreign-origin";
+  return undefined;
+}
+
+/**
+ * Checks the Host header. IP addresses, single-label names and suffixes that public DNS cannot hold are
+ * always accepted as local.
+ */
+function isOwnHost(host: string, isOwnName: NameCheck): boolean {
+  const name = host.replace(/:\d{1,5}$/, "").replace(/\.$/, "");
+  if (isIP(name.replace(/^\[(.*)\]$/, "$1")) !== 0) return true;
+  return (
+    /^[a-z0-9-]{1,63}$/.test(name) ||
+    /\.(local|localhost|internal|home\.arpa|lan)$/.test(name) ||
+    isOwnName(name)
+  );
+}
+
+/** Adds the routes outside the API contract: health checks, metrics and the OpenAPI description. */
+function addProbes(
+  app: FastifyInstance,
+  { version }: Core,
+  { routes, probes }: WebApp,
+  admit: Authorize,
+  languageFor: LanguageOfRequest,
+): void {
+  const addRoute = (
+    url: string,
+    audience: RouteAudience,
+    permission: Permission | undefined,
+    type: string,
+    answer: (request: FastifyRequest, reply: FastifyReply) => Promise<string>,
+  ): void => {
+    app.get(url, async (request, reply) => {
+      const principal = admit(request, reply, audience);
+      if (audience !== "anyone" && "status" in principal) return sendProblem(reply, principal);
+      if (audience !== "anyone" && !("status" in principal) && !mayUseRoute(principal, audience, permission))
+        return sendProblem(reply, accessProblem(languageFor(request), "not-authenticated"));
+      const text = await answer(request, reply);
+      return reply.type(type).send(text);
+    });
+  };
+  addRoute("/healthz", "anyone", undefined, "text/plain; charset=utf-8", async () => "ok\n");
+  addRoute("/readyz", "anyone", undefined, "text/plain; charset=utf-8", async (_request, reply) => {
+    const ready = await probes.isReady();
+    if (!ready) reply.code(503);
+    return ready ? "ready\n" : "not ready\n";
+  });
+  addRoute("/metrics", "operator", "box.see", "text/plain; version=0.0.4; charset=utf-8", async () =>
+    probes.metrics(),
+  );
+  addRoute("/api/openapi.json", "operator", undefined, "application/json", async ({ query }) => {
+    const language = (query as { readonly language?: unknown }).language === "fr" ? "fr" : "en";
+    return JSON.stringify(buildOpenApiDocument(routes, version, language));
+  });
+}
+
+/**
+ * Serves the fallback home page of a checkout whose web pages are not built. It shows the box's status and
+ * the next setup commands.
+ */
+function addHome(app: FastifyInstance, { probes }: WebApp, languageFor: LanguageOfRequest): void {
+  app.get("/", async (request, reply) => {
+    reply.headers({
+      "content-security-policy":
+        "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
+      vary: "accept-language",
+    });
+    return reply.type("text/html; charset=utf-8").send(await probes.plainHome(languageFor(request)));
+  });
+}

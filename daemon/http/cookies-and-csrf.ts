@@ -1,0 +1,212 @@
+// Identifies browsers by their cookies (user sessions and kiosks), and checks the CSRF header of their
+// requests.
+import { timingSafeEqual } from "node:crypto";
+import type { FastifyReply, FastifyRequest } from "fastify";
+import { withBrowserToken } from "../accounting.ts";
+import type { Core } from "../core.ts";
+import { providerSignInTimeoutMs } from "../domain/identity-provider.ts";
+import type { UserId } from "../domain/ids.ts";
+import {
+  type BrowserSession,
+  isSessionExpired,
+  isSessionOfCurrentStay,
+  sessionTouchIntervalMs,
+} from "../domain/session-lifetime.ts";
+import { isUserActive, type User } from "../domain/user.ts";
+import type { Principal } from "./caller-authentication.ts";
+import type { RouteAudience } from "./route.ts";
+
+/** The kinds of cookie. `sign-in` exists only while the user signs in at an external service. */
+type Cookie = "session" | "kiosk" | "sign-in";
+
+/** The browser that sent a request, with access to its cookies. */
+export interface Browser {
+  readonly address: string;
+  /** The origin that the browser addressed. Undefined for a request over the Unix socket. */
+  readonly origin: string | undefined;
+  /** User-Agent. */
+  readonly agent: string;
+  /**
+   * Stores the token in an HttpOnly cookie, which the browser sends with every request and scripts cannot
+   * read.
+   */
+  remember(cookie: Cookie, token: string): void;
+  /** Returns the token in this cookie of the request, if there is one. */
+  shown(cookie: Cookie): string | undefined;
+  forget(cookie: Cookie): void;
+}
+
+/** The parts of a request that identify a browser. A WebSocket upgrade has them too. */
+export type BrowserRequest = Pick<FastifyRequest, "headers" | "protocol" | "ip">;
+
+/** The parts of the sign-in feature that the server needs to validate a session. */
+export interface SessionChecks {
+  readonly secondFactors: { isOn(user: UserId): boolean };
+  /** True if the settings require a second factor of people with a role. */
+  readonly asksSecondFactor: boolean;
+  /** Records that a session was used from a network address. */
+  readonly signedInPeople: { seen(address: string, session: BrowserSession): void };
+  /** Tells whether the user of a session typed their password in the last minutes. */
+  readonly proofs: { isRecent(session: BrowserSession): boolean };
+}
+
+/** The CSRF header, which proves that a request comes from one of the box's own pages. */
+export const csrfHeader = "quoin-csrf";
+/** Length limit of a cookie's value: longer than any token, but cheap to hash. */
+const maxTokenLength = 128;
+/**
+ * Cookie lifetime. A kiosk stays bound until it is unbound, but browsers keep no cookie longer than about 400
+ * days.
+ */
+const cookieLifetimeDays = 400;
+
+/**
+ * Identifies the caller from the request's cookies. The route's audience picks the cookie, because one
+ * browser can be both a kiosk and a signed-in user.
+ */
+export function identifyByCookie(
+  context: Core & SessionChecks,
+  request: BrowserRequest,
+  audience: RouteAudience,
+): Principal {
+  if (audience === "kiosk") {
+    const screen = findByCookie(context, request, "kiosk", (id) =>
+      context.accounting.query({ name: "screen", id }),
+    );
+    return screen ? { kind: "kiosk", terminal: screen.terminal } : { kind: "anonymous" };
+  }
+  const session = findByCookie(context, request, "session", (id) =>
+    context.accounting.query({ name: "session", id }),
+  );
+  if (
+    !session ||
+    isSessionExpired(session, context.clock.now()) ||
+    (session.onlyAt ?? context.box) !== context.box
+  )
+    return { kind: "anonymous" };
+  const storedUser = context.accounting.query({ name: "user", id: session.user });
+  if (
+    !storedUser ||
+    !isUserActive(storedUser, context.clock.now()) ||
+    !isSessionOfCurrentStay(session, storedUser)
+  )
+    return { kind: "anonymous" };
+  // A user loses their roles until they set up the second factor that the settings require.
+  const user = needsSecondFactor(context, storedUser) ? { ...storedUser, roles: [] } : storedUser;
+  if (Math.abs(context.clock.now() - session.seenAt) >= sessionTouchIntervalMs)
+    touchSession(context, session.id);
+  context.signedInPeople.seen(addressOf(request), session);
+  return { kind: "person", user, session };
+}
+
+/** Says whether a user with a role has yet to set up the second factor that the settings ask for. */
+export const needsSecondFactor = (
+  { secondFactors, asksSecondFactor }: Pick<SessionChecks, "secondFactors" | "asksSecondFactor">,
+  { id, roles = [] }: User,
+): boolean => asksSecondFactor && roles.length > 0 && !secondFactors.isOn(id);
+
+/**
+ * Returns the client's IP address in the same form as the print listeners use, so that the two can be
+ * compared. It is "" over the Unix socket.
+ */
+export const addressOf = ({ ip }: { readonly ip: string | undefined }): string =>
+  (ip ?? "").replace(/^::ffff:(?=\d+\.)/, "");
+
+function findByCookie<T>(
+  core: Core,
+  request: BrowserRequest,
+  cookie: Cookie,
+  find: (id: string) => T | undefined,
+): T | undefined {
+  const token = readCookie(request, cookie);
+  return token === undefined ? undefined : find(core.secrets.tokenHash(token));
+}
+
+/**
+ * Attaches the browser's session token to the commands that the request issues. An observer box forwards
+ * commands to a voting box, and has no other way to prove which user sent them.
+ */
+export function withSessionToken(core: Core, request: BrowserRequest): Core {
+  const token = readCookie(request, "session");
+  return token === undefined ? core : { ...core, accounting: withBrowserToken(core.accounting, token) };
+}
+
+/**
+ * Updates the session's last-seen time without delaying the request. If that fails, the next request tries
+ * again.
+ */
+function touchSession(core: Core, id: string): void {
+  const by = { kind: "box", name: "api" } as const;
+  core.accounting
+    .execute({ name: "see-session", by, hash: id })
+    .catch((error) => core.log.debug("a session was not marked as seen", { error }));
+}
+
+/**
+ * The CSRF check. A request that changes data must carry the CSRF header, which another site's form cannot
+ * send. For a signed-in user, the header must hold the session's CSRF token.
+ */
+export function passesCsrfCheck(core: Core, request: FastifyRequest, principal: Principal): boolean {
+  if (principal.kind !== "person" && principal.kind !== "kiosk") return true;
+  if (request.method === "GET") return true;
+  const header = request.headers[csrfHeader];
+  if (typeof header !== "string") return false;
+  if (principal.kind === "kiosk") return true;
+  const expected = Buffer.from(deriveCsrfToken(core, principal.session.id));
+  const actual = Buffer.from(header);
+  return expected.length === actual.length && timingSafeEqual(expected, actual);
+}
+
+/**
+ * Derives the CSRF token from the session id, so it need not be stored. It reveals nothing about the
+ * session's token.
+ */
+export const deriveCsrfToken = (core: Core, session: string): string =>
+  core.secrets.tokenHash(`csrf ${session}`);
+
+/** Over TLS, the `__Host-` prefix stops other subdomains and insecure pages from setting the cookie. */
+export const cookieName = (cookie: Cookie, overTls: boolean): string =>
+  `${overTls ? "__Host-" : ""}quoin-${cookie}`;
+
+const cookieNameFor = (request: BrowserRequest, cookie: Cookie): string =>
+  cookieName(cookie, request.protocol === "https");
+
+function readCookie(request: BrowserRequest, cookie: Cookie): string | undefined {
+  const name = cookieNameFor(request, cookie);
+  for (const part of (request.headers.cookie ?? "").split(";")) {
+    const [key, value] = part.trim().split("=", 2);
+    if (key === name && value !== undefined && value !== "" && value.length <= maxTokenLength) return value;
+  }
+  return undefined;
+}
+
+/**
+ * The browser behind a request: its address, origin and agent, and the means to read, set and delete its
+ * cookies.
+ */
+export function createBrowser(request: FastifyRequest, reply: FastifyReply): Browser {
+  const setCookie = (cookie: Cookie, value: string, seconds: number | undefined): void => {
+    const flags = ["Path=/", "HttpOnly", "SameSite=Strict"];
+    if (request.protocol === "https") flags.push("Secure");
+    if (seconds !== undefined) flags.push(`Max-Age=${seconds}`);
+    void reply.header("set-cookie", [`${cookieNameFor(request, cookie)}=${value}`, ...flags].join("; "));
+  };
+  return {
+    address: addressOf(request),
+    origin:
+      request.socket.remoteAddress === undefined
+        ? undefined
+        : `${request.protocol}://${request.headers.host}`,
+    agent: request.headers["user-agent"] ?? "",
+    // The cookie outlives the browser window, as users expect on their own phone. The box expires sessions
+    // itself.
+    remember: (cookie, token) =>
+      setCookie(
+        cookie,
+        token,
+        cookie === "sign-in" ? providerSignInTimeoutMs / 1000 : cookieLifetimeDays * 24 * 60 * 60,
+      ),
+    shown: (cookie) => readCookie(request, cookie),
+    forget: (cookie) => setCookie(cookie, "", 0),
+  };
+}

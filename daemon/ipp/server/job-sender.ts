@@ -1,0 +1,79 @@
+// Identifies the sender of a job, and decides what a caller may do with jobs. A user name in the request is
+// not authentication.
+import { hasStrength, type IdentityStrength, type Job, type Sender } from "../../domain/job.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { Queue } from "../../domain/printing.ts";
+import {
+  type Caller,
+  type CallerLookup,
+  findUserByRequestName,
+  mayCallerAccessJob,
+  trustsNamesFrom,
+} from "./caller-job-access.ts";
+import type { Call, Connection } from "./request-validation.ts";
+
+/** Evidence about the sender in a request, whatever the protocol. */
+type SenderEvidence = Pick<Call, "named" | "proven"> & { readonly connection: Pick<Connection, "address"> };
+
+/**
+ * Identifies a job's sender, and rates how certain the identification is (its strength). If that is below the
+ * queue's minimum, the job has no owner and is unclaimed. `payer` is the account that the client asks to
+ * charge. `payer` is no more reliable than the request's user name, which on a phone often matches no user.
+ * At a trusted computer people can type any payer, so only the user name is trusted there.
+ */
+export function identifySender(
+  call: SenderEvidence,
+  queue: Queue,
+  service: CallerLookup,
+  payer = "",
+): Sender {
+  const { connection, named, proven } = call;
+  const claimedUser =
+    findUserByRequestName(payer, service.query) ?? findUserByRequestName(named, service.query);
+  const presentUser = service.present(connection.address);
+  const isTrusted = named !== "" && trustsNamesFrom(queue, connection.address);
+  const signedIn = isTrusted ? findUserByRequestName(named, service.query) : undefined;
+  // A user who has the box's web page open at this IP address counts as the sender only if the request names
+  // nobody else. At a trusted computer the user name in the request decides, because another user may have
+  // left the page open.
+  const isPresentUserSender =
+    (claimedUser === undefined || claimedUser.id === presentUser?.id) &&
+    (!isTrusted || signedIn?.id === presentUser?.id);
+  const boundUser = isPresentUserSender ? presentUser : undefined;
+  const trustedUser = signedIn?.id === claimedUser?.id ? signedIn : undefined;
+  const strength: IdentityStrength = proven
+    ? "proven"
+    : (trustedUser ?? boundUser)
+      ? "bound"
+      : named === ""
+        ? "none"
+        : "named";
+  const isSureEnough = trustedUser !== undefined || hasStrength(strength, queue.leastStrength);
+  const user = isSureEnough ? (proven ?? trustedUser ?? boundUser ?? claimedUser) : undefined;
+  return { strength, named, address: connection.address, ...(user === undefined ? {} : { user: user.id }) };
+}
+
+/** The caller of a request: its address, the name it gave, and the authenticated user if any. */
+export const callerOf = ({ connection, named, proven }: Call): Caller => ({
+  address: connection.address,
+  named,
+  ...(proven === undefined ? {} : { user: proven.id }),
+});
+
+/** Says whether the caller of a request may see and change a job. */
+export const mayAccessJob = (call: Call, job: Job, service: CallerLookup): boolean =>
+  mayCallerAccessJob(callerOf(call), job, service);
+
+/**
+ * Says whether a job counts for `my-jobs`: the caller may access it, and it was sent under the caller's name.
+ */
+export const isCallersJob = (call: Call, job: Job, service: CallerLookup): boolean =>
+  call.proven !== undefined && job.sender.user === call.proven.id
+    ? true
+    : mayAccessJob(call, job, service) && call.proven === undefined && job.sender.named === call.named;
+
+/** The actor to record in the log. An unauthenticated user name is followed by the client's IP address. */
+export const actorOfCall = (call: Call): Actor => ({
+  kind: "user",
+  name: call.proven?.login ?? `${call.named === "" ? "anonymous" : call.named} at ${call.connection.address}`,
+});

@@ -1,0 +1,141 @@
+// The operations Cancel-Job, Cancel-My-Jobs, Cancel-Jobs, Hold-Job and Release-Job. A client cannot release a
+// job that is waiting for its owner's card.
+import { isEnded } from "../../../domain/job.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import { numbersOf, textOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
+import { findJobQueue, jobStateForCall } from "../job-attributes.ts";
+import { actorOfCall, isCallersJob } from "../job-sender.ts";
+import { type Hold, holdKeywordOf, holdsOffered, toHoldFields } from "../job-template-reader.ts";
+import type { JobView } from "../print-service-interface.ts";
+import type { Call, IppContext } from "../request-validation.ts";
+import {
+  type IppResponse,
+  okResponse,
+  refusalResponse,
+  statusResponse,
+  unsupportedAttributeResponse,
+} from "../responses.ts";
+import { type AddressedJob, buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
+
+const wrongStateResponse = (found: AddressedJob): IppResponse =>
+  statusResponse(statuses.notPossible, `The job is ${found.state.state}.`);
+
+/** Cancel-Job: cancels a job that the caller may change and that has not ended. */
+export async function cancelJob(call: Call, context: IppContext): Promise<IppResponse> {
+  const found = findOwnedJob(call, context);
+  if (!isAddressedJob(found)) return found;
+  if (isEnded(found.state.state)) return wrongStateResponse(found);
+  const result = await context.service.cancel(found.view.job.id, actorOfCall(call));
+  return isRefusal(result) ? refusalResponse(result, call.language, context.currency) : okResponse();
+}
+
+/**
+ * Cancel-My-Jobs: cancels all of the caller's jobs, or those in `job-ids`. Cancels nothing if a listed job is
+ * someone else's or has ended (PWG 5100.11 §5.3).
+ */
+export async function cancelMyJobs(call: Call, context: IppContext): Promise<IppResponse> {
+  const { queue, operation } = call;
+  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  const live = context.service
+    .list({ ended: false })
+    .filter(({ job }) => (call.box || job.queue === queue.name) && isCallersJob(call, job, context.service));
+  const ownJobs = new Map(
+    live
+      .filter((view) => !isEnded(jobStateForCall(call, view, findJobQueue(view, context)).state))
+      .map((view) => [view.job.number, view]),
+  );
+  const ids = numbersOf(operation, "job-ids");
+  if (ids.some((id) => !ownJobs.has(id))) {
+    return unsupportedAttributeResponse(
+      statuses.notPossible,
+      call.operation,
+      "job-ids",
+      "One of the jobs is not yours, or is over.",
+    );
+  }
+  const chosen: readonly JobView[] =
+    ids.length === 0
+      ? [...ownJobs.values()]
+      : ids.map((id) => ownJobs.get(id)).filter((view) => view !== undefined);
+  return cancelAll(chosen, call, context);
+}
+
+/** Cancel-Jobs, for administrators: cancels all jobs of a queue, or those in `job-ids` (PWG 5100.11 §5.2). */
+export async function cancelJobs(call: Call, context: IppContext): Promise<IppResponse> {
+  const { queue } = call;
+  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  const live = new Map(
+    context.service
+      .list({ ended: false })
+      .filter(({ job }) => job.queue === queue.name)
+      .map((view) => [view.job.number, view]),
+  );
+  const ids = numbersOf(call.operation, "job-ids");
+  if (ids.some((id) => !live.has(id)))
+    return unsupportedAttributeResponse(
+      statuses.notPossible,
+      call.operation,
+      "job-ids",
+      "One of the jobs is over.",
+    );
+  return cancelAll(
+    ids.length === 0 ? [...live.values()] : ids.flatMap((id) => live.get(id) ?? []),
+    call,
+    context,
+  );
+}
+
+async function cancelAll(views: readonly JobView[], call: Call, context: IppContext): Promise<IppResponse> {
+  for (const { job } of views) {
+    const result = await context.service.cancel(job.id, actorOfCall(call));
+    // A job that has just ended by itself counts as canceled.
+    if (isRefusal(result) && result.refused !== "job-not-possible" && result.refused !== "job-not-found")
+      return refusalResponse(result, call.language, context.currency);
+  }
+  return okResponse();
+}
+
+/** Hold-Job: holds a job until a time that its queue offers; without `job-hold-until`, indefinitely. */
+export async function holdJob(call: Call, context: IppContext): Promise<IppResponse> {
+  const found = findOwnedJob(call, context);
+  if (!isAddressedJob(found)) return found;
+  const requestedHold = textOf(call.operation, "job-hold-until") ?? "indefinite";
+  const hold = found.queue && holdsOffered(found.queue).find((each) => each === requestedHold);
+  if (hold === undefined) {
+    return unsupportedAttributeResponse(
+      statuses.attributesOrValuesNotSupported,
+      call.operation,
+      "job-hold-until",
+      "A job cannot be held until then here.",
+    );
+  }
+  return changeHold(call, context, hold);
+}
+
+/**
+ * Release-Job: lifts only the client's own `job-hold-until`. A job in `job-release-wait` still needs its
+ * owner's card.
+ */
+export const releaseJob = (call: Call, context: IppContext): Promise<IppResponse> =>
+  changeHold(call, context, "no-hold");
+
+async function changeHold(call: Call, context: IppContext, hold: Hold): Promise<IppResponse> {
+  const found = findOwnedJob(call, context);
+  if (!isAddressedJob(found)) return found;
+  const { job, state } = found.view;
+  if (isEnded(found.state.state) || state === "processing" || state === "processing-stopped")
+    return wrongStateResponse(found);
+  const currentHold = holdKeywordOf(job);
+  if (hold === "no-hold" && currentHold === hold)
+    return statusResponse(
+      statuses.notPossible,
+      "The job is not held by its client; its owner releases it at the printer.",
+    );
+  if (hold === currentHold) return buildJobResponse(call, context, job);
+  return buildJobResponse(
+    call,
+    context,
+    await context.service.change(job.id, toHoldFields(hold), actorOfCall(call)),
+  );
+}

@@ -1,0 +1,97 @@
+// The operations Get-Jobs and Get-Job-Attributes. For other people's jobs, only the number and state are
+// shown.
+import { isEnded, type JobState } from "../../../domain/job.ts";
+import type { Queue } from "../../../domain/printing.ts";
+import { booleanOf, findAttribute, numberOf, numbersOf, textOf } from "../../../ipp-protocol/build.ts";
+import { statuses } from "../../../ipp-protocol/codes.ts";
+import type { Group } from "../../../ipp-protocol/message.ts";
+import { buildJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
+import { isCallersJob } from "../job-sender.ts";
+import type { JobView } from "../print-service-interface.ts";
+import type { Call, IppContext } from "../request-validation.ts";
+import { type IppResponse, okResponse, statusResponse, unsupportedAttributeResponse } from "../responses.ts";
+import { findAddressedJob, isAddressedJob } from "./target-job.ts";
+
+/** Get-Job-Attributes: describes one job, as far as the caller may see it. */
+export function getJobAttributes(call: Call, context: IppContext): IppResponse {
+  const found = findAddressedJob(call, context);
+  return isAddressedJob(found)
+    ? okResponse(buildJobGroup(call, context, found.view, found.state, ["all"]))
+    : found;
+}
+
+/** Maximum jobs in one response. Clients page through longer lists with `first-job-id`. */
+const maxListedJobs = 500;
+
+const stateFilters: Readonly<Record<string, (state: JobState) => boolean>> = {
+  all: () => true,
+  completed: isEnded,
+  "not-completed": (state) => !isEnded(state),
+  ...Object.fromEntries(
+    (["aborted", "canceled", "pending", "pending-held", "processing", "processing-stopped"] as const).map(
+      (each) => [each, (state: JobState) => state === each],
+    ),
+  ),
+};
+
+/** Get-Jobs: lists the jobs of a queue by `which-jobs`, up to a limit. */
+export function getJobs(call: Call, context: IppContext): IppResponse {
+  const { queue, operation } = call;
+  if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
+  const whichJobs = textOf(operation, "which-jobs") ?? "not-completed";
+  const matchesState = Object.hasOwn(stateFilters, whichJobs) ? stateFilters[whichJobs] : undefined;
+  if (matchesState === undefined) {
+    return unsupportedAttributeResponse(
+      statuses.attributesOrValuesNotSupported,
+      call.operation,
+      "which-jobs",
+      "Jobs are not listed by that.",
+    );
+  }
+  const limit = numberOf(operation, "limit") ?? maxListedJobs;
+  if (limit < 1) return statusResponse(statuses.badRequest, "The limit is not at least 1.");
+  // `first-index` is the 1-based position of the first matching job to return (PWG 5100.13 §5.4).
+  let toSkip = (numberOf(operation, "first-index") ?? 1) - 1;
+  const listed: Group[] = [];
+  for (const view of listCandidateJobs(call, context, queue, whichJobs)) {
+    const state = jobStateForCall(call, view, call.box ? findJobQueue(view, context) : queue);
+    if (!matchesState(state.state) || toSkip-- > 0) continue;
+    listed.push(buildJobGroup(call, context, view, state, ["job-id", "job-uri"]));
+    if (listed.length >= Math.min(limit, maxListedJobs)) break;
+  }
+  return okResponse(...listed);
+}
+
+/**
+ * Yields unfinished jobs, oldest first, then ended ones, newest first (RFC 8011 §4.2.6.2). Unfinished jobs
+ * are always included, because a held job may be reported as completed. On a pull queue the order of
+ * completion is unknown, so the caller's own jobs come newest first. Android depends on that: it cancels the
+ * first job listed, assuming that it is the one it just sent.
+ */
+function* listCandidateJobs(
+  call: Call,
+  context: IppContext,
+  queue: Queue,
+  whichJobs: string,
+): Generator<JobView> {
+  const onlyOwnJobs = booleanOf(call.operation, "my-jobs") === true;
+  const firstJobId = numberOf(call.operation, "first-job-id") ?? 1;
+  const ids =
+    findAttribute(call.operation, "job-ids") === undefined
+      ? undefined
+      : new Set(numbersOf(call.operation, "job-ids"));
+  for (const ended of whichJobs === "not-completed" ? [false] : [false, true]) {
+    const views = context.service.list({ ended });
+    for (const view of onlyOwnJobs && !ended && queue.mode === "pull" ? views.toReversed() : views) {
+      const { job } = view;
+      if (
+        (job.queue !== queue.name && !call.box) ||
+        job.number < firstJobId ||
+        (ids && !ids.has(job.number)) ||
+        (onlyOwnJobs && !isCallersJob(call, job, context.service))
+      )
+        continue;
+      yield view;
+    }
+  }
+}

@@ -1,0 +1,228 @@
+// Computes a queue's capabilities as the union of its printers' capabilities. An option is announced only if
+// Quoin can pass it on to at least one of those printers.
+import { type ConversionEngine, planPrint } from "../../domain/conversion-plan.ts";
+import {
+  type DocumentFormat,
+  maxTicketCopies,
+  type PackedFacts,
+  passThroughFormats,
+  plainTicket,
+  type Quality,
+  type Ticket,
+  toPrintFormat,
+} from "../../domain/document.ts";
+import type { Capabilities, RasterKinds } from "../../domain/printer-capabilities.ts";
+import type { Printer, Queue } from "../../domain/printing.ts";
+import { defaultTicket } from "../../domain/queue-defaults.ts";
+import { a4, type Media, unionOfMedia } from "../../ipp-protocol/media.ts";
+import { printOptionsFrom } from "../../state/feature-levels.ts";
+import { type OptionOffer, offerBasicOptions, offerOptions } from "./option-offer.ts";
+import type { PrintService } from "./print-service-interface.ts";
+
+export interface QueueOffer {
+  readonly queue: Queue;
+  readonly makeModel: string;
+  /**
+   * Formats that a client may declare. For `application/octet-stream` the format is detected from the
+   * content.
+   */
+  readonly formats: readonly DocumentFormat[];
+  /**
+   * Legacy formats whose pages the box can count but not inspect. They are accepted from machines that can
+   * send nothing better, but never announced.
+   */
+  readonly oldFormats: readonly DocumentFormat[];
+  readonly color: boolean;
+  readonly duplex: boolean;
+  readonly colorModes: readonly ("auto" | "monochrome" | "color")[];
+  readonly numberUp: readonly number[];
+  readonly pageRanges: boolean;
+  readonly copies: number;
+  readonly media: readonly Media[];
+  /** The printers' default paper. */
+  readonly usualMedia: Media;
+  /** The paper that is loaded now; just the default paper if no printer reports it. */
+  readonly ready: readonly Media[];
+  readonly qualities: readonly Quality[];
+  readonly options: OptionOffer;
+  /** The ticket of a job that specifies no options. */
+  readonly defaults: Ticket;
+  readonly raster: RasterKinds;
+}
+
+/** Capabilities assumed for a printer that has not been queried yet. */
+const unknownPrinter: Capabilities = {
+  makeModel: "",
+  formats: ["application/pdf"],
+  color: false,
+  duplex: false,
+  copies: 1,
+  media: [],
+  askedAt: 0,
+};
+
+/**
+ * The n-up layouts that the box itself can also produce. Other layouts that a printer offers are not
+ * announced.
+ */
+const numberUpLayouts: readonly number[] = [1, 2, 4, 6, 9, 16];
+
+/**
+ * Caches each queue's computed capabilities, which every request needs. A cached value is valid as long as
+ * the queue and its printers are still the same objects in memory.
+ */
+const offerCache = new WeakMap<
+  Queue,
+  { readonly printers: readonly Printer[]; readonly level: number; readonly offer: QueueOffer }
+>();
+
+/**
+ * The capabilities that a queue announces; cached until the record of the queue or of one of its printers
+ * changes.
+ */
+export function getQueueOffer(
+  queue: Queue,
+  { query: ask, reads }: Pick<PrintService, "query" | "reads">,
+): QueueOffer {
+  const printers = queue.printers
+    .map((printer) => ask({ name: "printer", printer }))
+    .filter((printer) => printer !== undefined);
+  const cached = offerCache.get(queue);
+  const level = ask({ name: "level" });
+  if (
+    cached?.printers.length === printers.length &&
+    cached.level === level &&
+    printers.every((printer, i) => printer === cached.printers[i])
+  )
+    return cached.offer;
+  const offer = buildOffer(queue, printers, reads, ask({ name: "engines" }), level);
+  offerCache.set(queue, { printers, level, offer });
+  return offer;
+}
+
+/** A placeholder document, for checking capabilities before a real one exists. */
+const placeholderFacts: PackedFacts = { pages: "A", copiesInside: 1, engine: "none" };
+
+function buildOffer(
+  queue: Queue,
+  printers: readonly Printer[],
+  reads: readonly DocumentFormat[],
+  engines: readonly ConversionEngine[],
+  level: number,
+): QueueOffer {
+  const capabilities = printers.map((printer) => printer.capabilities ?? unknownPrinter);
+  /** Says whether any printer can print this ticket and format, directly or after conversion by the box. */
+  const canPrint = (overrides: Partial<Ticket>, format: DocumentFormat = "application/pdf"): boolean =>
+    capabilities.some(
+      (each) =>
+        !("lacks" in planPrint({ ...plainTicket, ...overrides }, placeholderFacts, format, each, engines)),
+    );
+  const formats = reads.filter((format) => canPrint({}, toPrintFormat(format)));
+  const color = capabilities.some((each) => each.color);
+  const media = unionOfMedia(capabilities.map((each) => each.media));
+  const duplex = capabilities.some((each) => each.duplex);
+  const defaults: Ticket = { ...defaultTicket(queue), ...(duplex ? {} : { sides: "one-sided" }) };
+  const monochrome =
+    defaults.color === "monochrome" ||
+    capabilities.some((each) => !each.color || each.colorModes?.includes("monochrome")) ||
+    canPrint({ color: "monochrome" });
+  return {
+    queue,
+    makeModel: makeModel(printers),
+    formats: [...(formats.length > 0 ? formats : ["application/pdf" as const]), "application/octet-stream"],
+    oldFormats: passThroughFormats.filter((format) => canPrint({}, format)),
+    color,
+    duplex,
+    colorModes: [
+      "auto",
+      ...(monochrome ? ["monochrome" as const] : []),
+      ...(color ? ["color" as const] : []),
+    ],
+    numberUp: numberUpLayouts.filter(
+      (pages) =>
+        pages === 1 ||
+        capabilities.some((each) => each.numberUp?.includes(pages)) ||
+        canPrint({ numberUp: pages }),
+    ),
+    pageRanges: capabilities.some((each) => each.pageRanges === true) || canPrint({ pageRanges: [[1, 1]] }),
+    // Announce the highest possible number of copies. If iOS wants more copies than announced, it repeats the
+    // pages inside the document, and each repeated page would be counted.
+    copies: maxTicketCopies,
+    media,
+    ...findLoadedMedia(capabilities, media),
+    qualities: ([3, 4, 5] as const).filter(
+      (quality) => quality === 4 || capabilities.some((each) => each.qualities?.includes(quality)),
+    ),
+    options:
+      level < printOptionsFrom ? offerBasicOptions(capabilities) : offerOptions(capabilities, defaults),
+    defaults,
+    raster: findCommonRaster(
+      capabilities.filter((each) => each.formats.includes("image/pwg-raster")),
+      color,
+    ),
+  };
+}
+
+/**
+ * Returns the default and the loaded paper. Clients choose among the loaded sizes, because a printer stalls
+ * when asked for any other.
+ */
+function findLoadedMedia(
+  capabilities: readonly Capabilities[],
+  media: readonly Media[],
+): Pick<QueueOffer, "usualMedia" | "ready"> {
+  const selectMedia = (names: readonly (string | undefined)[]): readonly Media[] =>
+    media.filter(({ name }) => names.includes(name));
+  const defaultMedia = capabilities.flatMap(({ mediaDefault }) => selectMedia([mediaDefault]))[0] ?? a4;
+  const ready = selectMedia(
+    capabilities.flatMap(({ mediaReady, mediaDefault }) => [...(mediaReady ?? [mediaDefault])]),
+  );
+  return { usualMedia: defaultMedia, ready: ready.length > 0 ? ready : [defaultMedia] };
+}
+
+/**
+ * The raster types that every raster printer accepts (PWG 5102.4 §4.3). A queue offers only what all its
+ * printers accept, because a job may be released at any of them.
+ */
+const baselineRaster = ({ color }: Pick<Capabilities, "color">): RasterKinds => ({
+  types: ["sgray_8", ...(color ? ["srgb_8"] : [])],
+  dpi: [300],
+});
+
+/**
+ * Raster types that the box can inspect and therefore price. `black_1` is left out because Windows renders in
+ * the coarsest type that is offered.
+ */
+const readableTypes: readonly string[] = [
+  "sgray_8",
+  "sgray_16",
+  "srgb_8",
+  "srgb_16",
+  "adobe-rgb_8",
+  "adobe-rgb_16",
+  "cmyk_8",
+  "cmyk_16",
+];
+
+/**
+ * Offers the raster types that all printers accept unchanged, plus sGray and sRGB, which the box can convert
+ * for any printer.
+ */
+function findCommonRaster(capabilities: readonly Capabilities[], color: boolean): RasterKinds {
+  const kinds = capabilities.map((each) => each.raster ?? baselineRaster(each));
+  const dpi = (kinds[0]?.dpi ?? []).filter((each) => kinds.every((kind) => kind.dpi.includes(each)));
+  const baselineTypes = baselineRaster({ color }).types;
+  const types = readableTypes.filter(
+    (type) => baselineTypes.includes(type) || kinds.every((kind) => kind.types.includes(type)),
+  );
+  return {
+    types: kinds.length > 0 ? types : baselineTypes,
+    dpi: dpi.length > 0 ? dpi.toSorted((a, b) => a - b) : [300],
+  };
+}
+
+/** A queue with one printer announces that printer's make and model; any other queue announces "Quoin". */
+function makeModel(printers: readonly Printer[]): string {
+  const [only] = printers;
+  return printers.length === 1 && only?.capabilities?.makeModel ? only.capabilities.makeModel : "Quoin";
+}

@@ -1,0 +1,208 @@
+// Uploads the journal to the cluster in order and in batches, as soon as a voter answers. Its retries also
+// detect the end of an outage.
+import type { BoxId } from "../domain/ids.ts";
+import { isRefusal, type Refusal } from "../domain/refusal.ts";
+import type { Clock } from "../runtime/clock.ts";
+import { isFault } from "../runtime/faults.ts";
+import type { Log } from "../runtime/log.ts";
+import type { DrainPosition, JournalEntry, JournalFact } from "../state/journal.ts";
+import type { Online } from "./cluster-interface.ts";
+import type { Holdings } from "./holdings.ts";
+import type { Journal } from "./journal.ts";
+
+export interface JournalDrainParts {
+  readonly box: BoxId;
+  readonly online: Online;
+  readonly journal: Journal<JournalFact, Holdings>;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Called when the connection is lost, everything is booked, or the journal is quarantined. */
+  readonly turned: () => void;
+}
+
+/**
+ * The most journal entries sent in one command. Each writes up to a dozen store keys, and a transaction
+ * allows 512.
+ */
+const maxEntriesPerCommand = 32;
+/**
+ * Maximum size of one command, in UTF-16 code units. A single journal entry for a long document can reach
+ * 130,000.
+ */
+const maxCommandLength = 200_000;
+/** Bounds of the retry backoff while no voter answers. */
+const retryBackoffMs = { least: 250, most: 2_000 } as const;
+/** Retry delay when a voter answers but books nothing, because it is outdated or has a bug. */
+const stuckRetryMs = 10_000;
+
+/** The queue of journal entries that the cluster has not booked yet, and the loop that sends them. */
+export class JournalDrain {
+  readonly #parts: JournalDrainParts;
+  /** Sequence number of the last entry that the cluster has booked. */
+  #drained: number;
+  /** The entries that are not booked yet. */
+  #queue: JournalEntry[] = [];
+  #batchSize = maxEntriesPerCommand;
+  #linked = true;
+  #running = false;
+  #stop = new AbortController();
+  #waiting: { readonly sequence: number; readonly resolve: (reached: boolean) => void }[] = [];
+
+  constructor(parts: JournalDrainParts, drained: number) {
+    this.#parts = parts;
+    this.#drained = drained;
+  }
+
+  /** Whether a voter is reachable. */
+  get linked(): boolean {
+    return this.#linked;
+  }
+
+  get undrained(): number {
+    return this.#parts.journal.last.sequence - this.#drained;
+  }
+
+  /** Queues newly written entries for upload. */
+  add(entries: readonly JournalEntry[]): void {
+    this.#queue.push(...entries);
+    this.wake();
+  }
+
+  /** Notes that no voter answered a command. */
+  noteLinkLost(): void {
+    if (this.#linked) {
+      this.#linked = false;
+      for (const { resolve } of this.#waiting.splice(0)) resolve(false);
+      this.#parts.turned();
+    }
+    this.wake();
+  }
+
+  /**
+   * Resolves to true once all entries up to `sequence` are booked, or to false on a lost connection or
+   * timeout.
+   */
+  waitUntilBooked(sequence: number, withinMs: number): Promise<boolean> {
+    if (this.#drained >= sequence) return Promise.resolve(true);
+    if (!this.#linked || this.#stop.signal.aborted) return Promise.resolve(false);
+    return new Promise((resolve) => {
+      const cancel = this.#parts.clock.after(withinMs, () => resolve(false));
+      const done = (reached: boolean): void => {
+        cancel();
+        resolve(reached);
+      };
+      this.#waiting.push({ sequence, resolve: done });
+    });
+  }
+
+  /**
+   * Starts the upload loop. With `checkPosition` it contacts the cluster even if nothing is queued, which
+   * detects a cloned or restored disk.
+   */
+  wake(checkPosition = false): void {
+    if (this.#running || this.#stop.signal.aborted) return;
+    this.#running = true;
+    void this.#run(checkPosition);
+  }
+
+  /** Resets the upload after the journal was restarted from this sequence number. */
+  renew(drained: number): void {
+    this.#drained = drained;
+    this.#queue = [];
+    this.wake(true);
+  }
+
+  close(): void {
+    this.#stop.abort();
+    for (const { resolve } of this.#waiting.splice(0)) resolve(false);
+  }
+
+  async #run(checkPosition: boolean): Promise<void> {
+    const { journal, clock, log } = this.#parts;
+    let backoffMs: number = retryBackoffMs.least;
+    let mustContact = checkPosition;
+    while (
+      !this.#stop.signal.aborted &&
+      !journal.quarantine &&
+      (mustContact || !this.#linked || this.undrained > 0)
+    ) {
+      let pauseMs = 0;
+      try {
+        pauseMs = await this.#sendBatch();
+        mustContact = false;
+        backoffMs = retryBackoffMs.least;
+      } catch (error) {
+        if (isFault(error, "store-unavailable") || isFault(error, "store-ambiguous")) {
+          this.noteLinkLost();
+          pauseMs = backoffMs;
+          backoffMs = Math.min(backoffMs * 2, retryBackoffMs.most);
+        } else {
+          log.error("what was done while cut off could not be booked", { error, entries: this.#batchSize });
+          pauseMs = this.#batchSize > 1 ? 0 : stuckRetryMs;
+          this.#batchSize = Math.ceil(this.#batchSize / 4);
+        }
+      }
+      if (pauseMs > 0) await clock.sleep(pauseMs, this.#stop.signal).catch(() => undefined);
+    }
+    this.#running = false;
+    if (journal.quarantine) for (const { resolve } of this.#waiting.splice(0)) resolve(false);
+    this.#parts.turned();
+  }
+
+  /** Sends one batch of journal entries, and returns the delay before the next batch, in ms. */
+  async #sendBatch(): Promise<number> {
+    const { online, box } = this.#parts;
+    const entries = await this.#nextBatch();
+    const by = { kind: "box", name: box } as const;
+    const { outcome } = await online({ name: "drain", by, box, entries });
+    this.#linked = true;
+    if (isRefusal(outcome)) return this.#handleRefusal(outcome);
+    const before = this.#drained;
+    await this.#applyClusterPosition(outcome as DrainPosition);
+    if (this.#drained > before) this.#batchSize = Math.min(this.#batchSize * 2, maxEntriesPerCommand);
+    return entries.length > 0 && this.#drained === before ? stuckRetryMs : 0;
+  }
+
+  async #applyClusterPosition({ drained, head }: DrainPosition): Promise<void> {
+    const { journal } = this.#parts;
+    await journal.heard({ sequence: drained, hash: head });
+    if (journal.quarantine) return;
+    this.#drained = drained;
+    if (this.#queue[0] && this.#queue[0].sequence <= drained)
+      this.#queue = this.#queue.filter(({ sequence }) => sequence > drained);
+    if (this.undrained === 0) this.#parts.turned();
+    const reached = this.#waiting.filter(({ sequence }) => sequence <= drained);
+    this.#waiting = this.#waiting.filter(({ sequence }) => sequence > drained);
+    for (const { resolve } of reached) resolve(true);
+  }
+
+  async #handleRefusal({ refused }: Refusal): Promise<number> {
+    const { online, box, log } = this.#parts;
+    log.warn("what was done while cut off is not booked", { refused });
+    if (refused !== "journal-forked") return stuckRetryMs;
+    const by = { kind: "box", name: box } as const;
+    const { outcome } = await online({ name: "drain", by, box, entries: [] });
+    if (!isRefusal(outcome)) await this.#applyClusterPosition(outcome as DrainPosition);
+    return retryBackoffMs.least;
+  }
+
+  /**
+   * Returns the next batch of journal entries to upload. If the cluster was restored from a backup and needs
+   * earlier entries again, they are reread from disk.
+   */
+  async #nextBatch(): Promise<readonly JournalEntry[]> {
+    if (this.undrained > 0 && this.#queue[0]?.sequence !== this.#drained + 1) {
+      const read: JournalEntry[] = [];
+      for await (const entries of this.#parts.journal.entries(this.#drained)) read.push(...entries);
+      this.#queue = read;
+    }
+    const entries: JournalEntry[] = [];
+    let length = 0;
+    for (const entry of this.#queue) {
+      length += JSON.stringify(entry).length;
+      if (entries.length > 0 && (entries.length >= this.#batchSize || length > maxCommandLength)) break;
+      entries.push(entry);
+    }
+    return entries;
+  }
+}

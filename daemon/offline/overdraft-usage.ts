@@ -1,0 +1,71 @@
+// Tracks the overdraft used during the current outage, which the box's policy limits.
+import type { AccountId, ReservationId } from "../domain/ids.ts";
+import { type Money, money } from "../domain/money.ts";
+import type { Hold } from "../domain/reservation.ts";
+import type { JournalFact } from "../state/journal.ts";
+import type { OfflinePolicy } from "./overdraft-policy.ts";
+
+interface OverdraftUse {
+  readonly account: AccountId;
+  readonly kind: "owed" | "unlimited";
+  readonly amount: number;
+}
+
+export class OfflineOverdraft {
+  readonly #sums: Record<OverdraftUse["kind"], Map<AccountId, number>> = {
+    owed: new Map(),
+    unlimited: new Map(),
+  };
+  readonly #open = new Map<ReservationId, readonly Hold[]>();
+
+  copy(): OfflineOverdraft {
+    const copy = new OfflineOverdraft();
+    for (const kind of ["owed", "unlimited"] as const)
+      for (const [account, sum] of this.#sums[kind]) copy.#sums[kind].set(account, sum);
+    for (const [id, holds] of this.#open) copy.#open.set(id, holds);
+    return copy;
+  }
+
+  add(fact: JournalFact): void {
+    if (fact.kind === "reserved") {
+      const { id, holds } = fact.reservation;
+      this.#open.set(id, holds);
+      for (const hold of holds) this.#count(toOverdraftUse(hold, hold.amount), 1);
+    } else if (fact.kind === "settled" || fact.kind === "voided") {
+      const { reservation } = fact.command;
+      for (const hold of this.#open.get(reservation) ?? []) {
+        this.#count(toOverdraftUse(hold, hold.amount), -1);
+        const charges = fact.kind === "settled" ? fact.settlement.charges : [];
+        this.#count(
+          toOverdraftUse(hold, charges.find(({ account }) => account === hold.account)?.amount ?? 0),
+          1,
+        );
+      }
+      this.#open.delete(reservation);
+    }
+  }
+
+  #count({ account, kind, amount }: OverdraftUse, sign: 1 | -1): void {
+    const sums = this.#sums[kind];
+    sums.set(account, (sums.get(account) ?? 0) + sign * amount);
+  }
+
+  /** Amount that a limited user may still overspend. */
+  overdraft(account: AccountId, { overdraftEach, overdraftAll }: OfflinePolicy): Money {
+    const all = [...this.#sums.owed.values()].reduce((sum, amount) => sum + amount, 0);
+    return money(
+      Math.max(0, Math.min(overdraftEach - (this.#sums.owed.get(account) ?? 0), overdraftAll - all)),
+    );
+  }
+
+  /** Amount for which an unlimited user may still print. */
+  unlimited(account: AccountId, { unlimitedEach }: OfflinePolicy): Money {
+    return money(Math.max(0, unlimitedEach - (this.#sums.unlimited.get(account) ?? 0)));
+  }
+}
+
+/** Returns the part of `amount` that the allowance does not cover; the allowance is used first. */
+function toOverdraftUse({ account, amount: held, allowance, owed }: Hold, amount: number): OverdraftUse {
+  if (allowance === undefined) return { account, kind: "unlimited", amount };
+  return { account, kind: "owed", amount: Math.max(0, amount - (held - (owed ?? 0))) };
+}

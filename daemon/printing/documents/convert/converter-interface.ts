@@ -1,0 +1,26 @@
+// The interface and the limits of a converter to PDF.
+import type { PaperSize } from "../../../domain/paper-size.ts";
+import type { Refusal } from "../../../domain/refusal.ts";
+import type { Sandbox } from "../../../runtime/sandbox.ts";
+import type { FileSettings } from "../driver-files/header-settings.ts";
+import type { HeldDocument } from "../inspect/held-document.ts";
+import type { ConverterLimits } from "./converter-program.ts";
+import type { PdfConverters } from "./pdf-converters.ts";
+
+export type PdfLimits = Omit<ConverterLimits, "onStderr"> & {
+  readonly mostPages: number;
+  /** Called with the print settings that the document itself requests and that the PDF does not carry. */
+  readonly asks?: (settings: FileSettings) => void;
+  /** Width and height in points of pages that name no size themselves. Default: A4. */
+  readonly paper?: PaperSize;
+};
+
+type ConversionOutput = Iterable<Uint8Array> | HeldDocument | Refusal;
+
+export type Converter = (
+  document: HeldDocument,
+  path: string,
+  sandbox: Sandbox,
+  limits: PdfLimits,
+  converterPaths: PdfConverters["found"],
+) => ConversionOutput | Promise<ConversionOutput>;

@@ -1,0 +1,127 @@
+// Streams a driver's file to its printer byte for byte, except that unsafe commands are removed and the box's
+// own commands are added.
+import {
+  copiesRequestedBy,
+  type HeaderCommand,
+  isHoldCommand,
+  parseHeaderCommands,
+  removalReasonOf,
+} from "./pjl-command-filter.ts";
+import { disarmPostScript, WholeLines } from "./postscript-command-filter.ts";
+import { type CommandPiece, type DocumentPiece, splitDriverFile } from "./splitter.ts";
+
+export interface OriginalOptions {
+  /** Copies that the header may ask for. */
+  readonly headerCopies: number;
+  /** The file is a PIN-protected print, so its `HOLD` command is kept. */
+  readonly isLocked: boolean;
+  /**
+   * True for printers (Brother, Dell) where `HOLD=STORE` means PIN protection. On others it stores the job
+   * for reprints.
+   */
+  readonly locksByStoring: boolean;
+  readonly gray: boolean;
+  /** The box's own PJL lines, without `@PJL`, to append to each header. */
+  readonly pjl: readonly string[];
+  /** The box's own PostScript, to insert at the start of each PostScript document. */
+  readonly postScript: string;
+}
+
+/**
+ * The most vendor-specific command lines to pass on. A printer prints such lines as text if it does not
+ * understand them. This many fit on one page, and known drivers write fewer.
+ */
+const maxMakerLines = 60;
+
+const grayByPjl = "SET RENDERMODE=GRAYSCALE";
+const grayByPostScript = "mark { << /ProcessColorModel /DeviceGray >> setpagedevice } stopped cleartomark\n";
+
+class OriginalWriter {
+  readonly #options: OriginalOptions;
+  readonly #lines = new WholeLines();
+  /** The name of the one copies command that is kept. A second one would multiply the copies. */
+  #copiesName: string | undefined;
+  #makerLines = 0;
+  #isInPjl = false;
+  #isPostScriptDue = false;
+
+  constructor(options: OriginalOptions) {
+    this.#options = options;
+  }
+
+  command(piece: CommandPiece): string {
+    const flushed = this.end();
+    if (
+      piece.kind === "maker" &&
+      !/^(?:%|\x1b\x01|@EJL)/.test(piece.text) &&
+      ++this.#makerLines > maxMakerLines
+    )
+      return flushed;
+    if (piece.kind === "exit") this.#isInPjl = true;
+    const texts = parseHeaderCommands(piece).map(
+      (command) => (command.verb === "ENTER" ? this.#endPjl() : "") + this.#filterCommand(command),
+    );
+    return flushed + texts.join("");
+  }
+
+  *document({ bytes, format, isFirst }: DocumentPiece): Iterable<Uint8Array | string> {
+    if (isFirst) yield this.#endPjl();
+    this.#isPostScriptDue ||= isFirst && format === "application/postscript";
+    yield format === "application/postscript" ? this.#postScript(this.#lines.push(bytes)) : bytes;
+  }
+
+  /** Flushes the last line of a document that does not end with a newline. */
+  end(): string {
+    return this.#postScript(this.#lines.end());
+  }
+
+  #filterCommand(command: HeaderCommand): string {
+    const { verb, name, text } = command;
+    const { headerCopies, isLocked, locksByStoring } = this.#options;
+    if (removalReasonOf(command) !== undefined) return "";
+    // Remove the job password, which would unlock the printer's settings.
+    if (verb === "JOB") return text.replace(/\s+PASSWORD\s*=\s*\d+/gi, "");
+    if (isHoldCommand(command))
+      return !isLocked ? "" : locksByStoring ? text : text.replace(/\b(?:STORE|PROOF)\b/i, "ON");
+    const copies = copiesRequestedBy(command) ?? 1;
+    if (copies <= 1) return text;
+    if (copies === headerCopies) this.#copiesName ??= name;
+    return copies === headerCopies && name === this.#copiesName ? text : "";
+  }
+
+  /** The box's lines come last in a header, so that they override the driver's. */
+  #endPjl(): string {
+    const lines = this.#isInPjl ? [...this.#options.pjl, ...(this.#options.gray ? [grayByPjl] : [])] : [];
+    this.#isInPjl = false;
+    return lines.map((line) => `@PJL ${line}\r\n`).join("");
+  }
+
+  /**
+   * Inserts the box's lines after the leading comments, because some printers read those as the job ticket.
+   */
+  #postScript(lines: string): string {
+    const text = disarmPostScript(lines);
+    const firstCode = this.#isPostScriptDue ? text.search(/^(?![\x04\s]*%|\s*$)/m) : -1;
+    if (firstCode < 0) return text;
+    this.#isPostScriptDue = false;
+    return (
+      text.slice(0, firstCode) +
+      this.#options.postScript +
+      (this.#options.gray ? grayByPostScript : "") +
+      text.slice(firstCode)
+    );
+  }
+}
+
+/** Streams a driver's file to the printer, with unsafe commands removed and the box's own commands added. */
+export async function* streamOriginal(
+  file: AsyncIterable<Uint8Array>,
+  options: OriginalOptions,
+): AsyncGenerator<Uint8Array> {
+  const writer = new OriginalWriter(options);
+  for await (const piece of splitDriverFile(file))
+    for (const part of piece.kind === "document" ? writer.document(piece) : [writer.command(piece)])
+      if (part.length > 0) yield typeof part === "string" ? Buffer.from(part, "latin1") : part;
+  const rest = writer.end();
+  if (rest !== "") yield Buffer.from(rest, "latin1");
+}

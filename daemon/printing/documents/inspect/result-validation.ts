@@ -1,0 +1,166 @@
+// Strictly validates the result from an inspector process, because the untrusted document may have
+// compromised that process.
+import { defined } from "../../../domain/defined.ts";
+import {
+  type DocumentFacts,
+  maxTicketCopies,
+  type Page,
+  type RasterFacts,
+  type Sides,
+  type SizeClass,
+} from "../../../domain/document.ts";
+import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/driver-file.ts";
+import { allFinishes } from "../../../domain/finishings.ts";
+import { type PaperSize, paperSizes } from "../../../domain/paper-size.ts";
+import { isOptionName } from "../../../domain/print-options.ts";
+import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
+import { toPjlPaper } from "../../printers/drivers/pjl-paper.ts";
+
+export interface InspectorResult {
+  readonly found: DocumentFacts | Refusal;
+  /** True if this inspector must not be reused, for example because an engine in it crashed. */
+  readonly spent: boolean;
+  /** The inspector's current memory use, in bytes. */
+  readonly resident: number;
+}
+
+const sizes: ReadonlySet<unknown> = new Set<SizeClass>([
+  ...(Object.keys(paperSizes) as SizeClass[]),
+  "large",
+  "other",
+]);
+const sides: ReadonlySet<unknown> = new Set<Sides>([
+  "one-sided",
+  "two-sided-long-edge",
+  "two-sided-short-edge",
+]);
+const refusals: ReadonlySet<unknown> = new Set<RefusalCode>([
+  "document-damaged",
+  "document-empty",
+  "document-font-missing",
+  "document-format-not-supported",
+  "document-locked",
+  "document-password-error",
+  "document-too-large",
+  "document-unreadable",
+]);
+
+const maxEngineNameLength = 32;
+
+/** Parses an inspector's result; undefined if it is malformed. */
+export function parseInspectorResult(payload: Uint8Array, maxPages: number): InspectorResult | undefined {
+  try {
+    const value: unknown = JSON.parse(new TextDecoder().decode(payload));
+    if (!isObject(value) || typeof value.resident !== "number" || typeof value.spent !== "boolean")
+      return undefined;
+    const found = parseFactsOrRefusal(value.found, maxPages);
+    return found && { found, spent: value.spent, resident: value.resident };
+  } catch {
+    return undefined;
+  }
+}
+
+function parseFactsOrRefusal(value: unknown, maxPages: number): DocumentFacts | Refusal | undefined {
+  if (!isObject(value)) return undefined;
+  if ("refused" in value)
+    return refusals.has(value.refused)
+      ? refuse(value.refused as RefusalCode, parseNumbers(value.with))
+      : undefined;
+  const {
+    pages,
+    copiesInside,
+    sidesInside,
+    mediaInside,
+    across,
+    odd,
+    estimated,
+    driver,
+    needsCorrection,
+    engine,
+  } = value;
+  if (!Array.isArray(pages) || pages.length < 1 || pages.length > maxPages || !pages.every(isPage))
+    return undefined;
+  if (!Number.isInteger(copiesInside) || Number(copiesInside) < 1 || Number(copiesInside) > maxTicketCopies)
+    return undefined;
+  if (typeof engine !== "string" || engine.length > maxEngineNameLength) return undefined;
+  if (sidesInside !== undefined && !sides.has(sidesInside)) return undefined;
+  if (mediaInside !== undefined && (typeof mediaInside !== "string" || toPjlPaper(mediaInside) === undefined))
+    return undefined;
+  const raster = parseRaster(value.raster);
+  if (value.raster !== undefined && raster === undefined) return undefined;
+  return {
+    pages: pages.map(({ color, size }) => ({ color, size })),
+    copiesInside: Number(copiesInside),
+    ...(sidesInside === undefined ? {} : { sidesInside: sidesInside as Sides }),
+    ...defined({ mediaInside, raster }),
+    ...(across === true ? { across } : {}),
+    ...(isSize(odd) ? { odd } : {}),
+    ...(estimated === true ? { estimated } : {}),
+    ...(isObject(driver) ? { driver: parseDriver(driver, pages.length) } : {}),
+    ...(needsCorrection === true ? { needsCorrection } : {}),
+    engine,
+  };
+}
+
+function parseDriver(value: Record<string, unknown>, pages: number): DriverSettings {
+  const filterKnown = <T>(known: readonly T[], list: unknown): readonly T[] | undefined =>
+    Array.isArray(list) ? known.filter((each) => list.includes(each)) : undefined;
+  const flag = (name: keyof DriverSettings): true | undefined => value[name] === true || undefined;
+  const { paperType, blankBackEvery: length } = value;
+  return defined({
+    options: filterKnown(driverOptions, value["options"]),
+    removed: filterKnown(removedCommands, value["removed"]),
+    finishes: filterKnown(allFinishes, value["finishes"]),
+    paperType: typeof paperType === "string" && isOptionName(paperType) ? paperType : undefined,
+    gray: flag("gray"),
+    hasHeader: flag("hasHeader"),
+    needsServer: flag("needsServer"),
+    copiesInDocument: flag("copiesInDocument"),
+    copiesIncluded: flag("copiesIncluded"),
+    blankBackEvery:
+      typeof length === "number" && length > 0 && length % 2 === 0 && pages % length === 0
+        ? length
+        : undefined,
+  });
+}
+
+const maxRasterTypes = 32;
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
+const isRasterType = (value: unknown): value is string =>
+  typeof value === "string" && /^[a-z-]{1,16}_\d{1,2}$/.test(value);
+
+function parseRaster(value: unknown): RasterFacts | undefined {
+  if (!isObject(value)) return undefined;
+  const { dpi, types, copies, irregular, repeats } = value;
+  if (!Array.isArray(types) || types.length > maxRasterTypes || !types.every(isRasterType)) return undefined;
+  if (!isCount(copies) || !sides.has(value.sides)) return undefined;
+  return {
+    ...(isCount(dpi) ? { dpi } : {}),
+    types,
+    sides: value.sides as Sides,
+    copies,
+    ...(irregular === true ? { irregular } : {}),
+    ...(isCount(repeats) ? { repeats } : {}),
+  };
+}
+
+/** Parses a refusal's details. Only numbers are accepted, such as the number of a page that is too large. */
+function parseNumbers(value: unknown): Record<string, number> | undefined {
+  if (!isObject(value)) return undefined;
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter((entry): entry is [string, number] => typeof entry[1] === "number")
+      .slice(0, 4),
+  );
+}
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+const isSize = (value: unknown): value is PaperSize =>
+  Array.isArray(value) &&
+  value.length === 2 &&
+  value.every((each) => Number.isFinite(each) && Number(each) > 0);
+
+const isPage = (value: unknown): value is Page =>
+  isObject(value) && typeof value.color === "boolean" && sizes.has(value.size);

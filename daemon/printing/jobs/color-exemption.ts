@@ -1,0 +1,19 @@
+// Says whether a job's owner may print in colour although a print rule changed the job to greyscale. They may
+// if one of their groups is allowed colour.
+import type { Accounting } from "../../accounting.ts";
+import { mayOverrideBlackRule } from "../../domain/access-right.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+
+export function mayKeepColor(
+  accounting: Pick<Accounting, "query">,
+  { sender: { user: id } }: Job,
+  printer: PrinterName,
+): boolean {
+  const user = id === undefined ? undefined : accounting.query({ name: "user", id });
+  return mayOverrideBlackRule(
+    accounting.query({ name: "rights" }),
+    user?.groups,
+    accounting.query({ name: "printer", printer }),
+  );
+}

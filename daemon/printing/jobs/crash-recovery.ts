@@ -1,0 +1,211 @@
+// Recovers after a power cut by ending each open credit reservation exactly once. If the job has no delivery
+// record, nothing was sent, so the reservation is voided. If it has one, the document is never resent.
+// Instead the printer is asked what it printed, the proven pages are charged, and the rest is listed for an
+// administrator.
+import type { Accounting } from "../../accounting.ts";
+import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { money, zero } from "../../domain/money.ts";
+import { type Evidence, withStoppedBy } from "../../domain/page-count-evidence.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import type { Reservation } from "../../domain/reservation.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { isFault } from "../../runtime/faults.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { SettlementAnswer } from "../../state/decide/settle.ts";
+import { type Releases, ReservationClosed } from "./release.ts";
+
+export interface DeliveryRecord {
+  readonly reservation: ReservationId;
+  readonly handle?: string;
+  readonly uri?: string;
+}
+
+export interface RecoveryDeps {
+  readonly accounting: Pick<Accounting, "execute" | "query">;
+  readonly spool: {
+    deliveryOf(id: JobId): Promise<DeliveryRecord | undefined>;
+    clearDelivery(id: JobId): Promise<void>;
+  };
+  readonly releases: Pick<Releases, "knows" | "settle">;
+  /**
+   * Asks the printer what became of the job. Throws if the printer is unreachable. The result is `unknown` if
+   * the printer responds but cannot tell.
+   */
+  readonly recall: (
+    reservation: Reservation,
+    handle: string | undefined,
+    uri: string | undefined,
+    /** Aborts when a person stops the job. */
+    stop: AbortSignal,
+  ) => Promise<Evidence>;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly box: BoxId;
+}
+
+/**
+ * How long a printer may stay unreachable, counted from the first query. After that, its job is charged for
+ * the pages that are proven to have printed.
+ */
+export const unreachablePrinterTimeoutMs = 15 * 60_000;
+
+/**
+ * The print result to assume if the delivery record is damaged. Something may have been sent, but the
+ * printer's job cannot be identified.
+ */
+const damagedRecordEvidence: Evidence = {
+  source: "quote",
+  final: "unknown",
+  sent: true,
+  reasons: ["delivery-record-damaged"],
+};
+
+interface StopState {
+  readonly signal: AbortController;
+  readonly over: PromiseWithResolvers<SettlementAnswer>;
+  /** The first actor who asked to stop the job. */
+  by?: Actor;
+}
+
+/**
+ * Ends this box's open credit reservations that no print in progress is handling, such as those left by a
+ * crash.
+ */
+export class Recovery {
+  readonly #deps: RecoveryDeps;
+  readonly #resolving = new Set<ReservationId>();
+  /** For each reservation whose printer has not responded, the time of the first query. */
+  readonly #silentSince = new Map<ReservationId, number>();
+  /** Stop requests by reservation. Once the printer responds, it is told to cancel the job. */
+  readonly #stops = new Map<ReservationId, StopState>();
+  readonly #actor: Actor;
+
+  constructor(deps: RecoveryDeps) {
+    this.#deps = deps;
+    this.#actor = { kind: "box", name: deps.box };
+  }
+
+  /**
+   * Tries once to end each of this box's open credit reservations that no print in progress is handling. Runs
+   * at start, then every few seconds.
+   */
+  async pass(): Promise<void> {
+    const ownReservations = this.#deps.accounting
+      .query({ name: "reservations" })
+      .filter((reservation) => reservation.settler === this.#deps.box);
+    await Promise.all(ownReservations.map((reservation) => this.#resolve(reservation)));
+  }
+
+  /**
+   * Asks the printer to cancel a job that a crash left there. Resolves with the settlement, however long the
+   * printer takes to respond.
+   */
+  stop(reservation: ReservationId, by: Actor): Promise<SettlementAnswer> {
+    const stop = this.#stopOf(reservation);
+    stop.by ??= by;
+    stop.signal.abort();
+    return stop.over.promise;
+  }
+
+  #stopOf(reservation: ReservationId) {
+    const stop: StopState = this.#stops.get(reservation) ?? {
+      signal: new AbortController(),
+      over: Promise.withResolvers<SettlementAnswer>(),
+    };
+    this.#stops.set(reservation, stop);
+    return stop;
+  }
+
+  #finishStop(reservation: ReservationId, settled: SettlementAnswer): void {
+    this.#stops.get(reservation)?.over.resolve(settled);
+    this.#stops.delete(reservation);
+  }
+
+  async #resolve(reservation: Reservation): Promise<void> {
+    if (this.#deps.releases.knows(reservation.job) || this.#resolving.has(reservation.id)) return;
+    this.#resolving.add(reservation.id);
+    try {
+      const record = await this.#recordOf(reservation.job);
+      if (record === "damaged")
+        this.#finishStop(
+          reservation.id,
+          await this.#deps.releases.settle(reservation.job, reservation, damagedRecordEvidence),
+        );
+      else if (record?.reservation === reservation.id) await this.#settle(reservation, record);
+      else await this.#void(reservation);
+    } catch (error) {
+      if (error instanceof ReservationClosed) this.#stops.delete(reservation.id);
+      else
+        this.#deps.log.warn("not resolved yet; tried again shortly", { error, reservation: reservation.id });
+    } finally {
+      this.#resolving.delete(reservation.id);
+    }
+  }
+
+  async #recordOf(job: JobId): Promise<DeliveryRecord | "damaged" | undefined> {
+    try {
+      return await this.#deps.spool.deliveryOf(job);
+    } catch (error) {
+      if (!isFault(error, "data-damaged")) throw error;
+      this.#deps.log.error("a delivery record is damaged; what was sent is not known", { error, job });
+      return "damaged";
+    }
+  }
+
+  async #void(reservation: Reservation): Promise<void> {
+    const voided = await this.#deps.accounting.execute({
+      name: "void",
+      reservation: reservation.id,
+      job: reservation.job,
+      reason: "stopped before anything was sent",
+      by: this.#actor,
+    });
+    if (isRefusal(voided)) return;
+    this.#deps.log.info("reservation voided, job held again", { job: reservation.job });
+    const refunded = money(reservation.holds.reduce((sum, { amount }) => sum + amount, 0));
+    this.#finishStop(reservation.id, {
+      charged: zero,
+      refunded,
+      impressions: 0,
+      verified: true,
+      heldAgain: true,
+    });
+  }
+
+  async #settle(reservation: Reservation, record: DeliveryRecord): Promise<void> {
+    const evidence = await this.#fetchEvidence(reservation, record);
+    if (!evidence) return;
+    const finalEvidence = withStoppedBy(evidence, this.#stops.get(reservation.id)?.by);
+    this.#finishStop(
+      reservation.id,
+      await this.#deps.releases.settle(reservation.job, reservation, finalEvidence),
+    );
+  }
+
+  /** Gets the evidence from the printer; undefined while it is unreachable and may still respond. */
+  async #fetchEvidence(
+    reservation: Reservation,
+    { handle, uri }: DeliveryRecord,
+  ): Promise<Evidence | undefined> {
+    const { clock, log, recall } = this.#deps;
+    const since = this.#silentSince.get(reservation.id) ?? clock.monotonic();
+    try {
+      const evidence = await recall(reservation, handle, uri, this.#stopOf(reservation.id).signal.signal);
+      this.#silentSince.delete(reservation.id);
+      return evidence;
+    } catch (error) {
+      this.#silentSince.set(reservation.id, since);
+      if (clock.monotonic() - since < unreachablePrinterTimeoutMs) {
+        log.warn("printer silent, asked again shortly", {
+          error,
+          reservation: reservation.id,
+          printer: reservation.printer,
+        });
+        return undefined;
+      }
+      this.#silentSince.delete(reservation.id);
+      return { source: "quote", final: "unknown", sent: true, reasons: ["printer-silent"] };
+    }
+  }
+}

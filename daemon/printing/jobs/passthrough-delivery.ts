@@ -1,0 +1,119 @@
+// Sends files made by printer drivers to a printer. If the job's reservation says so, the file is sent as an
+// original, with the driver's commands. Otherwise those commands are stripped. An original is stopped as soon
+// as the printer counts more pages than credit was reserved for.
+import type { AccountingCode } from "../../domain/accounting-code.ts";
+import { defined } from "../../domain/defined.ts";
+import type { OriginalPlan } from "../../domain/driver-passthrough.ts";
+import { expectedPagesOf, isLockedPrint } from "../../domain/final-charge.ts";
+import { maxExplainedCount, overrunReason } from "../../domain/overrun.ts";
+import { canceledByUserReason, type Evidence } from "../../domain/page-count-evidence.ts";
+import type { Reservation } from "../../domain/reservation.ts";
+import type { Conversion } from "../documents/convert/conversion.ts";
+import { type OriginalOptions, streamOriginal } from "../documents/driver-files/passthrough-stream.ts";
+import { stripDriverCommands } from "../documents/driver-files/strip-job-commands.ts";
+import { type AccountingCodeDeps, findAccountingCode } from "../printers/accounting-codes.ts";
+import { pjlCodeCommands, postScriptCodeLine } from "../printers/drivers/accounting-code.ts";
+import type { Progress } from "../printers/drivers/driver-interface.ts";
+import type { Delivery } from "./delivery.ts";
+import type { Deliver } from "./release.ts";
+
+export interface OriginalDeliveryDeps extends AccountingCodeDeps {
+  readonly conversion: Pick<Conversion, "keep">;
+  /** Sends a document unchanged. */
+  readonly send: Delivery["deliver"];
+  /** Converts a document if its printer needs that, then sends it. */
+  readonly convert: Deliver;
+}
+
+type Order = Parameters<Deliver>[0];
+type DeliveryControls = Parameters<Deliver>[3];
+
+export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
+  const { accounting, conversion, send, convert } = deps;
+  /**
+   * Some protocols state a document's length up front, so a modified document is first written to a scratch
+   * file.
+   */
+  const withDocument = async (
+    order: Order,
+    document: AsyncIterable<Uint8Array>,
+    deliver: (order: Order) => Promise<Evidence>,
+  ) => {
+    const stored = await conversion.keep(document);
+    try {
+      return await deliver({ ...order, bytes: stored.bytes, document: () => stored.read() });
+    } finally {
+      await stored.close();
+    }
+  };
+  return async (order, job, reservation, controls) => {
+    const { original, facts } = reservation;
+    if (original === undefined)
+      return order.format === "application/pdf" && facts.driver?.hasHeader
+        ? withDocument(order, stripDriverCommands(order.document()), (bare) =>
+            convert(bare, job, reservation, controls),
+          )
+        : convert(order, job, reservation, controls);
+    const { raw, gray, times } = original;
+    const locked = isLockedPrint(reservation) || undefined;
+    const asOriginal = {
+      ...order,
+      ticket: { ...order.ticket, copies: times },
+      original: defined({ raw, gray, locked }),
+    };
+    if (raw) return send(asOriginal, job, reservation, controls);
+    const makeModel =
+      accounting.query({ name: "printer", printer: reservation.printer })?.capabilities?.makeModel ?? "";
+    const accountingCode = facts.driver?.options?.includes("user-code")
+      ? undefined
+      : findAccountingCode(deps, reservation.printer, reservation.id);
+    const document = streamOriginal(
+      order.document(),
+      buildOriginalOptions(reservation, original, makeModel, accountingCode),
+    );
+    return withDocument({ ...asOriginal, ...defined({ accountingCode }) }, document, (ready) =>
+      stopAtOverrun(reservation, controls, (guarded) => send(ready, job, reservation, guarded)),
+    );
+  };
+}
+
+function buildOriginalOptions(
+  reservation: Reservation,
+  { gray }: OriginalPlan,
+  makeModel: string,
+  code: AccountingCode | undefined,
+): OriginalOptions {
+  const { driver, original } = reservation.facts;
+  return {
+    headerCopies: driver?.copiesInDocument ? 1 : (original?.own.copies ?? 1),
+    isLocked: isLockedPrint(reservation),
+    locksByStoring: /\b(?:Brother|Dell)\b/i.test(`${original?.driver} ${makeModel}`),
+    gray: gray === true,
+    pjl: pjlCodeCommands(code),
+    postScript: (code && postScriptCodeLine(code)) ?? "",
+  };
+}
+
+async function stopAtOverrun(
+  reservation: Reservation,
+  controls: DeliveryControls,
+  send: (controls: DeliveryControls) => Promise<Evidence>,
+): Promise<Evidence> {
+  if (reservation.facts.original?.uncounted) return send(controls);
+  const limit = maxExplainedCount(expectedPagesOf(reservation));
+  const overrun = new AbortController();
+  const progress = (update: Progress): void => {
+    controls.progress(update);
+    if ((update.impressions ?? 0) > limit) overrun.abort();
+  };
+  const evidence = await send({
+    ...controls,
+    progress,
+    signal: AbortSignal.any([controls.signal, overrun.signal]),
+  });
+  if (!overrun.signal.aborted) return evidence;
+  return {
+    ...evidence,
+    reasons: [overrunReason, ...(evidence.reasons ?? []).filter((reason) => reason !== canceledByUserReason)],
+  };
+}

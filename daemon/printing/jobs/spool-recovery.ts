@@ -1,0 +1,113 @@
+// Recovers or destroys the documents that were left in the spool when the box last stopped.
+import type { Accounting } from "../../accounting.ts";
+import type { Books } from "../../books/index.ts";
+import type { BoxId, JobId } from "../../domain/ids.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { runEvery } from "../../runtime/periodic-tasks.ts";
+import type { Shutdown } from "../../runtime/shutdown.ts";
+import { sweepScratch } from "../documents/convert/encrypted-temp-file.ts";
+import type { Spool } from "../spool/spool.ts";
+import type { Intake, LeftoverState } from "./intake.ts";
+import type { RemoteDocuments } from "./remote-documents.ts";
+
+interface SpoolRecoveryDeps {
+  readonly data: string;
+  readonly box: BoxId;
+  readonly accounting: Accounting;
+  readonly books: Pick<Books, "findJob" | "highestNumber">;
+  /** Lists the boxes that store the ledger. Provided only if this box has no ledger of its own. */
+  readonly voters?: () => readonly string[];
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly shutdown: Shutdown;
+}
+
+const retryIntervalMs = 10_000;
+
+interface SpoolServices {
+  readonly spool: Spool;
+  readonly intake: Intake;
+  readonly documents: RemoteDocuments | undefined;
+}
+
+/**
+ * Recovers or destroys the files left in the spool when the box last stopped. Whether a file's job has ended
+ * is looked up in the state and the ledger, which saves a disk sync per job. If no box can tell yet, the
+ * lookup is retried. The returned function says which files must be kept in the meantime.
+ */
+export async function recoverSpool(
+  deps: SpoolRecoveryDeps,
+  { spool, intake, documents }: SpoolServices,
+): Promise<(id: JobId) => boolean> {
+  const { voters, clock, log, shutdown } = deps;
+  await sweepScratch(deps.data);
+  if (documents) await destroyForeignDocuments(deps, spool);
+  if (!documents || !voters) documents?.serveFates((id) => findLeftoverState(deps, id));
+  const unsure = new Set<JobId>();
+  const lookUpState = async (id: JobId): Promise<LeftoverState> => {
+    const localState = findLeftoverState(deps, id);
+    const state =
+      localState === "unknown" && documents && voters ? await documents.fateAt(voters(), id) : localState;
+    if (state === "unsure") unsure.add(id);
+    else unsure.delete(id);
+    return state;
+  };
+  await intake.recover(lookUpState);
+  const isUnsure = (id: JobId): boolean => unsure.has(id);
+  if (unsure.size === 0) return isUnsure;
+  const retryUnsure = async (): Promise<void> => {
+    if (unsure.size > 0) await intake.recover(lookUpState, [...unsure]);
+  };
+  const retryTask = runEvery(retryIntervalMs, "jobs nobody could say the fate of", retryUnsure, {
+    clock,
+    log,
+  });
+  shutdown.add("fates", () => retryTask.stop());
+  return isUnsure;
+}
+
+/**
+ * Destroys other boxes' documents that a crash left here, except those kept as second copies. A document that
+ * was being sent to a printer stays until the charge for that print is settled.
+ */
+async function destroyForeignDocuments({ accounting, box }: SpoolRecoveryDeps, spool: Spool): Promise<void> {
+  for (const id of await spool.ids()) {
+    if (accounting.query({ name: "job", id })?.copy === box) continue;
+    const found = await spool.header(id).catch(() => undefined);
+    if (found && found.job.spoolBox !== box && (await spool.deliveryOf(id)) === undefined)
+      await spool.destroy(id);
+  }
+}
+
+/**
+ * How many recent ledger rows are searched for the highest job number. Jobs end out of order, but hardly by
+ * this many. Reading them adds 30 ms to the start.
+ */
+const maxRowsSearched = 5_000;
+
+/**
+ * The highest job number of this box in the ledger, state or outbox. Needed because after a restore the
+ * spool's counter starts over.
+ */
+export function findHighestJobNumber({ accounting, books, box }: SpoolRecoveryDeps): number {
+  let highest = books.highestNumber(box, maxRowsSearched);
+  const include = (number: number): void => void (highest = Math.max(highest, number));
+  for (const job of accounting.query({ name: "jobs" })) if (job.spoolBox === box) include(job.number);
+  for (const { row } of accounting.rows(Number.POSITIVE_INFINITY))
+    if (row.kind === "job" && row.spoolBox === box) include(row.number);
+  return highest;
+}
+
+/** Looks up what the state, the outbox and the ledger know about a spool file's job. */
+function findLeftoverState({ accounting, books, box }: SpoolRecoveryDeps, id: JobId): LeftoverState {
+  if (accounting.query({ name: "job", id })) return "live";
+  // The job ended at another box, but this box has not yet settled the charge for its own attempt to print
+  // it.
+  if (accounting.query({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box))
+    return "live";
+  const isInOutbox = accounting
+    .rows(Number.POSITIVE_INFINITY)
+    .some(({ row }) => row.kind === "job" && row.job === id);
+  return isInOutbox || books.findJob(id) ? "ended" : "unknown";
+}

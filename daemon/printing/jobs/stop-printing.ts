@@ -1,0 +1,134 @@
+// Stops a job that is being printed, whichever box is printing it. As usual, the printed pages are charged
+// and the rest is refunded. The result includes that final charge, unless the printer has not reported yet.
+import type { Accounting } from "../../accounting.ts";
+import type { BoxId, JobId } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { displayName } from "../../domain/printing.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Reservation } from "../../domain/reservation.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { SettlementAnswer, StopResult } from "../../state/decide/settle.ts";
+import type { Recovery } from "./crash-recovery.ts";
+import type { Releases } from "./release.ts";
+import { type DocumentPeers, readBodyText } from "./remote-documents.ts";
+
+export interface StopRequest {
+  readonly job: JobId;
+  readonly by: Actor;
+  /**
+   * If set, and the job is stopped before anything printed, the job is deleted with this reason instead of
+   * being held again.
+   */
+  readonly delete?: string;
+}
+
+export interface StopsDeps {
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+  readonly releases: Pick<Releases, "running">;
+  readonly recovery: Pick<Recovery, "stop">;
+  /** The connection to other boxes; omitted if this box is not in a cluster. */
+  readonly peers?: DocumentPeers;
+  readonly clock: Pick<Clock, "sleep" | "timeout">;
+  readonly log: Pick<Log, "warn">;
+  readonly box: BoxId;
+}
+
+const peerPath = "stop";
+/**
+ * How long a stop request waits for the result. Most printers confirm a cancel within two or three seconds.
+ */
+export const stopTimeoutMs = 4_000;
+const peerTimeoutMs = stopTimeoutMs + 2_000;
+
+/** Stops a job at this box, or forwards the request to the box that is printing it. */
+export class Stops {
+  readonly #deps: StopsDeps;
+
+  constructor(deps: StopsDeps) {
+    this.#deps = deps;
+    deps.peers?.serve(peerPath, async ({ body }) => {
+      const request = JSON.parse(await readBodyText(body)) as StopRequest;
+      const reservation = this.#reservationOf(request.job);
+      return {
+        body: reservation ? await this.#stopLocally(request, reservation) : refuse("job-not-possible"),
+      };
+    });
+  }
+
+  /** Says whether the job is printing or waiting for its printer. */
+  isPrinting(job: JobId): boolean {
+    return this.#reservationOf(job) !== undefined;
+  }
+
+  async stop(request: StopRequest): Promise<StopResult | Refusal> {
+    const { accounting, box, peers } = this.#deps;
+    const reservation = this.#reservationOf(request.job);
+    if (!reservation)
+      return refuse(
+        accounting.query({ name: "job", id: request.job }) ? "job-not-printing" : "job-not-found",
+      );
+    if (reservation.settler === box || !peers) return this.#stopLocally(request, reservation);
+    return this.#stopRemotely(peers, request, reservation);
+  }
+
+  #reservationOf(id: JobId): Reservation | undefined {
+    const { accounting, releases } = this.#deps;
+    const running = releases.running(id);
+    if (running) return running.reservation;
+    const reservation = accounting.query({ name: "job", id })?.reservation;
+    return reservation && accounting.query({ name: "reservation", id: reservation });
+  }
+
+  async #stopLocally(request: StopRequest, { id, printer }: Reservation): Promise<StopResult> {
+    const { releases, recovery, clock, log } = this.#deps;
+    const running = releases.running(request.job);
+    running?.stop(request.by);
+    const finished = (running ? running.done : recovery.stop(id, request.by)).then((settled) =>
+      this.#finishStop(request, settled),
+    );
+    const outcome = finished.catch((error: unknown) => {
+      log.warn("a job was stopped, and its end is not known here", { job: request.job, error });
+      return {};
+    });
+    return { printer, ...(await Promise.race([outcome, clock.sleep(stopTimeoutMs).then(() => ({}))])) };
+  }
+
+  async #finishStop(
+    { job, by, delete: reason }: StopRequest,
+    settled: SettlementAnswer,
+  ): Promise<Pick<StopResult, "settled" | "deleted">> {
+    if (reason === undefined || !settled.heldAgain) return { settled };
+    const canceled = await this.#deps.accounting.execute({ name: "cancel-job", job, reason, by });
+    return isRefusal(canceled) ? { settled } : { settled, deleted: true };
+  }
+
+  /**
+   * Forwards the request, because only the box that prints a job can cancel it. If that box is unreachable,
+   * someone must go to the printer.
+   */
+  async #stopRemotely(
+    peers: DocumentPeers,
+    request: StopRequest,
+    { settler, printer }: Reservation,
+  ): Promise<StopResult | Refusal> {
+    const { accounting, clock, log } = this.#deps;
+    try {
+      const signal = clock.timeout(peerTimeoutMs);
+      const { body } = await peers.call(settler, peerPath, {
+        body: request,
+        timeoutMs: peerTimeoutMs,
+        signal,
+      });
+      return JSON.parse(await readBodyText(body)) as StopResult | Refusal;
+    } catch (error) {
+      log.warn("the box that prints a job does not answer", { box: settler, job: request.job, error });
+      const box = accounting.query({ name: "box", id: settler });
+      const printerRecord = accounting.query({ name: "printer", printer });
+      return refuse("job-prints-elsewhere", {
+        box: box?.name ?? settler,
+        printer: printerRecord ? displayName(printerRecord) : printer,
+      });
+    }
+  }
+}

@@ -1,0 +1,127 @@
+// The interface that every printer driver implements, whatever its protocol. A driver reports what the device
+// said and decides nothing about money.
+import type { AccountingCode } from "../../../domain/accounting-code.ts";
+import type { Ticket } from "../../../domain/document.ts";
+import type { ReservationId } from "../../../domain/ids.ts";
+import type { Evidence, ExpectedPages } from "../../../domain/page-count-evidence.ts";
+import type { PaperLevel } from "../../../domain/paper-level.ts";
+import type { LoadedTray } from "../../../domain/print-options.ts";
+import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import type { Supply } from "../../../domain/printer-supply.ts";
+import type { LifeCount } from "../../../domain/printing.ts";
+import type { PrinterTrouble } from "../../../runtime/faults.ts";
+
+export interface PrinterStatus {
+  readonly state: "idle" | "processing" | "stopped";
+  /** The device's own reasons, such as media-empty or media-jam. */
+  readonly reasons: readonly string[];
+  /** Toner, ink and waste levels; absent if the printer reports none. */
+  readonly supplies?: readonly Supply[];
+  /** Paper levels by tray; absent if the printer does not report them. */
+  readonly paperLevels?: readonly PaperLevel[];
+  /** Names of the loaded paper sizes; absent if the printer does not report them. */
+  readonly mediaReady?: readonly string[];
+  /** The paper in each tray; absent if the printer does not report it. */
+  readonly loaded?: readonly LoadedTray[];
+  /** The printer's lifetime page counter; absent if it reports none, or is printing for this box. */
+  readonly lifeCount?: LifeCount;
+  /** Set if the status is incomplete because the printer's SNMP agent rejected the credentials. */
+  readonly snmp?: PrinterTrouble;
+}
+
+export interface PrintOrder {
+  /**
+   * Identifies this attempt. It also goes into the device's job name, so that the job can be found after a
+   * crash.
+   */
+  readonly reference: ReservationId;
+  readonly title: string;
+  /** Shown on the device as the job's owner. */
+  readonly user: string;
+  /** The document's MIME type, spelled as the printer lists it. */
+  readonly format: string;
+  readonly ticket: Ticket;
+  /** The accounting code to send; absent if the printer requires none. */
+  readonly accountingCode?: AccountingCode;
+  readonly bytes: number;
+  readonly expected: ExpectedPages;
+  /** The box has written every copy into the document. */
+  readonly repeated?: true;
+  /**
+   * Requests all copies in a single printer job, regardless of the printer's recorded limits. Calibration
+   * uses this.
+   */
+  readonly inOneJob?: true;
+  /**
+   * Set for a driver's original file, which carries its own commands. The ticket is then not sent to the
+   * printer.
+   */
+  readonly original?: {
+    /** Send the file without adding anything. */
+    readonly raw?: true;
+    /** Tell the printer to print in greyscale. */
+    readonly gray?: true;
+    /**
+     * The printer holds the job until its owner types a PIN there, so it counts as done once the printer has
+     * it.
+     */
+    readonly locked?: true;
+  };
+  readonly document: () => AsyncIterable<Uint8Array>;
+}
+
+export interface Progress {
+  /** `waiting` means that another job is using the printer. */
+  readonly state: "waiting" | "sending" | "printing" | "stopped";
+  /** Impressions printed so far, according to the device. */
+  readonly impressions?: number;
+  /** Why the printer has stopped, during this job or the one before it. */
+  readonly reasons?: readonly string[];
+  /**
+   * While waiting: the number of this box's jobs ahead. Absent if the printer is busy with another sender's
+   * job.
+   */
+  readonly ahead?: number;
+  /**
+   * Set by delivery once the printer has been stopped for a long time. The user may then wait, or stop the
+   * job and be refunded.
+   */
+  readonly mayStop?: boolean;
+  /** Set if the printer has stopped with the whole document in its memory, and cannot be told to drop it. */
+  readonly keeps?: true;
+}
+
+export interface JobWatcher {
+  /**
+   * Saves to disk (with fsync) a handle by which the printer's job can be found again after a restart. The
+   * driver calls and awaits this before it sends the first byte. If it is called again, the last handle wins.
+   */
+  readonly started: (handle: string) => Promise<void>;
+  readonly progress: (progress: Progress) => void;
+  /**
+   * Aborting this signal cancels the job at the printer. The driver confirms the cancellation and still
+   * returns its report of what was printed.
+   */
+  readonly signal: AbortSignal;
+}
+
+export interface PrinterDevice {
+  capabilities(signal: AbortSignal): Promise<Capabilities>;
+  status(signal: AbortSignal): Promise<PrinterStatus>;
+  /**
+   * Sends the job and watches it to its final state. Throws Fault printer-failed only before the first byte;
+   * later failures are reported in the evidence.
+   */
+  print(order: PrintOrder, watcher: JobWatcher): Promise<Evidence>;
+  /**
+   * After a restart, finds out what became of a job that was being sent, and watches it to its end. Never
+   * resends. Cancels the job if its document is incomplete or the signal aborts. An undefined `handle` means
+   * that `started` never completed, so nothing was sent. Returns `final: "unknown"` if the device cannot tell
+   * or is lost again. Throws Fault printer-failed if the device is unreachable; retry later.
+   */
+  recall(
+    reference: ReservationId,
+    handle: string | undefined,
+    watcher: Pick<JobWatcher, "progress" | "signal">,
+  ): Promise<Evidence>;
+}

@@ -1,0 +1,161 @@
+// Records each printer's own page counter by the hour, to find pages that no job explains: photocopies,
+// prints from a USB stick, and jobs sent directly to the printer. It is kept in one file; losing that loses a
+// week of comparison but no money.
+import { readFile } from "node:fs/promises";
+import { z } from "zod";
+import { type CountRange, maxCounterLagMs } from "../../domain/lifetime-counter.ts";
+import type { LifeCount } from "../../domain/printing.ts";
+import { hourMs } from "../../domain/time-units.ts";
+import type { CountedInterval, CountedPages } from "../../domain/unexplained-pages.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { type BackgroundFile, writeBehind } from "../../runtime/files.ts";
+import type { Log } from "../../runtime/log.ts";
+
+/** A little more than the week that the console shows. */
+const retentionMs = 8 * 24 * hourMs;
+
+/**
+ * How many individual increases of the page counter are kept besides the hourly totals. They are used to work
+ * out how the printer counts pages.
+ */
+const maxMoves = 24;
+
+const countSchema = z.int().nonnegative();
+const intervalSchema = z.object({
+  since: countSchema,
+  until: countSchema,
+  pages: countSchema,
+  color: countSchema,
+});
+const recordSchema = z.object({
+  at: countSchema,
+  last: z.object({
+    unit: z.enum(["impressions", "sheets"]),
+    count: countSchema,
+    color: countSchema.exactOptional(),
+  }),
+  stretches: z.array(intervalSchema),
+  moves: z.array(intervalSchema).exactOptional(),
+  watchedSince: countSchema.exactOptional(),
+  /** Pages that the box printed without a job, and that the counter has not shown yet. */
+  own: z.object({ min: countSchema, max: countSchema, at: countSchema }).exactOptional(),
+});
+const fileSchema = z.record(z.string(), recordSchema);
+
+export interface PageCountsDeps {
+  /**
+   * Says whether any box has a job in progress at this printer. Such a job's pages show on the printer's
+   * counter before the job is booked in the ledger.
+   */
+  readonly isBusy: (device: string) => boolean;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** The hourly readings of each printer's counter, and the pages that the box printed there without a job. */
+export class PageCounts {
+  readonly #file: BackgroundFile;
+  readonly #deps: PageCountsDeps;
+  readonly #records: Map<string, z.output<typeof recordSchema>>;
+
+  private constructor(
+    path: string,
+    records: Record<string, z.output<typeof recordSchema>>,
+    deps: PageCountsDeps,
+  ) {
+    this.#file = writeBehind(path, (error) => deps.log.warn("page counts cannot be written", { error }));
+    this.#records = new Map(Object.entries(records));
+    this.#deps = deps;
+  }
+
+  static async open(path: string, deps: PageCountsDeps): Promise<PageCounts> {
+    const text = await readFile(path, "utf8").catch(() => "{}");
+    try {
+      return new PageCounts(path, fileSchema.parse(JSON.parse(text)), deps);
+    } catch (error) {
+      deps.log.warn("page counts cannot be read and begin anew", { error });
+      return new PageCounts(path, {}, deps);
+    }
+  }
+
+  /** The recorded counts of a device; undefined if its counter was never read. */
+  of(device: string): CountedPages | undefined {
+    return this.#records.get(device);
+  }
+
+  /**
+   * Notes a cover sheet, test page or calibration print, with the range of pages that it may add to the
+   * counter.
+   */
+  printedOwn(device: string, { min, max }: CountRange): void {
+    const known = this.#records.get(device);
+    if (known === undefined) return;
+    const own = {
+      min: (known.own?.min ?? 0) + min,
+      max: (known.own?.max ?? 0) + max,
+      at: this.#deps.clock.now(),
+    };
+    this.#records.set(device, { ...known, own });
+    this.#write();
+  }
+
+  note(device: string, count: LifeCount): void {
+    if (this.#deps.isBusy(device)) return;
+    const now = this.#deps.clock.now();
+    const known = this.#records.get(device);
+    const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - retentionMs);
+    // A different unit or a lower count means that the printer was replaced or reset, so start over.
+    if (known === undefined || known.last.unit !== count.unit || count.count < known.last.count) {
+      this.#records.set(device, {
+        at: now,
+        last: count,
+        stretches,
+        watchedSince: known?.watchedSince ?? now,
+      });
+      this.#write();
+      return;
+    }
+    const { own, moves = [], ...before } = known;
+    const moved = count.count - before.last.count;
+    const ownPages = Math.min(moved, own?.max ?? 0);
+    const isOwnLagging = own !== undefined && ownPages < own.min && now - own.at < maxCounterLagMs;
+    const pages = moved - ownPages;
+    const color = Math.min(pages, Math.max(0, (count.color ?? 0) - (before.last.color ?? count.color ?? 0)));
+    const move = { since: Math.min(now, before.at), until: now, pages, color };
+    this.#records.set(device, {
+      ...before,
+      at: now,
+      last: count,
+      stretches: pages > 0 ? addToHourlyInterval(stretches, move) : stretches,
+      moves: (pages > 0 ? [...moves, move] : moves)
+        .filter(({ until }) => until > now - retentionMs)
+        .slice(-maxMoves),
+      ...(isOwnLagging ? { own: { min: own.min - ownPages, max: own.max - ownPages, at: own.at } } : {}),
+    });
+    if (moved > 0) this.#write();
+  }
+
+  #write(): void {
+    this.#file.write(() => JSON.stringify(Object.fromEntries(this.#records)));
+  }
+
+  close(): Promise<void> {
+    return this.#file.written();
+  }
+}
+
+/** Adds a counter increase to the current hour's interval, or starts a new interval. */
+function addToHourlyInterval(
+  stretches: readonly CountedInterval[],
+  move: CountedInterval,
+): CountedInterval[] {
+  const current = stretches.at(-1);
+  if (!current || Math.floor(current.since / hourMs) !== Math.floor(move.until / hourMs))
+    return [...stretches, move];
+  return stretches.with(-1, {
+    since: current.since,
+    until: move.until,
+    pages: current.pages + move.pages,
+    color: current.color + move.color,
+  });
+}

@@ -1,0 +1,140 @@
+// Supplements a printer's driver with its SNMP agent, which fills in what the driver cannot report and never
+// overrides it.
+import { defined } from "../../../domain/defined.ts";
+import { countRange, paperOf } from "../../../domain/lifetime-counter.ts";
+import type { Evidence } from "../../../domain/page-count-evidence.ts";
+import type { LifeCount } from "../../../domain/printing.ts";
+import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../drivers/driver-interface.ts";
+import { type AgentDeps, SnmpAgent } from "./agent.ts";
+import { ForeignPageDetector } from "./foreign-pages.ts";
+import { isCounted, LifeCountEvidence } from "./page-evidence.ts";
+import type { SnmpCondition } from "./reader.ts";
+
+export interface SnmpCompanion {
+  readonly host: string;
+  /** True if the driver itself reports why the printer has stopped. Otherwise that is taken from SNMP. */
+  readonly tellsState: boolean;
+}
+
+/**
+ * Wraps a printer device so that SNMP fills the gaps in its status, and counts a job's pages if the driver
+ * cannot.
+ */
+export function withSnmpAgent(
+  device: PrinterDevice,
+  { host, tellsState }: SnmpCompanion,
+  deps: AgentDeps,
+): PrinterDevice {
+  const tracker = new PageCounterTracker(device, new SnmpAgent(host, deps), deps);
+  const supplementStatus = async (
+    driverStatus: PrinterStatus,
+    signal: AbortSignal,
+  ): Promise<PrinterStatus> => {
+    const { supplies = [] } = driverStatus;
+    if (supplies.length > 0) {
+      const { count, ...levels } =
+        (await tracker.agent.complement({ ...driverStatus, supplies }, signal)) ?? {};
+      return { ...driverStatus, ...levels, ...tracker.between(count) };
+    }
+    const snmpCondition = await tracker.agent.condition(driverStatus, signal);
+    return snmpCondition === undefined
+      ? driverStatus
+      : {
+          ...mergeCondition(driverStatus, snmpCondition, tellsState),
+          ...tracker.between(snmpCondition.count),
+        };
+  };
+  return {
+    async capabilities(signal) {
+      const capabilities = await device.capabilities(signal);
+      const makeModel = capabilities.makeModel === "" ? (await tracker.agent.moment())?.model : undefined;
+      return makeModel === undefined ? capabilities : { ...capabilities, makeModel };
+    },
+    async status(signal) {
+      const driverStatus = await device.status(signal);
+      const full = await supplementStatus(driverStatus, signal);
+      const { refusal } = tracker.agent;
+      // A locked SNMP agent is not reported as a problem if the driver already reports the toner.
+      const shouldReport = refusal !== undefined && (refusal !== "snmp-locked" || !full.supplies?.length);
+      return shouldReport ? { ...full, snmp: refusal } : full;
+    },
+    print: (order, watcher) => tracker.print(order, watcher),
+    recall: (reference, handle, watcher) => device.recall(reference, handle, watcher),
+  };
+}
+
+function mergeCondition(
+  driverStatus: PrinterStatus,
+  { state, reasons, supplies, paperLevels }: SnmpCondition,
+  tellsState: boolean,
+): PrinterStatus {
+  const trustsDriver = tellsState || driverStatus.state !== "idle" || driverStatus.reasons.length > 0;
+  return { ...(trustsDriver ? driverStatus : { state, reasons }), supplies, ...defined({ paperLevels }) };
+}
+
+/** Tracks the printer's lifetime page counter around this box's jobs. */
+class PageCounterTracker {
+  readonly #device: PrinterDevice;
+  readonly agent: SnmpAgent;
+  readonly #lifeCount: LifeCountEvidence;
+  readonly #foreignPages: ForeignPageDetector;
+  #printing = 0;
+  /** True if the driver reported its own page count for the last job. */
+  #driverCounts = false;
+  /**
+   * A counter value that did not move during a whole job. While the counter stays there, later jobs do not
+   * wait for it.
+   */
+  #stuckAt: number | undefined;
+
+  constructor(device: PrinterDevice, agent: SnmpAgent, deps: AgentDeps) {
+    this.#device = device;
+    this.agent = agent;
+    this.#lifeCount = new LifeCountEvidence(agent, deps.clock);
+    this.#foreignPages = new ForeignPageDetector(deps.clock);
+  }
+
+  /** Records a counter value and returns it for the status, unless one of this box's jobs is printing. */
+  between(lifeCount: LifeCount | undefined): Pick<PrinterStatus, "lifeCount"> {
+    if (lifeCount === undefined || this.#printing > 0) return {};
+    this.#foreignPages.recordCount(lifeCount);
+    return { lifeCount };
+  }
+
+  async print(order: PrintOrder, watcher: JobWatcher): Promise<Evidence> {
+    let before: LifeCount | undefined;
+    const started = async (handle: string): Promise<void> => {
+      [before] = await Promise.all([this.#readCountBefore(watcher.signal), watcher.started(handle)]);
+    };
+    this.#printing++;
+    try {
+      const evidence = await this.#device.print(order, { ...watcher, started });
+      if (!evidence.sent) return evidence;
+      this.#foreignPages.printed(countRange(paperOf(order.expected)).max);
+      this.#driverCounts = isCounted(evidence);
+      if (this.#driverCounts || before === undefined) return evidence;
+      const full = await this.#lifeCount.addPages(evidence, {
+        ...watcher,
+        before,
+        expected: order.expected,
+      });
+      this.#stuckAt = full === evidence ? before.count : undefined;
+      return full;
+    } finally {
+      this.#printing--;
+    }
+  }
+
+  /**
+   * Reads the lifetime counter before a job. Returns undefined if it would prove nothing, because it is stuck
+   * or others also print there.
+   */
+  async #readCountBefore(signal: AbortSignal): Promise<LifeCount | undefined> {
+    const count = this.#driverCounts ? undefined : await this.agent.count(signal);
+    if (count === undefined) return undefined;
+    const hadNoForeignPages = this.#foreignPages.none;
+    return this.#foreignPages.recordCount(count) === 0 && hadNoForeignPages && count.count !== this.#stuckAt
+      ? count
+      : undefined;
+  }
+}

@@ -1,0 +1,131 @@
+// The periodic work of printing.
+
+import type { Config } from "../../config/index.ts";
+import type { Accounting } from "../accounting.ts";
+import type { BoxId, JobId } from "../domain/ids.ts";
+import type { Actor } from "../domain/ledger.ts";
+import { hourMs } from "../domain/time-units.ts";
+import type { Clock } from "../runtime/clock.ts";
+import type { Log } from "../runtime/log.ts";
+import { runEvery } from "../runtime/periodic-tasks.ts";
+import type { Shutdown } from "../runtime/shutdown.ts";
+import type { Arrivals } from "./jobs/accepted-jobs.ts";
+import type { Recovery } from "./jobs/crash-recovery.ts";
+import type { DocumentReplicas } from "./jobs/document-replicas.ts";
+import type { HoldTimes } from "./jobs/held-time-counter.ts";
+import type { Intake } from "./jobs/intake.ts";
+import { createRetention, type Retention } from "./jobs/job-expiry.ts";
+import type { Releases } from "./jobs/release.ts";
+import type { PrinterMonitor } from "./printers/printer-monitor.ts";
+import type { Spool } from "./spool/spool.ts";
+
+interface UpkeepParts {
+  readonly box: BoxId;
+  readonly config: Config;
+  readonly accounting: Accounting;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly shutdown: Shutdown;
+}
+
+interface PrintingServices {
+  readonly spool: Spool;
+  readonly intake: Intake;
+  readonly arrivals: Arrivals;
+  readonly releases: Releases;
+  readonly monitor: PrinterMonitor;
+  readonly recovery: Recovery;
+  readonly copies: DocumentReplicas | undefined;
+  readonly holds: HoldTimes;
+  readonly isUnsure: (id: JobId) => boolean;
+}
+
+/**
+ * How often open reservations are recovered, after a crash or once a printer answers again. Well within the
+ * two minutes that recovery may take.
+ */
+const recoverEveryMs = 10_000;
+/**
+ * How often a failed send to a printer is retried. The interval is short because a user of a direct queue is
+ * waiting at the printer, and expects the job soon after switching the printer on.
+ */
+const retryEveryMs = 5_000;
+/** Polling interval for printers. Paper and toner change slowly, and terminals show the last known state. */
+const printerPollMs = 60_000;
+/**
+ * Polling interval for stopped printers. Short, because the person who fixes one is watching the screen
+ * beside it.
+ */
+const stoppedPrinterPollMs = 5_000;
+
+/** Starts the periodic work: recovery, retention, polling of printers. */
+export function startUpkeep(
+  { accounting, config, clock, log, box, shutdown }: UpkeepParts,
+  { spool, intake, arrivals, releases, recovery, monitor, copies, holds, isUnsure }: PrintingServices,
+): Retention {
+  const by: Actor = { kind: "box", name: box };
+  const retention = createRetention({
+    spool,
+    holds,
+    clock,
+    log: log.child("retention"),
+    holdMs: () => config.spool.holdHours * hourMs,
+    keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
+    // Jobs of print-room orders do not expire while their order is open.
+    jobs: () =>
+      accounting.query({ name: "jobs" }).filter((job) => job.spoolBox === box && job.order === undefined),
+    needed: (id) => {
+      const job = accounting.query({ name: "job", id });
+      const isOurs = job?.spoolBox === box || job?.copy === box;
+      return (
+        isOurs ||
+        isUnsure(id) ||
+        intake.fresh(id) !== undefined ||
+        releases.knows(id) ||
+        copies?.isTaking(id) === true
+      );
+    },
+    cancel: (job, reason) => accounting.execute({ name: "cancel-job", job, reason, by }),
+    warn: (job, leftMs) => accounting.execute({ name: "warn-expiry", job, until: clock.now() + leftMs, by }),
+  });
+  retention.start();
+  const unfollow = accounting.follow((fact) => {
+    if (fact.kind !== "job" || !fact.ended || (fact.job.spoolBox !== box && !spool.has(fact.job.id))) return;
+    // A job can have ended and still be printing here, if another box also released it while this box was cut
+    // off. Keep the job's document in that case.
+    const localReservation = releases.running(fact.job.id)?.reservation.id;
+    if (
+      localReservation === undefined ||
+      accounting.query({ name: "reservation", id: localReservation }) === undefined
+    ) {
+      const isPrinted = accounting.query({ name: "ended-job", id: fact.job.id })?.state === "completed";
+      // Visitors' documents are not kept for reprints.
+      const mayBeReprinted = isPrinted && fact.job.sender.visit === undefined;
+      void retention.ended(fact.job.id, mayBeReprinted && fact.job.spoolBox === box);
+    }
+  });
+  // Do not await the recovery pass: watching one job at a printer can take an hour, and other reservations
+  // must not stay open that long. Overlapping passes never check the same reservation at the same time.
+  const recoveryTask = runEvery(recoverEveryMs, "recovery", () => void recovery.pass(), { clock, log });
+  const retryTask = runEvery(retryEveryMs, "tries in vain", () => arrivals.round(), { clock, log });
+  const pollTask = runEvery(printerPollMs, "ask printers", () => monitor.pollAll(), { clock, log });
+  void pollTask.runNow();
+  const stoppedPollTask = runEvery(
+    stoppedPrinterPollMs,
+    "ask stopped printers",
+    () => monitor.pollStopped(),
+    { clock, log },
+  );
+  shutdown.add("schedules", async () => {
+    unfollow();
+    monitor.close();
+    await Promise.all([
+      retention.stop(),
+      recoveryTask.stop(),
+      retryTask.stop(),
+      pollTask.stop(),
+      stoppedPollTask.stop(),
+    ]);
+  });
+  return retention;
+}

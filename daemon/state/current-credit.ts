@@ -1,0 +1,42 @@
+// Computes a user's current credit, including regular grants that are due and excluding expired ones.
+import type { Account } from "../domain/account.ts";
+import { defined } from "../domain/defined.ts";
+import { findGrantPlan, type GrantPlan } from "../domain/grant-plan.ts";
+import { type UserId, userAccount } from "../domain/ids.ts";
+import { type Entitlement, listDueGrantSteps } from "../domain/regular-grant.ts";
+import type { User } from "../domain/user.ts";
+import { featureLevelOf, grantRecordsFrom } from "./feature-levels.ts";
+import { keys } from "./keys.ts";
+import type { View } from "./transaction-view.ts";
+
+type Records = Pick<View, "get">;
+
+interface Credit {
+  readonly account: Account;
+  /** The user's regular grant plan. */
+  readonly plan?: GrantPlan;
+  /** True if the stored account does not reflect the due changes yet. */
+  readonly isDue: boolean;
+}
+
+/** Finds a user's regular grant plan. Only limited users who are not closed get one. */
+export function entitlementOf(
+  records: Records,
+  user: User | undefined,
+  account: Account,
+): Entitlement & Pick<Credit, "plan"> {
+  const plan =
+    !user || user.closed || !account.limited
+      ? undefined
+      : findGrantPlan(records.get(keys.grantPlans), user.groups);
+  const keepsRecord = plan !== undefined && featureLevelOf(records.get(keys.meta)) >= grantRecordsFrom;
+  return { ...defined({ plan }), closed: user?.closed ?? false, keepsRecord };
+}
+
+export function computeCurrentCredit(records: Records, id: UserId, today: number): Credit | undefined {
+  const before = records.get(keys.account(userAccount(id)));
+  if (!before) return undefined;
+  const entitlement = entitlementOf(records, records.get(keys.user(id)), before);
+  const account = listDueGrantSteps(before, entitlement, today).at(-1)?.after ?? before;
+  return { account, isDue: account !== before, ...defined({ plan: entitlement.plan }) };
+}

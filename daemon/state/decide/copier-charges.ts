@@ -1,0 +1,359 @@
+// Books pages made at a copier. They are already printed, so nothing is refused; pages beyond the user's
+// credit are flagged for review.
+
+import { judgeRight, type PrinterFunction } from "../../domain/access-right.ts";
+import { type Account, availableCredit, postAmount } from "../../domain/account.ts";
+import type { Copier, CopierReview, CopierService } from "../../domain/copier.ts";
+import { defined } from "../../domain/defined.ts";
+import type { Tally } from "../../domain/document.ts";
+import { listTakenFromGrants } from "../../domain/grant.ts";
+import {
+  type CopierName,
+  copyReservationId,
+  type JobId,
+  type PrinterName,
+  type QueueName,
+  revenueAccount,
+  type UserId,
+  userAccount,
+} from "../../domain/ids.ts";
+import type { JobReport } from "../../domain/ledger.ts";
+import { type Money, money, zero } from "../../domain/money.ts";
+import { hasActivityChoice } from "../../domain/organisational-unit.ts";
+import {
+  type PriceProfile,
+  pricesFor,
+  type Quote,
+  quoteCopies,
+  type UserPrices,
+} from "../../domain/price.ts";
+import { type CountedUse, noUse, quotaUseOf } from "../../domain/quota-usage.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { rightByScanTarget } from "../../domain/scan.ts";
+import type { User } from "../../domain/user.ts";
+import { activityOf } from "../activities.ts";
+import { keys } from "../keys.ts";
+import type { View } from "../transaction-view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { type CopyVerdict, judgeCopies } from "./copier-rules.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { hasJobEnded, jobEndActionId } from "./job-ending.ts";
+import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
+import { defaultPrice } from "./price-profiles.ts";
+import { buildAttribution, countUnreservedQuotaUse } from "./quota-counts.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
+import { settlementActionId } from "./settle.ts";
+import { taxCharge } from "./vat.ts";
+
+export interface CopyCommands {
+  /**
+   * Books pages that a copier counted; idempotent per `job`. Without a `user` they are not charged but
+   * flagged with `review`.
+   */
+  "book-copies": {
+    input: {
+      copier: CopierName;
+      job: JobId;
+      number: number;
+      service: CopierService;
+      /** Set if the fax was sent by mail, which requires the `ifax` right. */
+      isInternetFax?: true;
+      /** The title to show in job lists, in the box's language. */
+      title: string;
+      sides: Tally;
+      user?: UserId;
+      /** Activity that the person chose at the terminal. */
+      activity?: string;
+      review?: CopierReview;
+      /** Set for incoming faxes, which have no user and no price and are not flagged for review. */
+      received?: true;
+      /** Time of the last page in ms since 1970, used for rules about hours. Defaults to now. */
+      madeAt?: number;
+    };
+    answer: CopiesAnswer;
+  };
+}
+
+export interface CopiesAnswer {
+  readonly impressions: number;
+  readonly charged: Money;
+  readonly review?: CopierReview;
+  /** Set if these pages were already booked, regardless of what was charged then. */
+  readonly isRepeat?: true;
+}
+
+export const copyCommands: CommandTable<CopyCommands> = {
+  "book-copies": {
+    decide: bookCopies,
+    level: 2,
+    // A box is trusted about its copiers' counts, as it is about its printers' output.
+    observer: "nothing",
+    permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof CopyCommands> = CommandOf<CopyCommands, N>;
+
+/** More than a copier can make between two counter readings, so a higher count must be wrong. */
+const maxCopiedPages = 100_000;
+
+/**
+ * Charges counted pages as far as the credit covers them and writes their ledger row. Idempotent per `job`.
+ */
+function bookCopies(
+  command: Command<"book-copies">,
+  view: View,
+  _stamp: unknown,
+  past: EarlierRows,
+): CopiesAnswer | Refusal {
+  const { job, service, sides, by } = command;
+  const count = sides.reduce((sum, each) => sum + each.count, 0);
+  const areCounts = sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0);
+  if (!areCounts || count === 0 || count > maxCopiedPages)
+    return refuse("bad-input", { field: "pages", detail: "too-many", n: maxCopiedPages });
+  // This is a retry after a lost response.
+  if (hasJobEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };
+  const copier = copierNamed(view, command.copier);
+  const user = command.user === undefined ? undefined : view.get(keys.user(command.user));
+  const prices = copierPricesFor(view, copier, user);
+  const fullQuote = quoteCopies(service, sides, prices);
+  const verdict =
+    user && service === "copy"
+      ? judgeCopies(view, { copier, user, own: prices, sides, at: command.madeAt ?? view.at })
+      : undefined;
+  const activity = user && (verdict?.activity ?? activityOf(view, user, command.activity));
+  if (
+    user &&
+    command.activity !== undefined &&
+    activity === command.activity &&
+    user.lastActivity !== activity &&
+    hasActivityChoice(user)
+  )
+    view.put(keys.user(user.id), { ...user, lastActivity: activity });
+  const counted = user && countedUseOf(view, user, activity, service, fullQuote);
+  const { quote, charged } = user
+    ? chargeCopies(view, { command, user, activity, counted, own: prices, whole: fullQuote })
+    : { quote: fullQuote, charged: zero };
+  const review =
+    command.review ??
+    reviewOf(view, copier, user, {
+      command,
+      quote,
+      whole: fullQuote,
+      isRuledOut: isRuledOut(verdict, sides),
+    });
+  const color = sides.reduce((sum, each) => sum + (each.color ? each.count : 0), 0);
+  view.append(jobEndActionId(job), {
+    kind: "job",
+    job,
+    number: command.number,
+    spoolBox: view.box,
+    service,
+    by,
+    queue: copier.name as string as QueueName,
+    printer: copier.printer ?? (copier.name as string as PrinterName),
+    ...(user ? { user: user.id, login: user.login } : {}),
+    named: "",
+    strength: user ? ("proven" as const) : ("none" as const),
+    title: command.title,
+    ended: "completed" as const,
+    impressions: count,
+    impressionsColor: color,
+    sheets: fullQuote.sheets,
+    charged,
+    verified: true,
+    reservation: copyReservationId(job),
+    ...defined({
+      price: charged < fullQuote.total && !command.received ? fullQuote.total : undefined,
+      activity,
+      review,
+      counted,
+    }),
+    report: buildJobReport(user, sides),
+  });
+  return { impressions: count, charged, ...defined({ review }) };
+}
+
+interface Charge {
+  readonly command: Command<"book-copies">;
+  readonly user: User;
+  readonly activity: string | undefined;
+  readonly counted: CountedUse | undefined;
+  readonly own: UserPrices;
+  readonly whole: Quote;
+}
+
+/** Charges as many pages as the credit covers, the cheapest first, and counts all of them in the quotas. */
+function chargeCopies(
+  view: View,
+  { command, user, activity, counted, own: prices, whole: fullQuote }: Charge,
+): { readonly quote: Quote; readonly charged: Money } {
+  const { job, service, sides, by } = command;
+  const stored = view.get(keys.account(userAccount(user.id)));
+  const quotas = counted ? countUnreservedQuotaUse(view, counted) : [];
+  const before = stored && bookDueGrants(view, user, stored);
+  const quote = before
+    ? quoteCoveredPages(before, service, sides, { own: prices, whole: fullQuote })
+    : undefined;
+  if (!before || !quote || quote.total === 0) return { quote: quote ?? fullQuote, charged: zero };
+  const after = postAmount(before, money(-quote.total));
+  view.put(keys.account(after.id), after);
+  const grants = listTakenFromGrants(before, after);
+  const { vat = 0 } = prices;
+  view.append(settlementActionId(copyReservationId(job)), {
+    kind: "charge",
+    by,
+    legs: [customerLeg(after, money(-quote.total)), contraLeg(revenueAccount, money(-quote.total))],
+    ...toRowUserFields(user),
+    ...defined({ activity }),
+    reservation: copyReservationId(job),
+    job,
+    lines: quote.lines,
+    ...(grants.length > 0 ? { grants } : {}),
+    ...(quotas.length > 0 ? { quotas } : {}),
+    ...taxCharge(view, { before, after, permille: vat }),
+  });
+  return { quote, charged: quote.total };
+}
+
+function quoteCoveredPages(
+  account: Account,
+  service: CopierService,
+  sides: Tally,
+  { own: prices, whole: fullQuote }: { readonly own: UserPrices; readonly whole: Quote },
+): Quote {
+  const credit = Math.max(0, availableCredit(account));
+  if (!account.limited || fullQuote.total <= credit) return fullQuote;
+  let paid: Tally = [];
+  const costOf = (each: Tally[number]): number => quoteCopies(service, [{ ...each, count: 1 }], prices).total;
+  for (const each of sides.toSorted((a, b) => costOf(a) - costOf(b))) {
+    // Binary search for the largest count that the credit still covers.
+    let fits = 0;
+    let beyond = each.count + 1;
+    while (beyond - fits > 1) {
+      const half = Math.floor((fits + beyond) / 2);
+      if (quoteCopies(service, [...paid, { ...each, count: half }], prices).total <= credit) fits = half;
+      else beyond = half;
+    }
+    if (fits > 0) paid = [...paid, { ...each, count: fits }];
+  }
+  return quoteCopies(service, paid, prices);
+}
+
+/**
+ * Returns the usage to count against quotas, even beyond their limits. Scans and faxes count only as money.
+ */
+function countedUseOf(
+  view: View,
+  user: User,
+  activity: string | undefined,
+  service: CopierService,
+  fullQuote: Quote,
+): CountedUse | undefined {
+  const { quotas } = buildAttribution(view, user, activity);
+  return (
+    quotas && {
+      use: service === "copy" ? quotaUseOf(fullQuote) : { ...noUse, amount: fullQuote.total },
+      quotas,
+    }
+  );
+}
+
+const isRuledOut = (verdict: CopyVerdict | undefined, sides: Tally): boolean =>
+  verdict !== undefined &&
+  !(sides.some(({ color, count }) => color && count > 0) ? verdict.allowsColor : verdict.allowed);
+
+interface CopyReview {
+  readonly command: Command<"book-copies">;
+  readonly quote: Quote;
+  readonly whole: Quote;
+  /** True if a print rule refuses these copies. */
+  readonly isRuledOut: boolean;
+}
+
+function reviewOf(
+  view: View,
+  copier: Copier,
+  user: User | undefined,
+  { command: { service, sides, received, isInternetFax }, quote, whole: fullQuote, isRuledOut }: CopyReview,
+): CopierReview | undefined {
+  if (!user) return received ? undefined : "copied-by-nobody";
+  const hasColor = service === "copy" && sides.some(({ color, count }) => color && count > 0);
+  const isAllowed =
+    service === "scan"
+      ? mayScan(view, copier, user)
+      : mayUseCopierFunction(view, copier, user, isInternetFax ? "ifax" : service);
+  if (isRuledOut || !isAllowed || (hasColor && !mayUseCopierFunction(view, copier, user, "copy-color")))
+    return "copied-without-right";
+  return quote.impressions < fullQuote.impressions ? "copied-beyond-credit" : undefined;
+}
+
+type Reads = Pick<View, "get" | "at">;
+
+/**
+ * Whether a user's groups allow a copier function. If the copier is also set up as a printer, the groups'
+ * rights for that printer apply.
+ */
+export function mayUseCopierFunction(
+  view: Pick<Reads, "get">,
+  copier: Copier,
+  { groups = [] }: User,
+  printerFunction: PrinterFunction,
+): boolean {
+  const rights = view.get(keys.rights);
+  return rights === undefined || judgeRight(rights, groups, printerFunction, machineOf(view, copier)).allowed;
+}
+
+/**
+ * Whether a user may scan to at least one destination. Any destination will do, because a copier's counter
+ * does not show where a scan went.
+ */
+export const mayScan = (view: Pick<Reads, "get">, copier: Copier, user: User): boolean =>
+  Object.values(rightByScanTarget).some((each) => mayUseCopierFunction(view, copier, user, each));
+
+/**
+ * Returns the copier with this name, or a placeholder without an interface for a scanner that is not a
+ * copier.
+ */
+export const copierNamed = (view: Pick<Reads, "get">, name: CopierName): Copier =>
+  view.get(keys.copier(name)) ?? { name, address: "", interface: "none" };
+
+const machineOf = (view: Pick<Reads, "get">, { name, printer }: Copier) =>
+  (printer === undefined ? undefined : view.get(keys.printer(printer))) ?? {
+    name: name as string as PrinterName,
+  };
+
+/**
+ * Returns a user's prices at a copier. They come from the copier's own price profile, or else from the
+ * profile of the printer that is the same machine.
+ */
+export function copierPricesFor(view: Reads, copier: Copier, user: User | undefined): UserPrices {
+  const name =
+    copier.price ??
+    (copier.printer === undefined ? undefined : view.get(keys.printer(copier.printer))?.price) ??
+    defaultPrice;
+  const profile: PriceProfile = view.get(keys.price(name)) ?? { name, mono: zero, color: zero, sizes: {} };
+  const prices = pricesFor(profile, view.at, user?.groups);
+  const isFree =
+    user !== undefined &&
+    view.get(keys.rights) !== undefined &&
+    mayUseCopierFunction(view, copier, user, "free");
+  return isFree ? { ...prices, group: { name: "free", permille: 0 } } : prices;
+}
+
+function buildJobReport(owner: User | undefined, tally: Tally): JobReport {
+  const sides: Record<string, [number, number]> = {};
+  for (const { size, color, count } of tally) {
+    const [mono, colored] = sides[size] ?? [0, 0];
+    sides[size] = color ? [mono, colored + count] : [mono + count, colored];
+  }
+  return {
+    ...defined({ department: owner?.department }),
+    groups: owner?.groups ?? [],
+    ...(owner?.visit === undefined ? {} : { visit: true as const }),
+    sides,
+    twoSided: 0,
+  };
+}

@@ -1,0 +1,117 @@
+// Applies print rules and opening hours at a copier, to decide whether a user may copy and for which
+// activity. Rules about a queue, format, title or duplex apply only to documents.
+import type { Copier } from "../../domain/copier.ts";
+import { defined } from "../../domain/defined.ts";
+import { plainTicket, type Tally } from "../../domain/document.ts";
+import type { PrinterName, QueueName } from "../../domain/ids.ts";
+import { isWithinHours, toLocalTime } from "../../domain/opening-hours.ts";
+import { quoteCopies, type UserPrices } from "../../domain/price.ts";
+import { type Rule, type RuleCondition, runRules } from "../../domain/print-rule.ts";
+import type { User } from "../../domain/user.ts";
+import { keys } from "../keys.ts";
+import type { View } from "../transaction-view.ts";
+
+export interface CopyCheck {
+  readonly copier: Copier;
+  readonly user: User;
+  readonly own: UserPrices;
+  /** The sides copied in one session. */
+  readonly sides: Tally;
+  /** When they are copied, in ms since 1970. */
+  readonly at: number;
+}
+
+export interface CopyVerdict {
+  readonly allowed: boolean;
+  /** Whether colour copies are allowed too. */
+  readonly allowsColor: boolean;
+  /** Activity that a rule prescribes. */
+  readonly activity?: string;
+}
+
+/** Which rule conditions can be evaluated for copies. */
+const appliesToCopies: Readonly<Record<keyof RuleCondition, boolean>> = {
+  groups: true,
+  departments: true,
+  logins: true,
+  printers: true,
+  hours: true,
+  pagesOver: true,
+  colorPagesOver: true,
+  costOver: true,
+  color: true,
+  size: true,
+  queues: false,
+  format: false,
+  title: false,
+  twoSided: false,
+};
+
+/** Whether a rule can be evaluated for copies and has an effect on them. */
+const isForCopies = ({ when, action }: Rule): boolean =>
+  (Object.keys(appliesToCopies) as (keyof RuleCondition)[]).every(
+    (condition) => appliesToCopies[condition] || when[condition] === undefined,
+  ) &&
+  (action.do === "refuse" || action.do === "black" || action.do === "activity");
+
+/**
+ * Whether a print rule needs to know the time or size of a copier session. A copier that manages user codes
+ * itself reports only totals, not sessions.
+ */
+const needsSessionDetails = ({ when }: Rule): boolean =>
+  (["hours", "pagesOver", "colorPagesOver", "costOver"] as const).some(
+    (condition) => when[condition] !== undefined,
+  );
+
+/**
+ * Checks copies against the print rules. If the copier is also set up as a printer, also checks that
+ * printer's opening hours.
+ */
+export function judgeCopies(
+  view: Pick<View, "get">,
+  { copier, user, own, sides, at }: CopyCheck,
+): CopyVerdict {
+  const isOpen = isCopierOpenAt(view, copier, at);
+  const book = view.get(keys.rules);
+  const rules =
+    book?.rules.filter(
+      (rule) => isForCopies(rule) && !(copier.interface === "codes" && needsSessionDetails(rule)),
+    ) ?? [];
+  if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen };
+  const quote = quoteCopies("copy", sides, own);
+  const copied = {
+    title: "",
+    queue: "" as QueueName,
+    printer: copier.printer ?? (copier.name as string as PrinterName),
+    login: user.login,
+    groups: user.groups ?? [],
+    facts: { copiesInside: 1, pages: "", engine: "" },
+    ticket: plainTicket,
+    ...defined({ department: user.department }),
+  };
+  const { refused, ticket, activity } = runRules(rules, copied, toLocalTime(at, book.zone), {
+    priced: () => quote,
+    can: () => true,
+  });
+  // A copier cannot be forced to copy in black, so a rule that forces black refuses colour copies.
+  const allowed = isOpen && !refused;
+  return { allowed, allowsColor: allowed && ticket.color !== "monochrome", ...defined({ activity }) };
+}
+
+/**
+ * Whether a copier is open at this time, by the opening hours of the printer that is the same machine.
+ * Opening hours do not apply to a copier that manages user codes itself.
+ */
+export function isCopierOpenAt(
+  view: Pick<View, "get">,
+  { printer, interface: copierInterface }: Copier,
+  at: number,
+): boolean {
+  const open =
+    printer === undefined || copierInterface === "codes" ? undefined : view.get(keys.printer(printer))?.open;
+  return (
+    !open ||
+    open.hours.length === 0 ||
+    open.hours.some((hours) => isWithinHours(hours, toLocalTime(at, open.zone)))
+  );
+}

@@ -1,0 +1,238 @@
+// Ends a job: deletes its record from the state and writes one permanent ledger row.
+import { defined } from "../../domain/defined.ts";
+import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/document.ts";
+import type { DriverOption } from "../../domain/driver-file.ts";
+import { type CommandId, type JobId, type ReservationId, rowId } from "../../domain/ids.ts";
+import { defaultDeletionReason, hasStrength, type Job } from "../../domain/job.ts";
+import type { Actor, JobReport, JobRow, Row } from "../../domain/ledger.ts";
+import { money } from "../../domain/money.ts";
+import { isPool } from "../../domain/pool.ts";
+import { type PriceLine, pricesFor, quoteDocument } from "../../domain/price.ts";
+import { displayName } from "../../domain/printing.ts";
+import type { Attribution } from "../../domain/quota-usage.ts";
+import type { Savings } from "../../domain/saving.ts";
+import type { User } from "../../domain/user.ts";
+import { activityOf } from "../activities.ts";
+import { attemptRowsFrom, featureLevelOf, reportFieldsFrom } from "../feature-levels.ts";
+import { keys } from "../keys.ts";
+import type { View } from "../transaction-view.ts";
+import { notifyUser, notifyUserAlways, removeJobMessages } from "./notifications.ts";
+import { endOrderOf } from "./print-room-holds.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
+
+export interface Ending {
+  /** Price lines for what was printed, by paper size and colour. */
+  readonly lines?: readonly PriceLine[];
+  /** Savings on what was printed. */
+  readonly savings?: Savings;
+  /** Driver options that the print lost in conversion. */
+  readonly lost?: readonly DriverOption[];
+  /** The department and activity that were validated at release. If absent, they are determined now. */
+  readonly attribution?: Attribution;
+  readonly job: Job;
+  readonly ended: JobRow["ended"];
+  readonly by: Actor;
+  readonly reason?: string;
+  /** Do not notify the owner, because the job was printed elsewhere, perhaps long ago. */
+  readonly isSilent?: boolean;
+  /** Printed pages and their price; absent when nothing was printed. */
+  readonly printed?: Pick<
+    JobRow,
+    | "printer"
+    | "impressions"
+    | "impressionsColor"
+    | "expected"
+    | "sheets"
+    | "blankBacks"
+    | "uncounted"
+    | "lockedPrint"
+    | "coverSheetAt"
+    | "charged"
+    | "price"
+    | "refunded"
+    | "evidence"
+    | "stopper"
+    | "verified"
+    | "review"
+    | "reservation"
+    | "counted"
+  >;
+}
+
+/**
+ * Deletes a job from the state, along with the records of how its reservations were resolved. Appends the
+ * ledger row that records how the job ended.
+ */
+export function endJob(view: View, ending: Ending): void {
+  const { job, ended, by, reason, printed } = ending;
+  const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));
+  const { department, activity } = ending.attribution ?? unitsOfJob(view, job);
+  view.delete(keys.job(job.id));
+  for (const reservationId of job.resolved) view.delete(keys.resolve(reservationId));
+  view.append(jobEndActionId(job.id), {
+    kind: "job",
+    job: job.id,
+    number: job.number,
+    spoolBox: job.spoolBox,
+    queue: job.queue,
+    named: job.sender.named,
+    strength: job.sender.strength,
+    // The title is only for the owner's history, so it is dropped for unowned jobs, visits, and jobs that
+    // printed nothing.
+    title: owner && owner.visit === undefined && printed && printed.impressions > 0 ? job.title : "",
+    ended,
+    by,
+    impressions: 0,
+    impressionsColor: 0,
+    sheets: 0,
+    charged: money(0),
+    ...(printed ? {} : toExpectedField(job)),
+    ...(owner ? { user: owner.id, login: owner.login } : {}),
+    ...defined({
+      activity,
+      namedActivity: activity === undefined ? job.activity : undefined,
+      fields: job.fields,
+      reason,
+    }),
+    ...printed,
+    ...(featureLevelOf(view.get(keys.meta)) >= reportFieldsFrom
+      ? { report: { ...defined({ department }), ...buildJobReport(view, owner, ending) } }
+      : {}),
+  });
+  if (owner) removeJobMessages(view, owner.id, job.id);
+  if (job.order !== undefined && !printed) endOrderOf(view, job);
+  // The print room sends its own notifications for orders.
+  if (owner && job.order === undefined && !ending.isSilent) notifyJobEnd(view, owner, ending);
+}
+
+/**
+ * Returns the department of the job's owner, and the job's activity if the owner may use it. On a tracked
+ * queue, the job gets no activity if its sender only stated a name and did not prove it.
+ */
+export function unitsOfJob(view: View, { sender, queue, activity }: Job): Attribution {
+  const owner = sender.user === undefined ? undefined : view.get(keys.user(sender.user));
+  if (!owner) return {};
+  const mode = view.get(keys.queue(queue))?.mode ?? "tracked";
+  const isCharged = mode !== "tracked" || hasStrength(sender.strength, "bound");
+  return defined({
+    department: owner.department,
+    activity: isCharged ? activityOf(view, owner, activity) : undefined,
+  });
+}
+
+function buildJobReport(view: View, owner: User | undefined, ending: Ending): JobReport {
+  const { lines = [], printed: { impressions, sheets } = { impressions: 0, sheets: 0 } } = ending;
+  const { document, source } = ending.job;
+  const saved =
+    ending.printed || ending.ended !== "canceled"
+      ? ending.savings
+      : computeUnreleasedSavings(view, owner, ending.job);
+  const sides: Partial<Record<SizeClass, [number, number]>> = {};
+  for (const { size, color, impressions: count } of lines) {
+    if (count === 0) continue; // a price line for paper or finishing
+    const [mono, colored] = sides[size] ?? [0, 0];
+    sides[size] = color ? [mono, colored + count] : [mono + count, colored];
+  }
+  return {
+    groups: owner?.groups ?? [],
+    ...(owner?.visit === undefined ? {} : { visit: true }),
+    ...(document ? { format: document.format } : {}),
+    ...defined({ source }),
+    sides,
+    twoSided: Math.max(0, impressions - sheets),
+    ...(saved && Object.keys(saved).length > 0 ? { saved } : {}),
+  };
+}
+
+/** Returns the paper and money saved by never releasing a document, priced at its queue's first printer. */
+function computeUnreleasedSavings(
+  view: View,
+  owner: User | undefined,
+  { queue, document, ticket }: Job,
+): Savings | undefined {
+  const first = view.get(keys.queue(queue))?.printers[0];
+  const printer = first && view.get(keys.printer(first));
+  const profile = printer && view.get(keys.price(printer.price));
+  if (!document?.facts || !profile) return undefined;
+  const { total, impressions, sheets } = quoteDocument(
+    document.facts,
+    ticket,
+    pricesFor(profile, view.at, owner?.groups),
+  );
+  return impressions === 0 ? undefined : { "not-released": { amount: total, sides: impressions, sheets } };
+}
+
+/**
+ * Notifies the owner that a job was printed, expired, or was deleted by an operator. Their own deletions are
+ * not notified.
+ */
+function notifyJobEnd(view: View, owner: User, { job, ended, by, reason, printed, lost }: Ending): void {
+  const { id, title } = job;
+  if (printed && printed.impressions > 0) {
+    const { impressions, charged: amount, refunded } = printed;
+    const printer = printed.printer && view.get(keys.printer(printed.printer));
+    const at = printer ? { printer: displayName(printer) } : {};
+    // If the job went to a printer pool and the box chose the printer, always notify the owner, who would
+    // otherwise not know where the job was printed.
+    const queue = view.get(keys.queue(job.queue));
+    const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
+    // Always report lost options for an automatic release, since the user saw no warning beforehand.
+    const loss = by.kind === "box" && lost ? { facts: { lost: lost.join(" ") } } : undefined;
+    const notify = wasChosen || loss ? notifyUserAlways : notifyUser;
+    if (refunded === undefined)
+      notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount, ...loss });
+    else
+      notify(view, owner, "refunded", {
+        id: `${id} refunded`,
+        title,
+        ...(wasChosen ? at : {}),
+        impressions,
+        amount,
+        refunded,
+      });
+  } else if (ended === "canceled" && reason === "retention") {
+    const sheets = computeUnreleasedSavings(view, owner, job)?.["not-released"]?.sheets;
+    notifyUser(view, owner, "expired", {
+      id: `${id} expired`,
+      title,
+      ...(sheets ? { facts: { sheets } } : {}),
+    });
+  } else if (
+    ended === "canceled" &&
+    by.kind === "operator" &&
+    by.name !== owner.login &&
+    featureLevelOf(view.get(keys.meta)) >= attemptRowsFrom
+  )
+    notifyUserAlways(view, owner, "expired", {
+      id: `${id} deleted`,
+      title,
+      facts: { reason: reason ?? defaultDeletionReason },
+    });
+}
+
+/** Number of impressions that an unprinted document would have had. */
+function toExpectedField({ document, ticket }: Job): Pick<JobRow, "expected"> {
+  const facts = document?.facts;
+  return facts ? { expected: impressionsInCopy(facts, ticket) * copiesOf(facts, ticket) } : {};
+}
+
+/**
+ * Finds the ledger row that records a job's end. The row may still be in the outbox, waiting to be written to
+ * the ledger.
+ */
+export function findJobEndRow(view: View, job: JobId, past: EarlierRows): JobRow | undefined {
+  const act = jobEndActionId(job);
+  const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(act, 0))), ...past(act)];
+  return rows.find((row): row is JobRow => row?.kind === "job");
+}
+
+/**
+ * Whether the end of a job is recorded. If `by` is given, true only if the job was ended by that reservation.
+ */
+export function hasJobEnded(view: View, job: JobId, past: EarlierRows, by?: ReservationId): boolean {
+  const row = findJobEndRow(view, job, past);
+  return row !== undefined && (by === undefined || row.reservation === by);
+}
+
+/** Returns the action id of the row that records a job's end. */
+export const jobEndActionId = (job: JobId): CommandId => `job.${job}` as CommandId;

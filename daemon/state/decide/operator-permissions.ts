@@ -1,0 +1,159 @@
+// Checks an operator's permission for a command, from their roles and the affected user's site and
+// department.
+import { isKeyExpired, keyOfActor } from "../../domain/api-key.ts";
+import type { JobId, UserId } from "../../domain/ids.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import {
+  hasPermission,
+  isSubScope,
+  isWithinReach,
+  mayChangePrinter,
+  type Permission,
+  programActorNames,
+  type Reach,
+  reachOf,
+  scopesGrantPermission,
+} from "../../domain/role-permissions.ts";
+import { isAdministrator, isUserActive, type RoleScope, type User } from "../../domain/user.ts";
+import type { Command } from "../commands.ts";
+import { keys } from "../keys.ts";
+import type { Stamp, View } from "../transaction-view.ts";
+import { apiKeyOf } from "./api-keys.ts";
+import type { PermissionRule } from "./command-table.ts";
+import { findJobEndRow } from "./job-ending.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
+
+const notAllowed = refuse("account-authorization-failed");
+
+/**
+ * Refuses a command that the operator may not request. Programs that use the API token or the local socket
+ * may request anything.
+ */
+export function checkOperatorPermission(
+  command: Command,
+  permission: PermissionRule,
+  view: View,
+  stamp: Stamp,
+  past: EarlierRows,
+): Refusal | undefined {
+  const { by } = command;
+  if (by.kind !== "operator" || programActorNames.has(by.name) || permission === "none") return undefined;
+  const key = keyOfActor(by.name);
+  if (key !== undefined) return checkApiKeyScopes(command, permission, key, view, stamp);
+  const id = view.get(keys.login("local", by.name));
+  const user = id === undefined ? undefined : view.get(keys.user(id));
+  // No such user, so the actor is a program.
+  if (!user) return undefined;
+  if (!isUserActive(user, stamp.at) || permission === "administrator")
+    return isAdministrator(user) ? undefined : notAllowed;
+  if (isAdministrator(user)) return locksSelfOut(command, user) ? refuse("shuts-you-out") : undefined;
+  if (!hasPermission(user, permission)) return notAllowed;
+  if (permission === "printers.change")
+    return checkPrinterReach(command, view, reachOf(user, permission, []));
+  const isInReach = (person: Pick<User, "site" | "department"> | undefined): boolean => {
+    const department = person?.department;
+    const isHead =
+      department !== undefined && view.get(keys.unit("department", department))?.manager === user.id;
+    const reach = reachOf(user, permission, isHead ? [department] : []);
+    return reach === "everywhere" || (person !== undefined && isWithinReach(reach, person));
+  };
+  for (const person of listAffectedUsers(command, view, past))
+    if (!isInReach(person)) return refuseAsUnknown(command);
+  return checkNoEscalation(command, permission, view, user, isInReach);
+}
+
+/** Refuses a command outside an API key's scopes, or one that changes a user who has a role. */
+function checkApiKeyScopes(
+  command: Command,
+  required: Permission | "administrator",
+  name: string,
+  view: View,
+  { at }: Stamp,
+): Refusal | undefined {
+  const key = apiKeyOf(view, name);
+  if (!key || isKeyExpired(key, at)) return notAllowed;
+  if (key.scopes.includes("administrator")) return undefined;
+  const permission = addsCountedPrinter(command) ? "prints.count" : required;
+  if (permission === "administrator" || !scopesGrantPermission(key.scopes, permission, false))
+    return notAllowed;
+  const isOfPeople = permission === "people.change" || permission === "cards.change";
+  const roles = isOfPeople && "user" in command ? view.get(keys.user(command.user))?.roles : undefined;
+  return (roles ?? []).length > 0 ? notAllowed : undefined;
+}
+
+/** Whether the command adds a new printer for an imported print log. */
+const addsCountedPrinter = (command: Command): boolean =>
+  command.name === "set-printer" && command.version === 0 && command.uri.startsWith("counted:");
+
+/** Whether an administrator would remove their own access, which nobody might be left to restore. */
+function locksSelfOut(command: Command, { id }: User): boolean {
+  if (!("user" in command) || command.user !== id) return false;
+  if (command.name === "close-user" || command.name === "erase-user") return true;
+  if (command.name !== "change-user") return false;
+  const { roles, scope = {}, endsAt } = command.change;
+  const losesAdministrator = roles !== undefined && !roles.includes("administrator");
+  return losesAdministrator || Object.values(scope).some((units) => units.length > 0) || (endsAt ?? 0) > 0;
+}
+
+/** Lists the users whom a command affects, with undefined for an unknown user or an unowned job. */
+function listAffectedUsers(
+  command: Command,
+  view: View,
+  past: EarlierRows,
+): readonly (Pick<User, "site" | "department"> | undefined)[] {
+  if (command.name === "add-user") return [command];
+  const person = (id: UserId | undefined): User | undefined =>
+    id === undefined ? undefined : view.get(keys.user(id));
+  const owner = (id: JobId): User | undefined =>
+    person((view.get(keys.job(id))?.sender ?? findJobEndRow(view, id, past))?.user);
+  return [
+    ...("job" in command && typeof command.job === "string" ? [owner(command.job)] : []),
+    ...("user" in command ? [person(command.user)] : []),
+  ];
+}
+
+/**
+ * Limits an operator of a site to that site's printers. Other printers appear not to exist, and no printer
+ * can be moved to another site.
+ */
+function checkPrinterReach(command: Command, view: View, reach: Reach): Refusal | undefined {
+  if (!("printer" in command) || typeof command.printer !== "string") return undefined;
+  const before = view.get(keys.printer(command.printer));
+  if (before && !mayChangePrinter(reach, before))
+    return refuse("no-such-thing", { kind: "printer", name: command.printer });
+  const site = (command.name === "set-printer" ? command.site : undefined) ?? before?.site ?? "";
+  return mayChangePrinter(reach, { site })
+    ? undefined
+    : refuse("bad-input", { field: "site", detail: "outside" });
+}
+
+/** Refuses a command as if the user or job that it names did not exist. */
+const refuseAsUnknown = (command: Command): Refusal => {
+  if ("job" in command) return refuse("job-not-found");
+  if (command.name === "add-user") return refuse("bad-input", { field: "site", detail: "outside" });
+  return refuse("no-such-thing", { kind: "user", name: "user" in command ? command.user : "" });
+};
+
+/**
+ * Prevents privilege escalation: an operator can neither give a role or scope that they lack, nor change a
+ * user who has more rights.
+ */
+function checkNoEscalation(
+  command: Command,
+  permission: Permission,
+  view: View,
+  operator: User,
+  isInReach: (person: Pick<User, "site" | "department">) => boolean,
+): Refusal | undefined {
+  if (permission !== "people.change" && permission !== "cards.change" && permission !== "roles.give")
+    return undefined;
+  const before = "user" in command ? view.get(keys.user(command.user)) : undefined;
+  if (!before) return undefined;
+  const mayManageRoles = ({ roles = [], scope }: { roles?: User["roles"]; scope?: RoleScope }): boolean =>
+    roles.length === 0 || (hasPermission(operator, "roles.give") && isSubScope(scope, operator.scope));
+  if (before.id !== operator.id && !mayManageRoles(before)) return notAllowed;
+  if (command.name !== "change-user") return undefined;
+  const after = { ...before, ...command.change };
+  if (permission === "roles.give" && !mayManageRoles(after)) return notAllowed;
+  return isInReach(after) ? undefined : refuse("bad-input", { field: "site", detail: "outside" });
+}

@@ -1,0 +1,248 @@
+// Decides whether a job may print at a printer, who pays, and how much. Quotes and reservations run the same
+// checks, whose order decides which refusal wins.
+
+import { judgeRight, mayOverrideBlackRule } from "../../domain/access-right.ts";
+import type { ConversionEngine } from "../../domain/conversion-plan.ts";
+import { defined } from "../../domain/defined.ts";
+import { type DocumentFormat, type PackedFacts, type Ticket, toPrintFormat } from "../../domain/document.ts";
+import type { OriginalPlan } from "../../domain/driver-passthrough.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import { hasStrength, type Job } from "../../domain/job.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { Money } from "../../domain/money.ts";
+import { pricesFor, type Quote, quoteDocument, type UserPrices } from "../../domain/price.ts";
+import { optionFeatures } from "../../domain/print-options.ts";
+import type { RuleOutcome } from "../../domain/print-rule.ts";
+import type { Feature } from "../../domain/printer-capabilities.ts";
+import { displayName, isPaused, type Printer, type Queue } from "../../domain/printing.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { computeRuleSavings } from "../../domain/rule-trial.ts";
+import { isUserActive, type User } from "../../domain/user.ts";
+import { activityOf } from "../activities.ts";
+import { keys } from "../keys.ts";
+import type { View } from "../transaction-view.ts";
+import { mayReleaseAsUser } from "./delegations.ts";
+import {
+  createPrintPlanner,
+  mayRuleChange,
+  toQuoteFields,
+  unchangeableDocument,
+} from "./driver-passthrough.ts";
+import { validateTicket } from "./jobs.ts";
+import { applyRules, checkPrintAllowed, toRuledQuote } from "./rights-and-print-rules.ts";
+
+export interface PricedJob {
+  /** The ticket as this printer will print it. A monochrome printer prints and charges in black. */
+  readonly ticket: Ticket;
+  readonly facts: PackedFacts;
+  /** Present if the printer gets the driver's original file. */
+  readonly original?: OriginalPlan;
+  readonly profile: UserPrices;
+  readonly quote: Quote;
+  readonly queue: Queue;
+  /** The user who pays. Absent if the job is only recorded, as on a tracked queue. */
+  readonly payer?: User;
+  /** The activity that the job is charged to. */
+  readonly activity?: string;
+}
+
+type Reads = Pick<View, "get" | "at">;
+
+/** Checks and prices the release of a job at one printer, without writing anything. */
+export function priceRelease(
+  view: Reads,
+  job: Job,
+  printerName: PrinterName,
+  requested: Ticket,
+  engines: readonly ConversionEngine[] = [],
+): PricedJob | Refusal {
+  // reading this one counter covers the prices, queue and printers read below, because it changes whenever
+  // any of them does
+  view.get(keys.config);
+  const queue = view.get(keys.queue(job.queue));
+  if (!queue) return refuse("no-such-thing", { kind: "queue", name: job.queue });
+  if (isPaused(queue, job)) return refuse("queue-paused", { name: queue.name });
+  const payer = payerOf(view, job, queue);
+  if (payer && "refused" in payer) return payer;
+  if (!job.document) return refuse("job-not-possible");
+  const { facts, format } = job.document;
+  if (!facts) return refuse(job.document.problem ?? "job-not-possible");
+  const problem = validateTicket(requested);
+  if (problem) return problem;
+  const printer = view.get(keys.printer(printerName));
+  if (!printer) return refuse("no-such-thing", { kind: "printer", name: printerName });
+  if (!queue.printers.includes(printerName)) return refuse("printer-not-compatible", { name: printerName });
+  const profile = view.get(keys.price(printer.price));
+  if (!profile) return refuse("no-such-thing", { kind: "price", name: printer.price });
+  const prices = findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups);
+  const ways = createPrintPlanner(view, { job, format, facts, queue, engines });
+  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> => ways(ticket, at);
+  const priced = (ticket: Ticket): Quote => {
+    const way = waysTo(ticket);
+    return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
+  };
+  const baseTicket = buildBaseTicket(view, requested, { queue, payer, printer });
+  const ruled = applyRules(view, {
+    job,
+    facts,
+    user: payer,
+    printer,
+    ticket: baseTicket,
+    at: { priced, can: (ticket) => mayRuleChange(queue, facts, ticket, waysTo(ticket)) },
+  });
+  const way = waysTo(ruled.ticket);
+  if (way === unchangeableDocument) return refuse("document-unchangeable");
+  if ("lacks" in way)
+    return refuseUnsupportedFeature(
+      view,
+      queue,
+      printer,
+      toPrintFormat(format),
+      way.lacks[0],
+      (other) => !("lacks" in waysTo(ruled.ticket, other)),
+    );
+  const ruledPrices = applyRulePriceFactor(prices, ruled);
+  const total = quoteDocument(facts, way.ticket, ruledPrices);
+  if (total.impressions === 0) return refuse("document-empty");
+  const activity = ruled.activity ?? (payer && activityOf(view, payer, job.activity));
+  // A tracked queue only records jobs and never refuses them.
+  const refused =
+    queue.mode === "tracked"
+      ? undefined
+      : checkPrintAllowed(view, { ruled, user: payer, printer, quote: total });
+  if (refused) return refused;
+  return {
+    ticket: way.ticket,
+    facts,
+    profile: ruledPrices,
+    queue,
+    quote: {
+      ...(ruled.applied.length === 0 ? total : withRules(total, ruled, baseTicket, priced)),
+      ...toQuoteFields(way),
+    },
+    ...defined({ original: way.original }),
+    ...(payer ? { payer } : {}),
+    ...defined({ activity }),
+  };
+}
+
+/** Applies the rules' price factor by combining it with the group factor. */
+function applyRulePriceFactor(prices: UserPrices, { permille, applied }: RuleOutcome): UserPrices {
+  if (permille === undefined) return prices;
+  const rule = applied.findLast(({ action }) => action.do === "price");
+  const name = rule?.title ?? rule?.id ?? "";
+  return {
+    ...prices,
+    group: { name, permille: Math.round(((prices.group?.permille ?? 1000) * permille) / 1000) },
+  };
+}
+
+function withRules(
+  quote: Quote,
+  ruled: RuleOutcome,
+  baseTicket: Ticket,
+  priced: (ticket: Ticket) => Quote,
+): Quote {
+  const savings = computeRuleSavings(ruled, baseTicket, priced);
+  return { ...quote, ruled: toRuledQuote(ruled), ...(Object.keys(savings).length === 0 ? {} : { savings }) };
+}
+
+/**
+ * Returns the price of the same print at another printer, or undefined if that printer or its prices do not
+ * exist.
+ */
+export function priceAtOtherPrinter(
+  view: Reads,
+  { payer, facts, ticket }: PricedJob,
+  name: PrinterName,
+): Money | undefined {
+  const printer = view.get(keys.printer(name));
+  const profile = printer && view.get(keys.price(printer.price));
+  return (
+    profile &&
+    quoteDocument(
+      facts,
+      ticket,
+      findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups),
+    ).total
+  );
+}
+
+/** Returns zero prices if one of the payer's groups has the right "free" at this printer. */
+function findFreePrices(view: Reads, payer: User | undefined, printer: Printer): UserPrices | undefined {
+  const rights = payer && view.get(keys.rights);
+  const profile =
+    rights && judgeRight(rights, payer.groups ?? [], "free", printer).allowed
+      ? view.get(keys.price(printer.price))
+      : undefined;
+  return profile && { ...pricesFor(profile, view.at), group: { name: "free", permille: 0 } };
+}
+
+/**
+ * Returns the ticket to which the print rules are applied. It is made confidential if the queue is. It keeps
+ * `asSent` only if the user may override a rule that forces black.
+ */
+function buildBaseTicket(
+  view: Reads,
+  { asSent, ...ticket }: Ticket,
+  {
+    queue,
+    payer,
+    printer,
+  }: { readonly queue: Queue; readonly payer: User | undefined; readonly printer: Printer },
+): Ticket {
+  return {
+    ...ticket,
+    ...(asSent && mayOverrideBlackRule(view.get(keys.rights) ?? {}, payer?.groups, printer)
+      ? { asSent }
+      : {}),
+    ...(queue.confidential ? { confidential: true } : {}),
+  };
+}
+
+function payerOf(view: Reads, job: Job, queue: Queue): User | Refusal | undefined {
+  const proven = hasStrength(job.sender.strength, "bound");
+  if (queue.mode === "tracked" && !proven) return undefined;
+  if (job.sender.user === undefined)
+    return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
+  const user = view.get(keys.user(job.sender.user));
+  return user && isUserActive(user, view.at) ? user : refuse("account-closed");
+}
+
+/**
+ * Refuses because the printer lacks a feature, naming another of the queue's printers that can print the job.
+ */
+function refuseUnsupportedFeature(
+  view: Reads,
+  queue: Queue,
+  printer: Printer,
+  format: DocumentFormat,
+  feature: Feature,
+  can: (other: Printer) => boolean,
+): Refusal {
+  const others = queue.printers
+    .filter((name) => name !== printer.name)
+    .flatMap((name) => view.get(keys.printer(name)) ?? []);
+  const capablePrinter = others.find(can);
+  const other = capablePrinter ? displayName(capablePrinter) : "";
+  if (feature === "document-format")
+    return refuse("document-format-not-supported", { name: printer.name, format, other });
+  const option = optionFeatures.find((each) => each === feature);
+  return refuse("printer-not-compatible", { name: printer.name, feature, other, ...defined({ option }) });
+}
+
+/**
+ * Says whether `by` may have the job printed at this printer: an operator, a user who may release it, or the
+ * box itself where the queue prints without a card.
+ */
+export function mayRelease(
+  view: Reads,
+  job: Job,
+  queue: Queue,
+  { by, printer }: { readonly by: Actor; readonly printer: PrinterName },
+): boolean {
+  if (by.kind === "operator") return true;
+  if (by.kind === "user") return mayReleaseAsUser(view, job, by, printer);
+  if (queue.mode === "tracked") return true;
+  return queue.mode === "direct" && hasStrength(job.sender.strength, "bound");
+}

@@ -1,0 +1,299 @@
+// Reserves the price of a release before printing starts. Settlement is in `daemon/state/decide/settle.ts`.
+import { reserve } from "../../domain/account.ts";
+import type { ConversionEngine } from "../../domain/conversion-plan.ts";
+import { defined } from "../../domain/defined.ts";
+import type { Ticket } from "../../domain/document.ts";
+import {
+  type BoxId,
+  type JobId,
+  journalledReservationId,
+  type OrderId,
+  type PrinterName,
+  reservationId,
+  userAccount,
+} from "../../domain/ids.ts";
+import { isHeld, isPendingDeletion, type Job } from "../../domain/job.ts";
+import { findMissingJobField } from "../../domain/job-field.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import type { Money } from "../../domain/money.ts";
+import type { Quote } from "../../domain/price.ts";
+import type { Attribution } from "../../domain/quota-usage.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Hold, QuotaHold, Reservation, ReservationAnswer } from "../../domain/reservation.ts";
+import { encodeRuleEffect } from "../../domain/rule-effect.ts";
+import { type Saving, savingOf } from "../../domain/saving.ts";
+import { checkActivityChosen } from "../activities.ts";
+import { keys } from "../keys.ts";
+import type { Stamp, View } from "../transaction-view.ts";
+import { epochOf } from "./allowances.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { checkLockedPrintKept } from "./driver-passthrough.ts";
+import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { findJobEndRow } from "./job-ending.ts";
+import { mayRelease, type PricedJob, priceAtOtherPrinter, priceRelease } from "./payer-and-print-checks.ts";
+import { buildAttribution } from "./quota-counts.ts";
+import { holdQuotas } from "./quotas.ts";
+import { appendRefusal } from "./refused-print-rows.ts";
+import type { EarlierRows } from "./repeated-commands.ts";
+
+export interface ReleaseCommands {
+  /** Records a refused release in the job owner's history. */
+  "record-refusal": { input: { job: JobId; printer: PrinterName; refusal: Refusal }; answer: { done: true } };
+  /**
+   * Reserves the price of a release on all accounts atomically. Refuses with `price-changed` if the price
+   * differs from `shown`. `ticket` defaults to the job's ticket. `attempt` must be the job's next attempt
+   * number, so that a late request has no effect. `engines` lists the document converters of the box that
+   * will print. `instead` is the more expensive printer that the user switched away from.
+   */
+  reserve: {
+    input: {
+      job: JobId;
+      printer: PrinterName;
+      ticket?: Ticket;
+      shown?: Money;
+      /**
+       * The rule effect that was shown with the price (`encodeRuleEffect`). If absent, only the price is
+       * compared.
+       */
+      effect?: string;
+      settler: BoxId;
+      attempt?: number;
+      engines?: readonly ConversionEngine[];
+      instead?: PrinterName;
+    };
+    answer: ReservationAnswer;
+  };
+}
+
+export const releaseCommands: CommandTable<ReleaseCommands> = {
+  "record-refusal": {
+    decide: recordRefusal,
+    level: 2,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal",
+    repeat: "idempotent",
+  },
+  reserve: {
+    decide: reserveJob,
+    level: 1,
+    observer: "nothing",
+    permission: "jobs.release",
+    offline: "journal-amounts",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof ReleaseCommands> = CommandOf<ReleaseCommands, N>;
+
+/**
+ * Maximum release attempts per job. Each attempt leaves a key in the store. All these keys are deleted with
+ * the job in one transaction, which allows at most 512 operations.
+ */
+const maxAttempts = 200;
+
+/**
+ * Prices a release, checks the requester's permission, and reserves the price. Refused if the price differs
+ * from the one shown.
+ */
+function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp): ReservationAnswer | Refusal {
+  const job = view.get(keys.job(command.job));
+  if (!job) return refuse("job-not-found");
+  const attemptRefusal = checkAttempt(view, job, command, stamp);
+  if (attemptRefusal) return attemptRefusal;
+  const ticket = command.ticket ?? job.ticket;
+  const priced = priceRelease(view, job, command.printer, ticket, command.engines);
+  if (isRefusal(priced)) return priced;
+  if (!mayRelease(view, job, priced.queue, command))
+    return refuse(command.by.kind === "box" ? "strength-too-low" : "account-authorization-failed");
+  const inputRefusal =
+    job.order === undefined
+      ? (checkUserInput(priced, job) ??
+        checkRequiredFields(view, priced, job) ??
+        checkLockedPrintKept(priced.quote, priced.facts, command.by))
+      : undefined;
+  if (inputRefusal) return inputRefusal;
+  const isOwner = command.by.kind !== "user" || (priced.payer?.login ?? command.by.name) === command.by.name;
+  if (!isOwner && JSON.stringify(ticket) !== JSON.stringify(job.ticket))
+    return refuse("account-authorization-failed");
+  const changed = checkQuoteUnchanged(command, priced.quote);
+  if (changed) return changed;
+
+  const epoch = epochOf(view, command.settler);
+  const attempt = job.attempt + 1;
+  const onlineId = reservationId(job.id, command.settler, epoch, attempt);
+  const id = stamp.journal === undefined ? onlineId : journalledReservationId(onlineId, stamp.journal);
+  // already voided, so it can never be made
+  if (view.get(keys.resolve(id)) !== undefined) return refuse("job-not-possible");
+  // A print-room order has already reserved its price and costs nothing more.
+  const paying = job.order === undefined ? priced : withoutPayer(priced);
+  const quotas = reserveQuotas(view, paying);
+  if (isRefusal(quotas)) return quotas;
+  const holds = reservePrice(view, paying);
+  if (isRefusal(holds)) return holds;
+  const reservation: Reservation = {
+    id,
+    job: job.id,
+    settler: command.settler,
+    epoch,
+    attempt,
+    printer: command.printer,
+    ticket: priced.ticket,
+    facts: priced.facts,
+    ...defined({ original: priced.original }),
+    profile: priced.profile,
+    quote: withPrinterChoiceSavings(view, job, command, priced),
+    holds,
+    ...(quotas.length > 0 ? { quotas } : {}),
+    ...(job.order === undefined ? { attribution: attributionOf(view, job, priced, quotas) } : {}),
+    by: command.by,
+    at: stamp.at,
+  };
+  view.put(keys.reservation(id), reservation);
+  view.put(
+    keys.job(job.id),
+    markPrinting({ ...job, ticket, ...defined({ activity: priced.activity }) }, reservation),
+  );
+  return { id, holds, quote: priced.quote };
+}
+
+function markPrinting(job: Job, { id, attempt, printer }: Reservation): Job {
+  return { ...job, state: "processing", reasons: ["job-printing"], attempt, reservation: id, printer };
+}
+
+/** Refuses if the price or the rules' effect differs from what the user saw. */
+function checkQuoteUnchanged(
+  { shown, effect: shownEffect }: Command<"reserve">,
+  quote: Quote,
+): Refusal | undefined {
+  const { total } = quote;
+  const effect = encodeRuleEffect(quote);
+  if (shownEffect !== undefined && shownEffect !== effect) return refuse("price-changed", { total, effect });
+  return shown !== undefined && shown !== total ? refuse("price-changed", { total }) : undefined;
+}
+
+/** Refuses if the job's state does not allow this release attempt. */
+function checkAttempt(view: View, job: Job, command: Command<"reserve">, stamp: Stamp): Refusal | undefined {
+  if (job.reservation !== undefined || !isHeld(job) || job.heldByClient) return refuse("job-not-possible");
+  if (isPendingDeletion(job, stamp.at)) return refuse("job-not-found");
+  if (job.order !== undefined && !isAccepted(view, job.order, command.by)) return refuse("order-state");
+  if (job.attempt >= maxAttempts) return refuse("job-not-possible");
+  // The request is late: another attempt was made since, perhaps offline.
+  if (command.attempt !== undefined && command.attempt !== job.attempt + 1) return refuse("job-not-possible");
+  // A box may reserve only for itself. The document's location is handled in
+  // `daemon/printing/jobs/remote-documents.ts`.
+  if (command.settler !== stamp.box) return refuse("job-not-here");
+  return undefined;
+}
+
+/**
+ * Whether the job of a print-room order may be released: only by an operator, and only once the owner has
+ * accepted the quoted price.
+ */
+const isAccepted = (view: View, order: OrderId, by: Actor): boolean =>
+  by.kind === "operator" && view.get(keys.order(order))?.state === "accepted";
+
+const withoutPayer = ({ payer: _payer, ...priced }: PricedJob): PricedJob => priced;
+
+/**
+ * Adds to the quote the savings that depend on the choice of printer. That is either the amount saved by
+ * switching from a more expensive printer, or the amount that a printer suggested by a rule would have saved.
+ */
+function withPrinterChoiceSavings(
+  view: View,
+  job: Job,
+  { printer, instead = job.turnedAway }: Command<"reserve">,
+  priced: PricedJob,
+): Quote {
+  const { quote, queue } = priced;
+  const suggested = queue.mode === "pull" ? quote.ruled?.suggested : undefined;
+  const [dearer, offered] = [instead, suggested].map((other) =>
+    other === undefined || other === printer ? undefined : priceAtOtherPrinter(view, priced, other),
+  );
+  const cheaper = dearer === undefined ? undefined : computeSaving(dearer, quote.total, quote);
+  const declined = offered === undefined ? undefined : computeSaving(quote.total, offered, quote);
+  return cheaper || declined
+    ? { ...quote, savings: { ...quote.savings, ...defined({ cheaper, declined }) } }
+    : quote;
+}
+
+const computeSaving = (dear: Money, cheap: Money, { impressions }: Quote): Saving | undefined =>
+  savingOf({ total: dear, sheets: 0 }, { total: cheap, sheets: 0 }, impressions);
+
+/** Refuses until the user has chosen an activity and confirmed any rule's prompt. */
+function checkUserInput({ queue, payer, activity, quote }: PricedJob, { agreed }: Job): Refusal | undefined {
+  if (queue.mode === "tracked") return undefined;
+  const activityRefusal = payer && checkActivityChosen(payer, activity);
+  if (activityRefusal) return activityRefusal;
+  const asks = quote.ruled?.asks;
+  if (asks === undefined || agreed) return undefined;
+  return refuse("rule-asks", { total: quote.total, ...(asks === "" ? {} : { message: asks }) });
+}
+
+/** Refuses until a required field is filled in. */
+function checkRequiredFields(view: View, { queue }: PricedJob, { fields }: Job): Refusal | undefined {
+  const missing =
+    queue.mode === "tracked" ? undefined : findMissingJobField(view.get(keys.jobFields) ?? [], fields);
+  return missing && refuse("job-field-needed", { name: missing.title, field: missing.name });
+}
+
+/**
+ * Records a refused release. A cut-off box may report the refusal after the job has ended; the job's owner is
+ * then read from the ledger row that records the job's end.
+ */
+export function recordRefusal(
+  command: Command<"record-refusal">,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): { done: true } {
+  const { job: id, printer, refusal, by } = command;
+  // An unknown printer name is a typing mistake and not an attempt.
+  if (!view.get(keys.printer(printer))) return { done: true };
+  const job = view.get(keys.job(id));
+  if (job && refusal.refused === "rule-redirects") view.put(keys.job(id), { ...job, turnedAway: printer });
+  const { user, queue } = job
+    ? { user: job.sender.user, queue: job.queue }
+    : (findJobEndRow(view, id, past) ?? {});
+  if (user !== undefined && queue !== undefined)
+    appendRefusal(view, past, by, { user, refusal, job: id, queue, printer });
+  return { done: true };
+}
+
+/**
+ * A job without a payer is attributed to the named user's department, and to an activity only if a rule sets
+ * one.
+ */
+function attributionOf(
+  view: View,
+  { sender }: Job,
+  { payer, activity }: PricedJob,
+  holds: readonly QuotaHold[],
+): Attribution {
+  if (payer) return buildAttribution(view, payer, activity, holds);
+  return defined({ department: sender.user && view.get(keys.user(sender.user))?.department, activity });
+}
+
+/** Reserves the pages in all applicable quotas, or in none. A tracked queue never refuses. */
+function reserveQuotas(
+  view: View,
+  { payer, quote, queue, activity }: PricedJob,
+): readonly QuotaHold[] | Refusal {
+  if (!payer) return [];
+  return holdQuotas(view, { payer, activity, use: quote, lenient: queue.mode === "tracked" });
+}
+
+/**
+ * Reserves the price. On a tracked queue, a job that its sender cannot pay for is recorded without a charge
+ * instead of refused.
+ */
+function reservePrice(view: View, { payer, quote, queue }: PricedJob): readonly Hold[] | Refusal {
+  if (!payer) return [];
+  const before = view.get(keys.account(userAccount(payer.id)));
+  if (!before) return refuse("account-closed");
+  const account = bookDueGrants(view, payer, before);
+  const held = reserve(account, quote.total);
+  if (isRefusal(held)) return queue.mode === "tracked" ? [] : held;
+  view.put(keys.account(account.id), held);
+  return [{ account: account.id, amount: quote.total }];
+}

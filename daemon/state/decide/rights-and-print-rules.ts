@@ -1,0 +1,232 @@
+// Decides access rights and print rules: administrators set them, and they apply to each release before it is
+// priced.
+
+import { type GroupRights, judgeRight, type PrinterFunction, type Ticks } from "../../domain/access-right.ts";
+import { defined } from "../../domain/defined.ts";
+import type { PackedFacts, Ticket } from "../../domain/document.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+import { isWithinHours, toLocalTime } from "../../domain/opening-hours.ts";
+import type { Quote, RuledQuote } from "../../domain/price.ts";
+import {
+  type Rule,
+  type RuleBook,
+  type RuledJob,
+  type RuleOutcome,
+  type RulePrinter,
+  runRules,
+} from "../../domain/print-rule.ts";
+import type { Printer } from "../../domain/printing.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { User } from "../../domain/user.ts";
+import { keys } from "../keys.ts";
+import type { SeenVersion } from "../seen-version.ts";
+import type { Stamp, View } from "../transaction-view.ts";
+import { appendAuditRow } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
+
+export interface RuleCommands {
+  /**
+   * Sets a user group's rights for all printers, a printer group or one printer. `null` removes a right's
+   * setting. The group "*" holds the default rights.
+   */
+  "set-right": {
+    input: {
+      group: string;
+      ticks: { readonly [F in PrinterFunction]?: boolean | null };
+      printer?: PrinterName;
+      printerGroup?: string;
+    };
+    answer: GroupRights;
+  };
+  /** Replaces all print rules, in order. Earlier versions are kept so that they can be restored. */
+  "set-rules": { input: { rules: readonly Rule[]; zone: string } & SeenVersion; answer: RuleBook };
+}
+
+export const ruleCommands: CommandTable<RuleCommands> = {
+  "set-right": {
+    decide: setRight,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-rules": {
+    decide: setRules,
+    level: 2,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
+};
+
+type Command<N extends keyof RuleCommands> = CommandOf<RuleCommands, N>;
+
+const maxRules = 200;
+/** Number of rule versions kept so that they can be restored. */
+const versionsKept = 20;
+
+/** Changes a group's rights for one printer, a printer group, or all printers. `null` removes an entry. */
+function setRight(
+  { group, ticks, printer, printerGroup, ...command }: Command<"set-right">,
+  view: View,
+): GroupRights {
+  const rights = view.get(keys.rights) ?? {};
+  const row: GroupRights = Object.hasOwn(rights, group) ? (rights[group] ?? { all: {} }) : { all: {} };
+  const after = (before: Ticks = {}): Ticks =>
+    Object.fromEntries(
+      Object.entries({ ...before, ...ticks }).filter(([, tick]) => typeof tick === "boolean"),
+    );
+  const put = (
+    name: string,
+    list: Readonly<Record<string, Ticks>> = {},
+  ): Readonly<Record<string, Ticks>> => ({
+    ...list,
+    [name]: after(list[name]),
+  });
+  const changed: GroupRights = {
+    ...row,
+    ...(printer !== undefined
+      ? { printers: put(printer, row.printers) }
+      : printerGroup !== undefined
+        ? { printerGroups: put(printerGroup, row.printerGroups) }
+        : { all: after(row.all) }),
+  };
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  view.put(keys.rights, { ...rights, [group]: changed });
+  const list = Object.entries(ticks).map(
+    ([name, tick]) => `${name} ${tick === null ? "-" : tick ? "yes" : "no"}`,
+  );
+  const where = printer ?? printerGroup;
+  appendAuditRow(
+    view,
+    command,
+    "right set",
+    group,
+    [...(where === undefined ? [] : [where]), ...list].join(", "),
+  );
+  return changed;
+}
+
+/** Replaces all print rules with a new version, and keeps the recent versions. */
+function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
+  const before = view.get(keys.rules);
+  if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
+  if (command.rules.length > maxRules)
+    return refuse("bad-input", { field: "rules", detail: "too-many", n: maxRules });
+  const version = nextVersion(before);
+  const book: RuleBook = {
+    ...before,
+    rules: command.rules,
+    zone: command.zone,
+    version,
+    at: stamp.at,
+    by: command.by.name,
+  };
+  if (before) view.put(keys.formerRules(version - 1), before);
+  if (view.get(keys.formerRules(version - versionsKept)))
+    view.delete(keys.formerRules(version - versionsKept));
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  view.put(keys.rules, book);
+  appendAuditRow(
+    view,
+    command,
+    "rules changed",
+    `version ${version}`,
+    `${command.rules.filter(({ off }) => !off).length} on`,
+  );
+  return book;
+}
+
+interface PrintCheck {
+  readonly ruled: RuleOutcome;
+  readonly user: User | undefined;
+  readonly printer: Printer;
+  readonly quote: Pick<Quote, "impressionsColor">;
+}
+
+/** Refuses a print because of a rule, the printer's opening hours, confidentiality, or a missing right. */
+export function checkPrintAllowed(view: Pick<View, "get" | "at">, check: PrintCheck): Refusal | undefined {
+  const { ruled, printer } = check;
+  const name = printer.title ?? printer.name;
+  const { refused, redirected } = ruled;
+  if (refused)
+    return refuse("rule-refuses", refused.message === undefined ? undefined : { message: refused.message });
+  if (redirected !== undefined)
+    return refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected });
+  if (ruled.ticket.confidential && !printer.cleared) return refuse("printer-not-cleared", { name });
+  const { open } = printer;
+  if (
+    open &&
+    open.hours.length > 0 &&
+    !open.hours.some((hours) => isWithinHours(hours, toLocalTime(view.at, open.zone)))
+  )
+    return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
+  return checkPrintRights(view, check);
+}
+
+function checkPrintRights(
+  view: Pick<View, "get">,
+  { user, printer, quote }: PrintCheck,
+): Refusal | undefined {
+  const rights = view.get(keys.rights);
+  if (!rights) return undefined;
+  const needed: readonly PrinterFunction[] =
+    quote.impressionsColor > 0 ? ["print", "print-color"] : ["print"];
+  for (const printerFunction of needed) {
+    const { allowed, group = "" } = judgeRight(rights, user?.groups ?? [], printerFunction, printer);
+    if (!allowed)
+      return refuse("right-missing", {
+        function: printerFunction,
+        name: printer.title ?? printer.name,
+        group,
+      });
+  }
+  return undefined;
+}
+
+/** Summarises the rules' effect for display with the price. */
+export function toRuledQuote({ applied, asks, suggested, activity }: RuleOutcome): RuledQuote {
+  const becomes = applied.flatMap(({ action }) =>
+    action.do === "black" || action.do === "two-sided" || action.do === "confidential" ? [action.do] : [],
+  );
+  return {
+    rules: applied.map(({ id }) => id),
+    becomes,
+    ...(asks ? { asks: asks.message ?? "" } : {}),
+    ...defined({ suggested, activity }),
+  };
+}
+
+interface RuleParts {
+  readonly job: Job;
+  readonly facts: PackedFacts;
+  readonly user: User | undefined;
+  readonly printer: Printer;
+  readonly ticket: Ticket;
+  readonly at: RulePrinter;
+}
+
+/** Runs the print rules on a job at a printer, in the rules' time zone. */
+export function applyRules(
+  view: Pick<View, "get" | "at">,
+  { job, facts, user, printer, ticket, at }: RuleParts,
+): RuleOutcome {
+  const book = view.get(keys.rules);
+  if (!book || book.rules.length === 0) return { ticket, applied: [] };
+  const ruled: RuledJob = {
+    title: job.title,
+    queue: job.queue,
+    printer: printer.name,
+    groups: user?.groups ?? [],
+    facts,
+    ticket,
+    ...(user ? { login: user.login } : {}),
+    ...defined({ department: user?.department }),
+    ...(job.document ? { format: job.document.format } : {}),
+  };
+  return runRules(book.rules, ruled, toLocalTime(view.at, book.zone), at);
+}

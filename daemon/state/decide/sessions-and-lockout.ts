@@ -1,0 +1,137 @@
+// Browser sessions, and the failed attempts that lock a sign-in.
+import { defined } from "../../domain/defined.ts";
+import type { UserId } from "../../domain/ids.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { type TryLimit, withWrongTry } from "../../domain/sign-in-lockout.ts";
+import { isAdministrator, isUserActive } from "../../domain/user.ts";
+import { keys } from "../keys.ts";
+import type { Stamp, View } from "../transaction-view.ts";
+import { appendAuditRow } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { findOpenUser } from "./credentials.ts";
+import { isObserverBox } from "./observers.ts";
+import { consumeSignIn } from "./sign-in-providers.ts";
+
+export interface SignInCommands {
+  /** At the per-user session limit, the session that the caller names as `oldest` is ended. */
+  /** `signIn` is the identity provider's response that authenticates the user. It opens only one session. */
+  "open-session": {
+    input: { user: UserId; hash: string; address: string; agent: string; oldest?: string; signIn?: string };
+    answer: { done: true };
+  };
+  "see-session": { input: { hash: string }; answer: { done: true } };
+  "end-session": { input: { hash: string }; answer: { done: true } };
+  /**
+   * Counts a failed sign-in attempt against each rate-limited subject, such as the user or the box. The
+   * command must be committed before the client gets its response.
+   */
+  "count-wrong-try": {
+    input: { subjects: readonly { subject: string; limit: TryLimit }[] };
+    answer: { done: true };
+  };
+  "forgive-tries": { input: { subject: string }; answer: { done: true } };
+}
+
+export const signInCommands: CommandTable<SignInCommands> = {
+  "open-session": {
+    decide: openSession,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "by-id",
+  },
+  "see-session": {
+    decide: seeSession,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "idempotent",
+  },
+  "end-session": {
+    decide: endSession,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "idempotent",
+  },
+  "count-wrong-try": {
+    decide: countWrongTry,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "by-id",
+  },
+  "forgive-tries": {
+    decide: forgiveTries,
+    level: 1,
+    observer: "nothing",
+    permission: "none",
+    offline: "journal-sign-in",
+    repeat: "idempotent",
+  },
+};
+
+type Command<N extends keyof SignInCommands> = CommandOf<SignInCommands, N>;
+
+const done = { done: true } as const;
+
+const maxUserAgentLength = 200;
+
+/** Opens a browser session. The caller has already verified the credentials and counted failed attempts. */
+export function openSession(
+  command: Command<"open-session">,
+  view: View,
+  stamp: Stamp,
+): { done: true } | Refusal {
+  const user = findOpenUser(view, command.user);
+  if ("refused" in user || !isUserActive(user, stamp.at)) return refuse("account-closed");
+  const { hash: id, address, agent, oldest, signIn } = command;
+  const origin = signIn === undefined ? {} : consumeSignIn(view, signIn, { user: user.id, at: stamp.at });
+  if ("refused" in origin) return origin;
+  if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id)
+    view.delete(keys.session(oldest));
+  const sessionFields = {
+    createdAt: stamp.at,
+    seenAt: stamp.at,
+    address,
+    agent: agent.slice(0, maxUserAgentLength),
+  };
+  const validity = {
+    ...defined({ returns: user.returns }),
+    ...(isObserverBox(view, stamp) ? { onlyAt: stamp.box } : {}),
+  };
+  view.put(keys.session(id), { id, user: user.id, ...sessionFields, ...origin, ...validity });
+  if (isAdministrator(user)) appendAuditRow(view, command, "signed in", user.login, address);
+  return done;
+}
+
+/** Records when a browser's session was last used. */
+export function seeSession({ hash: id }: Command<"see-session">, view: View, stamp: Stamp): { done: true } {
+  const session = view.get(keys.session(id));
+  if (session) view.put(keys.session(id), { ...session, seenAt: stamp.at });
+  return done;
+}
+
+/** Signs a browser out by deleting its session. */
+export function endSession({ hash: id }: Command<"end-session">, view: View): { done: true } {
+  if (view.get(keys.session(id))) view.delete(keys.session(id));
+  return done;
+}
+
+/** Counts a failed attempt against the lockout record of each subject. */
+export function countWrongTry(command: Command<"count-wrong-try">, view: View, stamp: Stamp): { done: true } {
+  for (const { subject, limit } of command.subjects) {
+    view.put(keys.lock(subject), withWrongTry(view.get(keys.lock(subject)), limit, stamp.at));
+  }
+  return done;
+}
+
+/** Clears the failed attempts of a subject, which unlocks it. */
+export function forgiveTries(command: Command<"forgive-tries">, view: View): { done: true } {
+  if (view.get(keys.lock(command.subject))) view.delete(keys.lock(command.subject));
+  return done;
+}

@@ -1,0 +1,159 @@
+// Computes a user's quotas and what is left of them. Used by command decisions, by queries, and by boxes that
+// take allowances. It reads only individual records, because decisions cannot scan the state.
+import { availableCredit, spendableCredit } from "../domain/account.ts";
+import { firstDayOfPreviousSpan } from "../domain/calendar.ts";
+import type { AccountId } from "../domain/ids.ts";
+import { money } from "../domain/money.ts";
+import {
+  limitsIn,
+  limitsOf,
+  openQuotaAccount,
+  parseQuotaAccountId,
+  type Quota,
+  type QuotaAccount,
+  type QuotaOwner,
+  quotaAccount,
+  spanAt,
+  termsOf,
+  type UserLimit,
+} from "../domain/quota.ts";
+import { measureOf, usageInPeriod } from "../domain/quota-usage.ts";
+import { foldForSearch } from "../domain/search-text.ts";
+import type { User } from "../domain/user.ts";
+import { keys } from "./keys.ts";
+import { quotaUsageOf, storedQuotaAccount } from "./quota-usage.ts";
+import type { View } from "./transaction-view.ts";
+
+type Records = Pick<View, "get">;
+
+/**
+ * Finds the quota of an owner. All group quotas share one record, so a release reads one key however many
+ * groups its user is in.
+ */
+export function quotaOf(view: Records, { kind, name }: QuotaOwner): Quota | undefined {
+  return kind === "group"
+    ? view.get(keys.groupQuotas)?.[foldForSearch(name)]
+    : view.get(keys.quota(kind, name));
+}
+
+/**
+ * Returns the limits that count against the user personally: from their own quota, else from their groups'
+ * quotas.
+ */
+export function personalLimitsOf(
+  view: Records,
+  { id, groups = [] }: Pick<User, "id" | "groups">,
+): readonly UserLimit[] {
+  const own = quotaOf(view, { kind: "user", name: id });
+  const all = own ? {} : (view.get(keys.groupQuotas) ?? {});
+  return limitsOf(
+    own,
+    [...new Set(groups.map(foldForSearch))].flatMap((group) =>
+      Object.hasOwn(all, group) ? (all[group] ?? []) : [],
+    ),
+  );
+}
+
+export interface CountedLimit extends UserLimit {
+  readonly owner: QuotaOwner;
+}
+
+/**
+ * Returns all limits that a print by this user counts against: their own, their department's and the
+ * activity's.
+ */
+export function quotaLimitsFor(
+  view: Records,
+  user: User,
+  activity: string | undefined,
+): readonly CountedLimit[] {
+  const owners: QuotaOwner[] = [
+    ...(user.department === undefined ? [] : [{ kind: "department" as const, name: user.department }]),
+    ...(activity === undefined ? [] : [{ kind: "activity" as const, name: activity }]),
+  ];
+  const others = owners.flatMap((owner) => {
+    const quota = quotaOf(view, owner);
+    return quota ? limitsIn(quota).map((limit) => ({ ...limit, owner })) : [];
+  });
+  const person: QuotaOwner = { kind: "user", name: user.id };
+  return [...personalLimitsOf(view, user).map((limit) => ({ ...limit, owner: person })), ...others];
+}
+
+/** Returns the limits that count against a user, a department or an activity. */
+export function limitsOfOwner(view: Records, owner: QuotaOwner): readonly UserLimit[] {
+  if (owner.kind === "group") return [];
+  const user = owner.kind === "user" ? view.get(keys.user(owner.name as User["id"])) : undefined;
+  if (user) return personalLimitsOf(view, user);
+  const quota = quotaOf(view, owner);
+  return quota ? limitsIn(quota) : [];
+}
+
+export const zoneOfOwner = (view: Records, owner: QuotaOwner): string =>
+  limitsOfOwner(view, owner)[0]?.quota.zone ?? "UTC";
+
+/**
+ * Returns the quota account for the current period, with today's limit and the owner's usage so far. Builds a
+ * new account if nothing has been printed in the period.
+ */
+export function quotaAccountOf(
+  view: Records,
+  today: number,
+  owner: QuotaOwner,
+  ownLimit: UserLimit,
+): QuotaAccount {
+  const { unit, quota } = ownLimit;
+  const { first, next } = spanAt(quota, today);
+  const usage = quotaUsageOf(view, today, owner, quota.zone);
+  const used = usage && usageInPeriod(usage, quota.span, first);
+  const last = used && storedQuotaAccount(view, usage.accounts[unit]);
+  // If the quota's period was changed, keep using the same quota account, so that its reserved pages and the
+  // pages set aside for boxes are kept.
+  const continuesLastAccount =
+    last !== undefined && last.next > first && (parseQuotaAccountId(last.id)?.first ?? first) < next;
+  const id = continuesLastAccount ? last.id : quotaAccount(owner, unit, first);
+  const stored = storedQuotaAccount(view, id);
+  const terms = termsOf(ownLimit, next, stored);
+  const { sheets: _sheets, ...before } = stored ?? openQuotaAccount(id, terms.limit, next);
+  const balance = money(terms.limit - (used ? used[measureOf(unit, terms)] : before.limit - before.balance));
+  const account: QuotaAccount = { ...before, ...terms, next, balance };
+  if (!account.lent) return account;
+  // A cut-off box may use the pages that were set aside for it, but no more than remain under today's limit.
+  return { ...account, allowances: money(Math.max(0, balance - account.reserved - availableCredit(before))) };
+}
+
+/**
+ * Returns the quota account that a cut-off box takes pages from. That is the current period's account or else
+ * the previous period's, from which pages were set aside for the box. It never opens a new account, because
+ * every cut-off box would then get a whole quota.
+ */
+export function lentAccountOf(
+  view: Records,
+  today: number,
+  owner: QuotaOwner,
+  ownLimit: UserLimit,
+): QuotaAccount {
+  const { unit, quota } = ownLimit;
+  const { first } = spanAt(quota, today);
+  const current = quotaAccountOf(view, today, owner, ownLimit);
+  const isOpen = storedQuotaAccount(view, current.id) !== undefined;
+  if (isOpen && spendableCredit(current) > 0) return current;
+  const ended = [
+    view.get(keys.quotaUsage(owner))?.accounts[unit],
+    quotaAccount(owner, unit, firstDayOfPreviousSpan(quota.span, first)),
+  ]
+    .flatMap((id) => storedQuotaAccount(view, id) ?? [])
+    .find((account) => account.id !== current.id && account.next <= first && spendableCredit(account) > 0);
+  if (ended) return { ...ended, ...(current.sheets ? { sheets: true } : {}) };
+  return isOpen ? current : { ...current, balance: money(0) };
+}
+
+/**
+ * Returns the quota account with this id as of today, or undefined if its quota was removed or its period has
+ * ended.
+ */
+export function quotaAccountAt(view: Records, today: number, id: AccountId): QuotaAccount | undefined {
+  const parts = parseQuotaAccountId(id);
+  const limit = parts && limitsOfOwner(view, parts.owner).find(({ unit }) => unit === parts.unit);
+  const account = parts && limit && quotaAccountOf(view, today, parts.owner, limit);
+  return account?.id === id ? account : undefined;
+}

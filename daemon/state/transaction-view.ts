@@ -1,0 +1,155 @@
+// The state as one command sees it. The view records every key that is read, with its revision. These become
+// the conditions of the etcd transaction, so a command depends on exactly what it read. Only individual keys
+// can be read, because etcd's conditions on key ranges miss deletions.
+import { assert } from "../domain/bug.ts";
+import { type RowId, rowId } from "../domain/ids.ts";
+import type { Row } from "../domain/ledger.ts";
+import { featureLevelOf, saltedRowsFrom } from "./feature-levels.ts";
+import { type Key, keys, type RecordOf } from "./keys.ts";
+
+/**
+ * Reads a key from the underlying state: the parsed record and the revision of its last change, or revision 0
+ * if the key is absent.
+ */
+export type ReadRecord = (key: string) => { readonly value: unknown; readonly revision: number };
+
+/** A ledger row as a decision writes it; the view adds its id, time and box. */
+export type NewRow = Row extends infer R ? (R extends Row ? Omit<R, "id" | "at" | "box"> : never) : never;
+
+export class View {
+  readonly reads = new Map<string, number>();
+  readonly writes = new Map<string, unknown>();
+  #rowCount = 0;
+  /** How many ledger rows have been appended for each operation id (`act`). */
+  readonly #rowsByAct = new Map<string, number>();
+  /** How many ledger rows the command appended before this sub-view was created. */
+  #rowsBefore: number;
+  readonly #readBase: ReadRecord;
+  readonly #stamp: Stamp;
+
+  constructor(readBase: ReadRecord, stamp: Stamp, rowsBefore = 0) {
+    this.#readBase = readBase;
+    this.#stamp = stamp;
+    this.#rowsBefore = rowsBefore;
+  }
+
+  /** Time of the decision, ms since 1970. */
+  get at(): number {
+    return this.#stamp.at;
+  }
+
+  /** Box that the command came from. */
+  get box(): RowBox {
+    return this.#stamp.box;
+  }
+
+  /**
+   * The time, corrected for known clock error. Used for calendar periods, so that a wrongly set clock does
+   * not start a new day, month or year.
+   */
+  get today(): number {
+    return this.#stamp.at - (this.#stamp.skew ?? 0);
+  }
+
+  /** Whether the command is being decided at a box that is cut off. */
+  get isAlone(): boolean {
+    return this.#stamp.journal !== undefined;
+  }
+
+  get<K extends Key>(key: K): RecordOf<K> | undefined {
+    if (this.writes.has(key)) return this.writes.get(key) as RecordOf<K> | undefined;
+    const found = this.#readBase(key);
+    this.reads.set(key, found.revision);
+    return found.value as RecordOf<K> | undefined;
+  }
+
+  put<K extends Key>(key: K, value: RecordOf<K>): void {
+    this.writes.set(key, value);
+  }
+
+  delete(key: Key): void {
+    this.writes.set(key, undefined);
+  }
+
+  /**
+   * Runs one part of a command in a sub-view, which has its own time and its own numbering of ledger rows.
+   * The part's writes are discarded if `act` throws or `done` returns false for its result.
+   */
+  part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (result: T) => boolean = () => true): T {
+    const stamp = { ...this.#stamp, at };
+    const view = new View(
+      (key) => ({ value: this.get(key as Key), revision: 0 }),
+      stamp,
+      this.#rowsBefore + this.#rowCount,
+    );
+    const result = act(view, stamp);
+    if (!done(result)) return result;
+    for (const [key, value] of view.writes) this.writes.set(key, value);
+    // Use the sub-view's `#rowsBefore`, which nested parts may have raised.
+    this.#rowsBefore = view.#rowsBefore + view.#rowCount - this.#rowCount;
+    return result;
+  }
+
+  /**
+   * Adds a ledger row to the outbox, from which it is copied to the ledger. `act` identifies the operation,
+   * so that the operation can never be booked twice. Rows are numbered separately for each `act`, so a row's
+   * id is predictable whatever else the command did.
+   */
+  append(act: string, row: NewRow): RowId {
+    const nth = this.#rowsByAct.get(act) ?? 0;
+    const { at, box, secrecy } = this.#stamp;
+    const hidesPersonalData = secrecy !== undefined && featureLevelOf(this.get(keys.meta)) >= saltedRowsFrom;
+    const id = rowId(hidesPersonalData ? secrecy.namelessAct(act, row) : act, nth);
+    assert(!this.writes.has(keys.row(id)), `row ${id} twice in one command`);
+    const stamped = { ...row, id, at, box, ...(hidesPersonalData ? { salt: secrecy.salt() } : {}) } as Row;
+    const position = this.#rowsBefore + this.#rowCount;
+    this.put(keys.row(id), { ...stamped, index: this.#stamp.order * rowsPerCommand + position });
+    this.#rowsByAct.set(act, nth + 1);
+    this.#rowCount += 1;
+    assert(position < rowsPerCommand, "a command leaves few rows");
+    return id;
+  }
+}
+
+/**
+ * The ledger rows of one transaction are ordered first by their command's position in the transaction, then
+ * by their position within that command.
+ */
+const rowsPerCommand = 1000;
+
+/** What the executor attaches to a command: the time, the box it came from, and its position in the batch. */
+export interface Stamp {
+  /** ms since 1970. */
+  readonly at: number;
+  readonly box: RowBox;
+  readonly order: number;
+  /** The clock's error in ms, if the box knows that its clock was set wrong. */
+  readonly skew?: number;
+  /** Hash of the browser session that the command was made in. */
+  readonly session?: string;
+  /** Set when the box is cut off: the number of the journal entry that will record this command. */
+  readonly journal?: number;
+  /** Set when a box replays its own journal only to display the result, which is never stored. */
+  readonly preview?: true;
+  /** The command is a retry; the first attempt may still arrive, however late. */
+  readonly again?: boolean;
+  /**
+   * Keeps personal data out of ledger rows' hashes and ids. If absent, rows get no salt, and their ids
+   * contain the operation id (`act`) unchanged.
+   */
+  readonly secrecy?: Secrecy;
+}
+
+/** Keeps personal data out of row hashes and ids. */
+export interface Secrecy {
+  readonly salt: () => string;
+  readonly namelessAct: (act: string, row: object) => string;
+  /**
+   * Returns a token that stands for a document title in a ledger row's id. The token is the same on every box
+   * of the site, and cannot be guessed elsewhere. If this function is absent, the id contains the title
+   * itself.
+   */
+  readonly mark?: (title: string) => string;
+}
+
+type RowBox = Row["box"];

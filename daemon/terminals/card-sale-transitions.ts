@@ -1,0 +1,66 @@
+// State transitions for a visitor who buys a card: they insert coins, confirm with one key, and the dispensed
+// card becomes theirs. Pure.
+import { money } from "../domain/money.ts";
+import type { SignedInState, State, StateNamed } from "./states-and-timeouts.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+type Sale = StateNamed<"card-sale">;
+
+const paidIn = ({ visit }: Sale): number => visit.coins?.amount ?? 0;
+
+/**
+ * Says whether the coins cover the price. Even a free card needs a coin, which becomes its first credit;
+ * otherwise one key could empty the dispenser.
+ */
+export const isSaleCovered = (sale: Sale): boolean => paidIn(sale) > 0 && paidIn(sale) >= sale.price;
+
+/** Says whether a state is the sale of a card. */
+export const isSale = (state: SignedInState): state is Sale => state.name === "card-sale";
+
+/**
+ * Says whether a sale is in progress, so that a card tap must be ignored: it would abandon the inserted
+ * coins, or be mistaken for the card being dispensed.
+ */
+export const isSaleInProgress = (state: State): boolean => {
+  const current = state.name === "countdown" ? state.under : state;
+  return (
+    current.name === "card-sale" && !current.sold && (current.waiting !== undefined || paidIn(current) > 0)
+  );
+};
+
+/** Cancels the sale and returns all coins that were paid. */
+export function cancelSale(turn: Transition, sale: Sale, problem?: StateNamed<"change">["problem"]): State {
+  const { coins, ...visit } = sale.visit;
+  if (!coins || coins.amount <= 0) return turn.leave(sale);
+  const waiting = turn.request({ name: "give-back", amount: coins.amount });
+  return { name: "change", visit, waiting, since: turn.now, ...(problem ? { problem } : {}) };
+}
+
+export const saleMoves: TransitionTable<"card-sale"> = {
+  "card-sale": {
+    key: (turn, state, { key }) => {
+      if (state.waiting !== undefined) return state;
+      if (state.sold) return turn.leave(state);
+      if (key === "back") return cancelSale(turn, state);
+      if (key !== "enter" || !isSaleCovered(state)) return state;
+      return {
+        ...state,
+        waiting: turn.request({ name: "sell-card", user: state.visit.person.id }),
+        since: turn.now,
+      };
+    },
+    sold: (turn, state, { id, login, credit }) => {
+      if (id !== state.waiting) return state;
+      const { coins: _, ...visit } = state.visit;
+      return {
+        name: "card-sale",
+        visit: { ...visit, touchedAt: turn.now },
+        price: state.price,
+        sold: { login, credit: money(credit) },
+        since: turn.now,
+      };
+    },
+    failed: (turn, state, { id, problem }) =>
+      id === state.waiting ? cancelSale(turn, state, problem) : state,
+  },
+};

@@ -1,0 +1,33 @@
+// State transitions for giving change to visitors, whose credit expires soon. Money that a visitor paid at
+// this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
+// for use at the cash desk or for a later print. Pure.
+import { money } from "../domain/money.ts";
+import { spendableCreditOf, type UserSession } from "./job-selection.ts";
+import type { SignedInState, State } from "./states-and-timeouts.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+/** Signs the user out. A visitor with unspent coins gets change first. */
+export function signOutWithChange(turn: Transition, state: SignedInState): State {
+  const { coins, ...visit } = state.visit;
+  const amount = money(Math.min(coins?.amount ?? 0, spendableCreditOf(visit) ?? 0));
+  if (!visit.person.guest || amount <= 0) return turn.leave(state);
+  return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
+}
+
+/** Records a visitor's card payment like inserted coins, so that it counts towards their change. */
+export const withPayment = (visit: UserSession, amount: number): UserSession =>
+  visit.person.guest
+    ? {
+        ...visit,
+        coins: {
+          amount: money((visit.coins?.amount ?? 0) + amount),
+          returnable: visit.coins?.returnable ?? false,
+        },
+      }
+    : visit;
+
+export const changeMoves: TransitionTable<"change"> = {
+  change: {
+    key: (turn, state) => (state.waiting === undefined ? turn.leave(state) : state),
+  },
+};

@@ -1,0 +1,82 @@
+// State transitions of a signed-in screen when coins are inserted or returned, or pages are copied at the
+// copier beside it. Both count as user activity, like a key press. Pure.
+import { defined } from "../domain/defined.ts";
+import { money } from "../domain/money.ts";
+import type { UserSession } from "./job-selection.ts";
+import { toReviewState } from "./list-keys.ts";
+import {
+  type InputNamed,
+  isSignedIn,
+  type SignedInState,
+  type State,
+  type StateName,
+} from "./states-and-timeouts.ts";
+import type { Transition } from "./transition.ts";
+
+type CoinInput = InputNamed<"coin" | "give-back" | "given-back" | "copied">;
+
+/** Says whether an input is one for {@link applyCoinInput}: a coin, change, or copied pages. */
+export const isCoinInput = (input: { readonly name: string }): input is CoinInput =>
+  input.name === "coin" ||
+  input.name === "give-back" ||
+  input.name === "given-back" ||
+  input.name === "copied";
+
+/** States in which credit is being spent or added. Coins cannot be returned during them. */
+const busyStates: ReadonlySet<StateName> = new Set<StateName>([
+  "releasing",
+  "stopped",
+  "paying",
+  "price-changed",
+  "question",
+  "change",
+]);
+
+/**
+ * Applies a coin, change or copied pages to a signed-in state, and cancels its sign-out countdown. Other
+ * states are unchanged.
+ */
+export function applyCoinInput(turn: Transition, state: State, input: CoinInput): State {
+  const current = state.name === "countdown" ? state.under : state;
+  if (!isSignedIn(current)) return state;
+  const touched: UserSession = { ...current.visit, touchedAt: turn.now };
+  if (input.name === "copied")
+    return { ...current, visit: { ...touched, copied: { pages: input.pages, amount: input.amount } } };
+  if (input.name === "given-back") return handleChangeGiven(turn, state, touched, input);
+  if (input.name === "coin") {
+    const amount = money((touched.coins?.amount ?? 0) + input.amount);
+    return leaveCreditNotice({
+      ...current,
+      visit: { ...touched, coins: { amount, returnable: input.returnable } },
+    });
+  }
+  const { coins, ...visit } = touched;
+  const isDispensingCard = current.name === "card-sale" && current.waiting !== undefined;
+  if (!coins?.returnable || isDispensingCard || busyStates.has(current.name))
+    return { ...current, visit: touched };
+  turn.request({ name: "give-back", amount: coins.amount });
+  return { ...current, visit };
+}
+
+/**
+ * Handles the end of paying out change. A voucher code for unpaid change is worth money, so it is shown
+ * whatever the screen showed before.
+ */
+function handleChangeGiven(
+  turn: Transition,
+  state: State,
+  visit: UserSession,
+  { id, code, amount }: InputNamed<"given-back">,
+): State {
+  const problem = state.name === "change" ? state.problem : undefined;
+  if (code !== undefined)
+    return { name: "change", visit, since: turn.now, code, ...defined({ amount, problem }) };
+  if (state.name !== "change" || state.waiting !== id) return state;
+  return problem ? { name: "change", visit, since: turn.now, problem } : turn.leave(state);
+}
+
+/** After a coin, returns from a "not enough credit" notice to the documents that it was about. */
+const leaveCreditNotice = (state: SignedInState): State =>
+  state.name === "notice" && "refused" in state.problem && state.problem.refused === "account-limit-reached"
+    ? toReviewState(state.visit)
+    : state;

@@ -1,0 +1,66 @@
+// State transitions for choosing the activity that copies at the adjacent copier are charged to: a digit
+// chooses one, and * continues without copying. Pure.
+import { withFoundActivities } from "./found-activities.ts";
+import type { UserSession } from "./job-selection.ts";
+import { toListState } from "./list-keys.ts";
+import { refreshMoves } from "./refresh-transitions.ts";
+import {
+  type ActivitySearch,
+  choicesOnPage,
+  readingMs,
+  type State,
+  type StateNamed,
+  type TerminalKey,
+} from "./states-and-timeouts.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+/**
+ * Asks which activity the user's copies are charged to, if the copier needs one. Otherwise shows the job
+ * list.
+ */
+export const askActivityOrList = (turn: Transition, visit: UserSession): State =>
+  visit.asksCopies
+    ? { name: "copy-activity", visit, activities: searchActivities(turn, visit, "", 0), since: turn.now }
+    : toListState(visit);
+
+const searchActivities = (
+  turn: Transition,
+  { person }: UserSession,
+  search: string,
+  from: number,
+): ActivitySearch => ({
+  found: [],
+  total: 0,
+  search,
+  from,
+  id: turn.request({ name: "activities", of: { user: person.id }, search, from }),
+});
+
+/** Clears `asksCopies`, so that the question about the activity for copies is asked only once per session. */
+const withoutQuestion = ({ asksCopies: _, ...visit }: UserSession): UserSession => visit;
+
+function handleKey(turn: Transition, state: StateNamed<"copy-activity">, key: TerminalKey): State {
+  const { visit, activities, since } = state;
+  const { found, total, search, from } = activities;
+  if (key === "back") return toListState(withoutQuestion(visit));
+  if (key === "0" && total > choicesOnPage) {
+    const next = from + choicesOnPage < total ? from + choicesOnPage : 0;
+    return { ...state, activities: searchActivities(turn, visit, search, next) };
+  }
+  const activity = turn.now < since + readingMs ? undefined : found[Number(key) - 1]?.name;
+  if (activity === undefined) return state;
+  turn.emit({ name: "copy-for", activity });
+  return toListState(withoutQuestion(visit));
+}
+
+export const copyMoves: TransitionTable<"copy-activity"> = {
+  "copy-activity": {
+    ...refreshMoves<StateNamed<"copy-activity">>(),
+    key: (turn, state, { key }) => handleKey(turn, state, key),
+    search: (turn, state, { text }) => ({
+      ...state,
+      activities: searchActivities(turn, state.visit, text, 0),
+    }),
+    activities: (turn, state, answer) => withFoundActivities(state, turn.now, answer),
+  },
+};

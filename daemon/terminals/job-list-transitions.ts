@@ -1,0 +1,261 @@
+// State transitions for selecting jobs and their printers, deleting jobs, and starting to print. Pure.
+import { defined } from "../domain/defined.ts";
+import type { JobId } from "../domain/ids.ts";
+import { type Refusal, refuse } from "../domain/refusal.ts";
+import { startCardPayment } from "./bank-card-transitions.ts";
+import {
+  affordableRows,
+  atNextPrinter,
+  chosenRows,
+  isCheaperElsewhere,
+  missingCreditFor,
+  offerOf,
+  priceOf,
+  type Row,
+  refusalOf,
+  rowOf,
+  type UserSession,
+  withPrices,
+} from "./job-selection.ts";
+import { clearSelection, handleListKey, restartSelection, toListState, toReviewState } from "./list-keys.ts";
+import { toWelcomeState } from "./message-transitions.ts";
+import { beginRun, listAutomaticRows, orderOf, toUnpricedOrders } from "./printing-transitions.ts";
+import { applyListing, refreshMoves } from "./refresh-transitions.ts";
+import {
+  isSignedIn,
+  maxBackgroundRuns,
+  messageMs,
+  type PrintRun,
+  type Problem,
+  readingMs,
+  requestTimeoutMs,
+  type SignedInState,
+  type State,
+  type StateNamed,
+  type TerminalSession,
+} from "./states-and-timeouts.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+const notice = (visit: UserSession, problem: Problem): State => ({ name: "notice", visit, problem });
+
+export const choosingMoves: TransitionTable<"opening" | "list" | "basket" | "deleting" | "notice"> = {
+  opening: {
+    listed: (turn, state, input) => {
+      if (input.id !== state.visit.listing) return state;
+      const { messages = [], asksCopies } = input;
+      const visit = {
+        ...state.visit,
+        ...defined({ asksCopies }),
+        ...(messages.length === 0 ? {} : { messages }),
+      };
+      return { ...state, visit: applyListing(turn, visit, input) };
+    },
+    priced: (turn, state, { id, prices, elsewhere }) => {
+      if (id !== state.visit.pricing) return state;
+      const visit = withPrices(state.visit, prices, elsewhere);
+      const rows = state.automatic ? listAutomaticRows(visit) : [];
+      if (rows.length === 0 || turn.background.length >= maxBackgroundRuns)
+        return toWelcomeState(turn, visit);
+      return rows.some(isCheaperElsewhere)
+        ? askBeforePrinting(turn, visit)
+        : beginRun(turn, visit, toUnpricedOrders(rows), { byCard: true });
+    },
+    failed: (turn, state, { id, problem }) =>
+      id === state.visit.listing || id === state.visit.pricing
+        ? signOutWithProblem(turn, state, problem)
+        : state,
+    tick: (turn, state) =>
+      turn.now >= state.since + requestTimeoutMs
+        ? signOutWithProblem(turn, state, { fault: "timeout" })
+        : state,
+  },
+  list: {
+    ...refreshMoves<StateNamed<"list">>(),
+    key: (turn, { visit }, { key }) => handleListKey(turn, visit, key),
+  },
+  basket: {
+    ...refreshMoves<StateNamed<"basket">>(),
+    key: (turn, state, { key }) => {
+      const { visit } = state;
+      const again = confirmsByCard(visit) ? restartSelection(visit, key) : undefined;
+      if (again) return again;
+      const ids = chosenRows(visit).map((row) => row.job.id);
+      if (key === "back") return toListState(visit);
+      if (key === "4") return toDeletingState(turn, visit, filterOwnJobs(visit, ids)) ?? state;
+      if (key === "5") return { name: "basket", visit: atNextPrinter(visit, ids, turn.session.printers) };
+      return key === "enter" ? acceptSelection(turn, state, chosenRows(visit)) : state;
+    },
+  },
+  deleting: {
+    ...refreshMoves<StateNamed<"deleting">>(),
+    key: (turn, state, { key }) => {
+      if (state.waiting.length > 0) return state;
+      if (key === "back") return toListState(state.visit);
+      if (key !== "enter") return state;
+      const waiting = state.jobs.map((job) =>
+        turn.request({ name: "delete", job, person: state.visit.person }),
+      );
+      return { ...state, waiting, since: turn.now };
+    },
+    deleted: (turn, state, { id }) => handleDeletionResult(turn, state, id),
+    failed: (turn, state, { id, problem }) => handleDeletionResult(turn, state, id, problem),
+    tick: (turn, state) =>
+      state.waiting.length > 0 && turn.now >= state.since + requestTimeoutMs
+        ? turn.fetch({ name: "notice", visit: state.visit, problem: { fault: "timeout" } })
+        : state,
+  },
+  notice: {
+    ...refreshMoves<StateNamed<"notice">>(),
+    key: (turn, { visit }, { key }) => {
+      // # retries the selection; a digit starts a new one.
+      const next =
+        key === "back" || visit.rows.length === 0
+          ? toListState(visit)
+          : (restartSelection(visit, key) ?? handleListKey(turn, visit, key));
+      return isSignedIn(next) ? turn.fetch(next) : next;
+    },
+  },
+};
+
+/** State that asks for the secret of a locked job. */
+export const toSecretState = (visit: UserSession, job: JobId, now: number): StateNamed<"secret"> => ({
+  name: "secret",
+  visit,
+  job,
+  digits: "",
+  since: now,
+});
+
+/**
+ * Used when a job costs less at another printer. Instead of printing automatically, shows the price at this
+ * terminal and waits for the # key or a second tap of the card.
+ */
+function askBeforePrinting(turn: Transition, visit: UserSession): State {
+  const preselected: UserSession = { ...selectAutomaticJobs(visit), asked: turn.now };
+  const { yes } = turn.session;
+  const isConfirmed = yes?.person === visit.person.id && yes.to === summarizeSelection(preselected);
+  if (isConfirmed)
+    return acceptSelection(turn, { name: "basket", visit: preselected }, chosenRows(preselected), {
+      byCard: true,
+    });
+  // With several jobs, show the basket, where digit keys still select jobs. On a single job's screen, digits
+  // would change that job's options.
+  return preselected.rows.length === 1 ? toReviewState(preselected) : { name: "basket", visit: preselected };
+}
+
+/** Selects the jobs that a card tap would print automatically, at the printers where they would go. */
+function selectAutomaticJobs(visit: UserSession): UserSession {
+  const automatic = new Map(listAutomaticRows(visit).map((row) => [row.job.id, { ...row, chosen: true }]));
+  return { ...visit, rows: visit.rows.map((row) => automatic.get(row.job.id) ?? { ...row, chosen: false }) };
+}
+
+/**
+ * Says whether a second card tap prints what is on the screen: the user was asked to confirm, and has changed
+ * nothing since.
+ */
+export function confirmsByCard(visit: UserSession): boolean {
+  const unchanged = visit.rows.map(({ at: _, ...row }) => ({ ...row, ticket: row.job.ticket }));
+  return (
+    visit.asked !== undefined &&
+    summarizeSelection(visit) === summarizeSelection(selectAutomaticJobs({ ...visit, rows: unchanged }))
+  );
+}
+
+/**
+ * Returns what a second card tap would confirm in this state, or undefined if the user was not asked or has
+ * had no time to read.
+ */
+export function pendingConfirmationOf(state: State, now: number): TerminalSession["yes"] {
+  const current = state.name === "countdown" ? state.under : state;
+  if (current.name !== "job" && current.name !== "basket") return undefined;
+  const { person, asked } = current.visit;
+  return asked === undefined || now < asked + readingMs
+    ? undefined
+    : { person: person.id, to: summarizeSelection(current.visit) };
+}
+
+/** A comparable summary of the selection: jobs, printers, options and prices. */
+const summarizeSelection = (visit: UserSession): string => JSON.stringify(chosenRows(visit).flatMap(orderOf));
+
+/** Signs the user out with an error message, when their jobs cannot be shown. */
+function signOutWithProblem(turn: Transition, state: SignedInState, problem: Problem): State {
+  turn.leave(state);
+  return { name: "message", problem, until: turn.now + messageMs };
+}
+
+/**
+ * Returns the state that asks for confirmation before jobs are deleted, or undefined if there are none to
+ * delete.
+ */
+export const toDeletingState = (
+  turn: Transition,
+  visit: UserSession,
+  jobs: readonly JobId[],
+): State | undefined =>
+  jobs.length === 0 ? undefined : { name: "deleting", visit, jobs, waiting: [], since: turn.now };
+
+/** Filters out other people's jobs, because only owners may delete documents. */
+export const filterOwnJobs = (visit: UserSession, jobs: readonly JobId[]): readonly JobId[] =>
+  jobs.filter((job) => !rowOf(visit, job)?.job.owner);
+
+function handleDeletionResult(
+  turn: Transition,
+  state: StateNamed<"deleting">,
+  id: number,
+  problem = state.problem,
+): State {
+  if (!state.waiting.includes(id)) return state;
+  const waiting = state.waiting.filter((waited) => waited !== id);
+  if (waiting.length > 0) return { ...state, waiting, ...(problem ? { problem } : {}) };
+  return turn.fetch(
+    problem
+      ? { name: "notice", visit: clearSelection(state.visit), problem }
+      : toListState(clearSelection(state.visit)),
+  );
+}
+
+/**
+ * Starts printing the jobs that the user has confirmed. A job that cannot be printed is reported and never
+ * tried. Jobs that the credit does not cover stay held.
+ */
+export function acceptSelection(
+  turn: Transition,
+  state: SignedInState,
+  rows: readonly Row[],
+  options?: Pick<PrintRun, "byCard">,
+): State {
+  const { visit } = state;
+  if (visit.repricedAt !== undefined && turn.now < visit.repricedAt + readingMs) return state;
+  if (turn.session.printers.length === 0)
+    return notice(visit, refuse("no-such-thing", { kind: "printer", name: "" }));
+  if (turn.background.length >= maxBackgroundRuns) return notice(visit, refuse("printer-busy"));
+  if (rows.some((row) => !offerOf(row))) return state;
+  const printable = rows.filter(priceOf);
+  const refusal = rows.map(refusalOf).find((refused) => refused);
+  if (printable.length === 0) {
+    for (const row of rows) recordRefusal(turn, visit, row, refusalOf(row));
+    return refusal ? notice(visit, refusal) : state;
+  }
+  const payable = affordableRows(visit, printable);
+  const byCard = payable.length === 0 ? startCardPayment(turn, visit, printable) : undefined;
+  if (byCard) return byCard;
+  if (payable.length === 0) {
+    const creditRefusal = (of: readonly Row[]): Refusal =>
+      refuse("account-limit-reached", { missing: missingCreditFor(visit, of) });
+    for (const row of printable) recordRefusal(turn, visit, row, creditRefusal([row]));
+    return notice(visit, creditRefusal(printable));
+  }
+  return beginRun(turn, clearSelection(visit), payable.flatMap(orderOf), options);
+}
+
+/** Records a refusal that was found without attempting a release. */
+function recordRefusal(
+  turn: Transition,
+  { person }: UserSession,
+  row: Row,
+  refusal: Refusal | undefined,
+): void {
+  const printer = offerOf(row)?.printer;
+  if (refusal && printer !== undefined)
+    turn.emit({ name: "refused", job: row.job.id, printer, refusal, person });
+}

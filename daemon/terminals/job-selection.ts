@@ -1,0 +1,433 @@
+// One user's session at a terminal: their waiting jobs, selection and prices. Pure: no clock, no randomness,
+// no Node, no packages.
+import { defined } from "../domain/defined.ts";
+import type { Ticket } from "../domain/document.ts";
+import { isSentTwice } from "../domain/duplicate-job.ts";
+import type { Finishing } from "../domain/finishings.ts";
+import type { JobId, PrinterName, QueueName, UserId } from "../domain/ids.ts";
+import { isHeld, type Job, lockOf } from "../domain/job.ts";
+import { type Money, money } from "../domain/money.ts";
+import type { Quote, RuledChange } from "../domain/price.ts";
+import type { OptionCapabilities } from "../domain/print-options.ts";
+import { isRefusal, type Refusal } from "../domain/refusal.ts";
+import type { OmittedOption } from "../domain/ticket-adaptation.ts";
+import type { ReleaseMode } from "../domain/user.ts";
+import type { Message } from "../domain/user-notification.ts";
+import type { CreditView } from "../state/queries/credit.ts";
+import type { AwayBox } from "../words/away.ts";
+
+/** Signed-in user, without anything secret. */
+export interface Person {
+  readonly id: UserId;
+  readonly login: string;
+  readonly name: string;
+  readonly hasPin: boolean;
+  readonly release: ReleaseMode;
+  /** Set if titles show only their first letter. */
+  readonly titlesHidden?: true;
+  /** Set if the user gets longer before being signed out for inactivity. */
+  readonly moreTime?: true;
+  /** Set for a visitor, who prints without an account. What they paid here and did not spend is returned. */
+  readonly guest?: true;
+}
+
+/** A request for the price of one job, with one ticket, at one printer. */
+export interface PriceQuery {
+  readonly job: JobId;
+  readonly printer: PrinterName;
+  readonly ticket: Ticket;
+}
+export type PricedOffer = PriceQuery & PrinterOutlook & { readonly answer: Quote | Refusal };
+
+/** What is known about printing a job at one printer, apart from the price. */
+export interface PrinterOutlook {
+  /** Keywords for why the printer cannot print now; absent if it can. */
+  readonly stopped?: readonly string[];
+  readonly leavesOut?: readonly OmittedOption[];
+  /** The finishings that the printer offers. */
+  readonly finishings?: readonly Finishing[];
+  /** The printer's trays, paper types, finishes and other options. */
+  readonly options?: OptionCapabilities;
+  /** Set if the box that holds the document does not answer. */
+  readonly away?: AwayBox;
+  /** Set if a rule prints the job in black, but its owner may override that. */
+  readonly keepsColor?: true;
+}
+
+/** The cheapest printer away from this terminal that could print the job now. */
+export interface OtherPrinter {
+  readonly printer: PrinterName;
+  readonly price: Money;
+}
+
+export type PrinterOffer = PrinterOutlook & {
+  readonly printer: PrinterName;
+  readonly answer: Quote | Refusal;
+};
+
+/** The owner of someone else's document that the user may release. */
+export interface JobOwner {
+  readonly name: string;
+  /** Credit that the owner may still spend; absent if unlimited. */
+  readonly limit?: Money;
+}
+
+/** A job as a terminal lists it. `owner` is set if it is not the user's own. */
+export type ListedJob = Job & { readonly owner?: JobOwner };
+
+export interface Row {
+  readonly job: ListedJob;
+  /** The ticket with the user's changes; initially the job's own. */
+  readonly ticket: Ticket;
+  /** The printer that the user chose. If absent, the first one at this terminal that accepts the job. */
+  readonly at?: PrinterName;
+  /**
+   * The price offer of each printer at this terminal for this ticket. Empty until the prices have arrived.
+   */
+  readonly offers: readonly PrinterOffer[];
+  /** A printer away from this terminal that could print the job now. */
+  readonly elsewhere?: OtherPrinter;
+  /** The more expensive printer that the user switched away from when a cheaper one was offered. */
+  readonly instead?: PrinterName;
+  readonly chosen: boolean;
+}
+
+export interface UserSession {
+  readonly person: Person;
+  /** Time of the user's last input. */
+  readonly touchedAt: number;
+  readonly rows: readonly Row[];
+  /** Number of jobs beyond `maxRows`, which are not listed. */
+  readonly unlisted: number;
+  /** Queues whose documents a card tap prints automatically, unless the user's own setting differs. */
+  readonly automatic?: readonly QueueName[];
+  readonly userCredit?: CreditView;
+  /** Set if this terminal takes bank card payments. */
+  readonly cards?: true;
+  /** Coins inserted in this session and not returned. */
+  readonly coins?: { readonly amount: Money; readonly returnable: boolean };
+  /** Pages copied at the adjacent copier, and their price; absent if no copier is unlocked. */
+  readonly copied?: { readonly pages: number; readonly amount: Money };
+  /** Set if the adjacent copier needs an activity that the user has not been asked for yet. */
+  readonly asksCopies?: true;
+  /** The user's messages at sign-in, oldest first. */
+  readonly messages?: readonly Message[];
+  /** Index of the first job on the current page of the job list. */
+  readonly from: number;
+  /**
+   * Effect ids of the newest requests for the job list and for prices. Results of older requests are ignored.
+   */
+  readonly listing?: number;
+  readonly pricing?: number;
+  /** When a price last changed on its own while the user was looking at it. */
+  readonly repricedAt?: number;
+  /**
+   * Set if someone else may be at the terminal now. Only the job's result is shown, and no list is fetched.
+   */
+  readonly sealed?: true;
+  /**
+   * When the terminal asked the user to confirm printing here although another printer is cheaper. A second
+   * card tap confirms.
+   */
+  readonly asked?: number;
+}
+
+/**
+ * Limit on the jobs in a terminal's job list, because every listed job is priced while the user waits. The
+ * newest jobs are listed; the rest are in the portal.
+ */
+export const maxRows = 100;
+
+/**
+ * How many jobs one page of the job list shows: one for each of the keypad's digits 1 to 9. With more jobs
+ * than that, the 9 key turns the page instead.
+ */
+export const rowsOnPage = 9;
+
+/** Creates the session of a user who has just signed in, with an empty job list. */
+export const newUserSession = (person: Person, now: number): UserSession => ({
+  person,
+  touchedAt: now,
+  rows: [],
+  unlisted: 0,
+  from: 0,
+});
+
+/**
+ * Updates the session's job list from these jobs. It lists only held jobs that are not in `busy`, the user's
+ * own before other people's, newest first. Jobs that are already shown keep their order, so that none moves
+ * just as the user presses its digit key.
+ */
+export function withJobs(
+  visit: UserSession,
+  jobs: readonly ListedJob[],
+  busy: ReadonlySet<JobId>,
+): UserSession {
+  const jobsById = new Map(
+    jobs
+      .filter((job) => (job.owner || job.sender.user === visit.person.id) && isHeld(job) && !busy.has(job.id))
+      .map((job) => [job.id, job]),
+  );
+  const existingRows = visit.rows.flatMap((row) => {
+    const job = jobsById.get(row.job.id);
+    jobsById.delete(row.job.id);
+    return job ? [{ ...row, job }] : [];
+  });
+  const newRows = [...jobsById.values()]
+    .toSorted(
+      (a, b) =>
+        Number(a.owner !== undefined) - Number(b.owner !== undefined) ||
+        b.createdAt - a.createdAt ||
+        b.number - a.number,
+    )
+    .map((job): Row => ({ job, ticket: job.ticket, offers: [], chosen: false }));
+  const all = [...existingRows, ...newRows];
+  const rows = all.slice(0, maxRows);
+  return {
+    ...visit,
+    rows,
+    unlisted: all.length - rows.length,
+    from: visit.from < rows.length ? visit.from : 0,
+  };
+}
+
+/** Builds a price request for every listed job at each of these printers. */
+export const listPriceQueries = (visit: UserSession, printers: readonly PrinterName[]): PriceQuery[] =>
+  visit.rows.flatMap(({ job, ticket }) => printers.map((printer) => ({ job: job.id, printer, ticket })));
+
+/**
+ * Replaces the price offers of every listed job, and the printer away from this terminal that is proposed for
+ * the job.
+ */
+export function withPrices(
+  visit: UserSession,
+  priced: readonly PricedOffer[],
+  elsewhere: ReadonlyMap<JobId, OtherPrinter> = new Map(),
+): UserSession {
+  const byJob = Map.groupBy(priced, ({ job }) => job);
+  const withOffers = ({ elsewhere: _, ...row }: Row): Row => {
+    const other = elsewhere.get(row.job.id);
+    return { ...row, offers: byJob.get(row.job.id) ?? [], ...(other ? { elsewhere: other } : {}) };
+  };
+  return { ...visit, rows: visit.rows.map(withOffers) };
+}
+
+/**
+ * Returns the price offer of the printer that a listed job would go to. Undefined until the job is priced, or
+ * if there is no printer.
+ */
+export const offerOf = (row: Row): PrinterOffer | undefined =>
+  row.at === undefined
+    ? (row.offers.find(({ answer }) => !isRefusal(answer)) ?? row.offers[0])
+    : row.offers.find(({ printer }) => printer === row.at);
+
+/** Returns a listed job's quote; undefined until the job is priced, or if the job is refused. */
+export function priceOf(row: Row): Quote | undefined {
+  const answer = offerOf(row)?.answer;
+  return answer === undefined || isRefusal(answer) ? undefined : answer;
+}
+
+/** Returns the changes that the site's print rules make to a listed job. The job's price includes them. */
+export const ruledChangesOf = (row: Row): readonly RuledChange[] => priceOf(row)?.ruled?.becomes ?? [];
+
+/** Says whether a printer elsewhere is cheaper, as the user's portal page also shows. */
+export const isCheaperElsewhere = (row: Row): boolean =>
+  row.elsewhere !== undefined && row.elsewhere.price < (priceOf(row)?.total ?? 0);
+
+/**
+ * Chooses a job's printer for automatic release: the cheapest printer at this terminal that is working and
+ * supports all of the job's options.
+ */
+export function atCheapestPrinter(row: Row): Row {
+  const candidates = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
+    isRefusal(answer) || stopped || leavesOut.length > 0 ? [] : [{ printer, price: answer.total }],
+  );
+  const [cheapest] = candidates.toSorted((a, b) => a.price - b.price);
+  return cheapest ? { ...row, at: cheapest.printer } : row;
+}
+
+/**
+ * Returns why a job's printer cannot print now. Undefined if the printer can print, or if it would not accept
+ * the job anyway.
+ */
+export const stopReasonsOf = (row: Row): readonly string[] | undefined =>
+  priceOf(row) ? offerOf(row)?.stopped : undefined;
+
+/**
+ * An alternative printer for a job. `here` is set if the printer is at this terminal and the keypad key that
+ * changes printers would select it.
+ */
+export type NearestPrinter = OtherPrinter & {
+  readonly here: boolean;
+  /** Set if that printer omits an option, such as colour, which the user is told first. */
+  readonly inPart?: true;
+};
+
+/**
+ * Finds an alternative printer for a listed job. If the job's own printer has stopped or refuses the job,
+ * this is any working printer, preferably at this terminal. Otherwise it is a cheaper printer, so that nobody
+ * unknowingly pays more than the price that the web portal showed.
+ */
+export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
+  const own = offerOf(row);
+  if (!own || isChecking(row) || lockOf(row.job)) return undefined;
+  const here = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
+    printer === own.printer || isRefusal(answer) || stopped
+      ? []
+      : [{ printer, price: answer.total, here: true, whole: leavesOut.length === 0 }],
+  );
+  const all = [...here, ...(row.elsewhere ? [{ ...row.elsewhere, here: false, whole: true }] : [])];
+  const { answer, stopped } = own;
+  const [first] = all;
+  if (isRefusal(answer) || stopped)
+    return (
+      first && {
+        printer: first.printer,
+        price: first.price,
+        here: first.here,
+        ...(first.whole ? {} : { inPart: true }),
+      }
+    );
+  // The keypad key that changes printers steps through them in order. If it always jumped to the cheapest,
+  // the user could never reach a third printer.
+  const next = row.offers[(row.offers.indexOf(own) + 1) % row.offers.length];
+  // A printer that a rule suggests comes before cheaper ones.
+  const suggested = answer.ruled?.suggested;
+  const [cheapest] = all
+    .filter(({ price, whole }) => whole && price < answer.total)
+    .toSorted(
+      (a, b) => Number(b.printer === suggested) - Number(a.printer === suggested) || a.price - b.price,
+    );
+  return (
+    cheapest && { printer: cheapest.printer, price: cheapest.price, here: cheapest.printer === next?.printer }
+  );
+}
+
+/** Says whether a row's document is still being inspected; its price follows automatically. */
+export const isChecking = ({ job }: Row): boolean =>
+  job.document?.facts === undefined && job.document?.problem === undefined;
+
+/**
+ * Returns why a listed job cannot be printed at its printer. Undefined if it can be printed, or if that is
+ * not known yet.
+ */
+export function refusalOf(row: Row): Refusal | undefined {
+  if (isChecking(row)) return undefined;
+  const answer = offerOf(row)?.answer;
+  return isRefusal(answer) ? answer : undefined;
+}
+
+/** Finds a job's row in the session's job list. */
+export const rowOf = (visit: UserSession, job: JobId): Row | undefined =>
+  visit.rows.find((row) => row.job.id === job);
+/** Returns the rows that the user has chosen. */
+export const chosenRows = (visit: UserSession): Row[] => visit.rows.filter((row) => row.chosen);
+
+/**
+ * Returns the listed jobs that "select all" would add. Jobs that were sent twice are left out, so that nobody
+ * pays twice by accident.
+ */
+export const selectableRows = (visit: UserSession): Row[] =>
+  visit.rows.filter((row) => !row.chosen && !isSentTwice(row.job));
+
+/** Adds up the prices of rows; a row without a price counts as 0. */
+export const totalPriceOf = (rows: readonly Row[]): Money =>
+  money(rows.reduce((sum, row) => sum + (priceOf(row)?.total ?? 0), 0));
+
+/** Returns the credit that the user may still spend; undefined if it is unlimited or unknown. */
+export const spendableCreditOf = (visit: UserSession): Money | undefined =>
+  visit.userCredit?.limited ? visit.userCredit.spendable : undefined;
+
+/**
+ * Returns the spendable credit of whoever pays for a listed job. For someone else's job that is its owner,
+ * and otherwise the signed-in user.
+ */
+const payingLimit = (visit: UserSession, { job: { owner } }: Row): Money | undefined =>
+  owner ? owner.limit : spendableCreditOf(visit);
+
+/**
+ * Returns how much credit is missing in total to pay for these jobs, summed over everyone who pays for them.
+ */
+export function missingCreditFor(visit: UserSession, rows: readonly Row[]): Money {
+  let missing = 0;
+  for (const payerRows of Map.groupBy(rows, ({ job }) => job.sender.user).values()) {
+    const total = totalPriceOf(payerRows);
+    const limit = payerRows[0] && payingLimit(visit, payerRows[0]);
+    missing += Math.max(0, total - (limit ?? total));
+  }
+  return money(missing);
+}
+
+/**
+ * Returns the listed jobs that the credit covers, in the order they were sent. A job that is too expensive is
+ * skipped, and later jobs are still considered.
+ */
+export function affordableRows(visit: UserSession, rows: readonly Row[]): Row[] {
+  const spent = new Map<UserId | undefined, number>();
+  return sortBySendTime(rows).filter((row) => {
+    const price = priceOf(row);
+    if (!price) return false;
+    const payer = row.job.sender.user;
+    const sum = (spent.get(payer) ?? 0) + price.total;
+    if (sum > (payingLimit(visit, row) ?? sum)) return false;
+    spent.set(payer, sum);
+    return true;
+  });
+}
+
+/** Sorts rows in the order in which the documents were sent, which is the order in which they print. */
+export const sortBySendTime = (rows: readonly Row[]): Row[] =>
+  rows.toSorted((a, b) => a.job.createdAt - b.job.createdAt || a.job.number - b.job.number);
+
+const updateRow = (visit: UserSession, job: JobId, change: (row: Row) => Row): UserSession => ({
+  ...visit,
+  rows: visit.rows.map((row) => (row.job.id === job ? change(row) : row)),
+});
+
+/** Selects or deselects a job's row. */
+export const toggleRow = (visit: UserSession, job: JobId): UserSession =>
+  updateRow(visit, job, (row) => ({ ...row, chosen: !row.chosen }));
+/** Selects exactly the rows for which `chosen` returns true. */
+export const selectRows = (visit: UserSession, chosen: (row: Row) => boolean): UserSession => ({
+  ...visit,
+  rows: visit.rows.map((row) => ({ ...row, chosen: chosen(row) })),
+});
+
+/** Changes a listed job's ticket, and clears the job's price offers until it is priced again. */
+export const withTicket = (visit: UserSession, job: JobId, ticket: Ticket): UserSession =>
+  updateRow(visit, job, (row) => ({ ...row, ticket, offers: [] }));
+
+/**
+ * Moves the jobs to the suggested alternative printer if that printer is at this terminal, and otherwise to
+ * the terminal's next printer.
+ */
+export function atNextPrinter(
+  visit: UserSession,
+  jobs: readonly JobId[],
+  printers: readonly PrinterName[],
+): UserSession {
+  const first = visit.rows.find((row) => jobs.includes(row.job.id));
+  const here = printers.indexOf((first && offerOf(first)?.printer) ?? (printers[0] as PrinterName));
+  const nearest = first && findAlternativePrinter(first);
+  const next = nearest?.here ? nearest.printer : printers[(here + 1) % Math.max(1, printers.length)];
+  if (next === undefined) return visit;
+  const instead =
+    first && nearest?.here && !stopReasonsOf(first) && priceOf(first) ? offerOf(first)?.printer : undefined;
+  const withPrinter = ({ instead: _, ...row }: Row): Row => ({ ...row, at: next, ...defined({ instead }) });
+  return { ...visit, rows: visit.rows.map((row) => (jobs.includes(row.job.id) ? withPrinter(row) : row)) };
+}
+
+/**
+ * Number of jobs on one page of the job list. With more than nine jobs it is eight, because the 9 key turns
+ * the page.
+ */
+export const pageLength = (visit: UserSession): number =>
+  visit.rows.length > rowsOnPage ? rowsOnPage - 1 : rowsOnPage;
+/** Returns the rows of the list's current page. */
+export const shownRows = (visit: UserSession): Row[] =>
+  visit.rows.slice(visit.from, visit.from + pageLength(visit));
+/** Turns to the next page of the list; after the last comes the first. */
+export const nextPage = (visit: UserSession): UserSession => {
+  const from = visit.from + pageLength(visit);
+  return { ...visit, from: from < visit.rows.length ? from : 0 };
+};

@@ -1,0 +1,69 @@
+// State transitions for the user's messages, which are shown before the job list. Digit keys and # work there
+// as they do on the job list. A message that was read here also counts as read in the web portal; if it asks
+// for confirmation, it must be confirmed first. Pure.
+import type { Message } from "../domain/user-notification.ts";
+import { askActivityOrList } from "./copier-transitions.ts";
+import { selectableRows, type UserSession } from "./job-selection.ts";
+import { handleListKeyAfresh } from "./list-keys.ts";
+import { refreshMoves } from "./refresh-transitions.ts";
+import { messageReadMs, type State, type StateNamed } from "./states-and-timeouts.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+/**
+ * Says whether a message is worth showing at the terminal. A "printed" message is shown only if it needs
+ * confirmation, because the user saw the pages come out.
+ */
+export const isNews = ({ event, notice }: Message): boolean => event !== "printed" || notice === "confirm";
+
+/**
+ * Returns the first state after sign-in. It shows the user's messages if there are any, otherwise the
+ * question which activity copies are charged to if that is needed, and otherwise the job list.
+ */
+export function toWelcomeState(turn: Transition, visit: UserSession): State {
+  const messages = (visit.messages ?? []).filter(isNews);
+  if (messages.length === 0) return askActivityOrList(turn, visit);
+  return { name: "told", visit: { ...visit, messages }, of: messages.length, since: turn.now };
+}
+
+function showNextMessage(turn: Transition, { visit, of }: StateNamed<"told">): State {
+  const messages = visit.messages?.slice(1) ?? [];
+  return messages.length > 0
+    ? { name: "told", visit: { ...visit, messages }, of, since: turn.now }
+    : askActivityOrList(turn, withoutMessages(visit));
+}
+
+/** Stops showing messages in this session; unread ones are shown again at the next sign-in. */
+const withoutMessages = ({ messages: _, ...visit }: UserSession): UserSession => visit;
+
+/**
+ * Confirms a message without waiting for the result. If the box fails to record it, the message is shown
+ * again later.
+ */
+const confirm = (turn: Transition, { visit }: StateNamed<"told">, message: Message): void =>
+  void turn.request({ name: "confirm", message: message.id, person: visit.person });
+
+export const messageMoves: TransitionTable<"told"> = {
+  told: {
+    ...refreshMoves<StateNamed<"told">>(),
+    key: (turn, state, { key }) => {
+      const { visit, since } = state;
+      const [message] = visit.messages ?? [];
+      const isRead = turn.now >= since + messageReadMs && (message?.notice !== "confirm" || key === "enter");
+      if (message && isRead) confirm(turn, state, message);
+      // If the user has a single document, # acts as it does on the job list. Otherwise # moves to the next
+      // message.
+      if (
+        key === "back" ||
+        (key === "enter" && (visit.rows.length === 0 || selectableRows(visit).length > 1))
+      )
+        return showNextMessage(turn, state);
+      return handleListKeyAfresh(turn, withoutMessages(visit), key);
+    },
+    read: (turn, state, { message: id }) => {
+      const [message] = state.visit.messages ?? [];
+      if (message?.id !== id) return state;
+      confirm(turn, state, message);
+      return showNextMessage(turn, { ...state, visit: { ...state.visit, touchedAt: turn.now } });
+    },
+  },
+};

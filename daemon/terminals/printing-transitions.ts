@@ -1,0 +1,422 @@
+// State transitions while jobs print one after another: progress, a stopped printer, a changed price and the
+// result, as well as prints that continue after their user has left. Pure.
+import { unreachable } from "../domain/bug.ts";
+import { defined } from "../domain/defined.ts";
+import { isSentTwice } from "../domain/duplicate-job.ts";
+import type { QueueName } from "../domain/ids.ts";
+import { hasStrength } from "../domain/job.ts";
+import { type Money, money } from "../domain/money.ts";
+import { encodeRuleEffect } from "../domain/rule-effect.ts";
+import { signOutWithChange } from "./coin-change-transitions.ts";
+import { withFoundActivities } from "./found-activities.ts";
+import {
+  atCheapestPrinter,
+  isCheaperElsewhere,
+  newUserSession,
+  offerOf,
+  priceOf,
+  type Row,
+  sortBySendTime,
+  type UserSession,
+  withJobs,
+  withPrices,
+} from "./job-selection.ts";
+import { restartSelection } from "./list-keys.ts";
+import { toWelcomeState } from "./message-transitions.ts";
+import {
+  type ActivitySearch,
+  type ConfirmedJob,
+  choicesOnPage,
+  countdownMsFor,
+  type Input,
+  inactivityMsFor,
+  type JobAnswer,
+  type PrintRun,
+  type Problem,
+  type RunJobOutcome,
+  readingMs,
+  type State,
+  type StateNamed,
+  stopGiveUpMs,
+  type TerminalKey,
+} from "./states-and-timeouts.ts";
+import type { Transition, TransitionTable } from "./transition.ts";
+
+/** Starts releasing the user's jobs, one after another. */
+export const beginRun = (
+  turn: Transition,
+  visit: UserSession,
+  orders: readonly ConfirmedJob[],
+  options: Pick<PrintRun, "byCard"> = {},
+): State => advanceRun(turn, visit, { person: visit.person, left: orders, ended: [], ...options });
+
+/**
+ * Builds the request to release a listed job at the price that the user sees. Returns an empty array if the
+ * job has no price.
+ */
+export function orderOf(row: Row): ConfirmedJob[] {
+  const offer = offerOf(row);
+  const quote = priceOf(row);
+  if (!offer || !quote) return [];
+  const { id: job, title } = row.job;
+  const { ticket, instead } = row;
+  const order = {
+    job,
+    title,
+    printer: offer.printer,
+    ticket,
+    impressions: quote.impressions,
+    shown: quote.total,
+    effect: encodeRuleEffect(quote),
+  };
+  return [instead === undefined ? order : { ...order, instead }];
+}
+
+/**
+ * Says whether a card tap alone prints a queue's documents. The user's setting decides, or the queue's if the
+ * user has left it at the default.
+ */
+const isAutomatic = ({ person, automatic = [] }: UserSession, queue: QueueName): boolean =>
+  person.release === "automatic" || (person.release === "default" && automatic.includes(queue));
+
+/**
+ * Returns the listed jobs that a card tap prints automatically: those that have a price, were verifiably sent
+ * by this user, and were not sent twice. A job whose sender only stated the user's name never prints
+ * automatically.
+ */
+export const listAutomaticRows = (visit: UserSession): Row[] =>
+  sortBySendTime(
+    visit.rows.filter(
+      ({ job }) =>
+        !job.owner &&
+        isAutomatic(visit, job.queue) &&
+        hasStrength(job.sender.strength, "bound") &&
+        !isSentTwice(job),
+    ),
+  )
+    .map(atCheapestPrinter)
+    .filter(priceOf);
+
+/** Builds release requests without a shown price, for jobs that print without the user seeing one. */
+export const toUnpricedOrders = (rows: readonly Row[]): ConfirmedJob[] =>
+  rows.flatMap(orderOf).map(({ shown: _shown, effect: _effect, ...order }) => order);
+
+/** Starts the next release, or shows the result if there is none. */
+function advanceRun(turn: Transition, visit: UserSession, run: PrintRun): State {
+  const next = turn.advance(run);
+  if (next) return { name: "releasing", visit, run: next };
+  return turn.fetch({ name: "result", visit, run, since: turn.now, automatic: run.byCard ?? false });
+}
+
+type Outcome =
+  | { readonly settled: Extract<RunJobOutcome, { settled: unknown }>["settled"] }
+  | { readonly problem: Problem }
+  | { readonly kept: true };
+
+const withOutcome = ({ current: _, ...run }: PrintRun, order: ConfirmedJob, outcome: Outcome): PrintRun => ({
+  ...run,
+  ended: [...run.ended, { order, ...outcome }],
+});
+
+/** Returns the new price and rule effect, if a release was refused because one of them has changed. */
+function changedTermsOf(problem: Problem): { readonly total: Money; readonly effect?: string } | undefined {
+  const { total, effect } =
+    ("refused" in problem && problem.refused === "price-changed" && problem.with) || {};
+  if (typeof total !== "number" || !Number.isSafeInteger(total)) return undefined;
+  return { total: money(total), ...(typeof effect === "string" ? { effect } : {}) };
+}
+
+/** Returns the question that the document's owner must answer, if that is why a release was refused. */
+function questionOf(
+  turn: Transition,
+  problem: Problem,
+  { job }: ConfirmedJob,
+): Pick<StateNamed<"question">, "text" | "activities" | "field"> | undefined {
+  if (!("refused" in problem)) return undefined;
+  if (problem.refused === "rule-asks") return { text: String(problem.with?.["message"] ?? "") };
+  if (problem.refused === "job-field-needed") {
+    const field = String(problem.with?.["field"] ?? "");
+    return {
+      text: String(problem.with?.["name"] ?? ""),
+      field,
+      activities: searchActivities(turn, job, { search: "", from: 0, field }),
+    };
+  }
+  return problem.refused === "activity-needed"
+    ? { text: "", activities: searchActivities(turn, job, { search: "", from: 0 }) }
+    : undefined;
+}
+
+const searchActivities = (
+  turn: Transition,
+  job: ConfirmedJob["job"],
+  { search, from, field }: Pick<ActivitySearch, "search" | "from"> & { readonly field?: string | undefined },
+): ActivitySearch => ({
+  found: [],
+  total: 0,
+  search,
+  from,
+  id: turn.request({ name: "activities", of: { job }, search, from, ...defined({ field }) }),
+});
+
+function answerForKey(
+  { activities, field, order }: StateNamed<"question">,
+  key: TerminalKey,
+): JobAnswer | undefined {
+  if (!activities) return key === "enter" ? { agreed: true } : undefined;
+  const activity = activities.found[Number(key) - 1]?.name;
+  if (activity === undefined) return undefined;
+  return field === undefined ? { activity } : { fields: { ...order.said?.fields, [field]: activity } };
+}
+
+/** Requests the next page of activities, wrapping around to the first. */
+function nextActivities(
+  turn: Transition,
+  state: StateNamed<"question">,
+  { search, from, total }: ActivitySearch,
+): State {
+  const next = from + choicesOnPage < total ? from + choicesOnPage : 0;
+  return {
+    ...state,
+    activities: searchActivities(turn, state.order.job, { search, from: next, field: state.field }),
+  };
+}
+
+type ReleaseInput = Extract<Input, { readonly name: "progress" | "ended" | "failed" }>;
+
+/**
+ * Applies a release's progress, end or failure to a print run (one user's jobs, printed in turn). Returns
+ * undefined if the input is not about the release that is currently printing.
+ */
+function applyReleaseInput(run: PrintRun, input: ReleaseInput): PrintRun | undefined {
+  const { current } = run;
+  if (!current || current.id !== input.id) return undefined;
+  switch (input.name) {
+    case "ended":
+      return withOutcome(run, current.order, { settled: input.settled });
+    case "failed":
+      return withOutcome(run, current.order, { problem: input.problem });
+    case "progress":
+      return { ...run, current: { ...current, progress: input.progress } };
+    default:
+      return unreachable(input);
+  }
+}
+
+/** Handles a release's progress, end or failure while its user is signed in. */
+function handleReleaseInput(
+  turn: Transition,
+  state: StateNamed<"releasing"> | StateNamed<"stopped">,
+  input: ReleaseInput,
+): State {
+  const { visit } = state;
+  const run = applyReleaseInput(state.run, input);
+  if (!run) return state;
+  // If the user has walked away, ask no questions, because the next person would answer them; the document
+  // stays held.
+  const isAway = hasWalkedAway(turn, state);
+  if (input.name === "failed" && !isAway) {
+    const terms = changedTermsOf(input.problem);
+    const order = state.run.current?.order;
+    if (terms && order?.shown !== undefined)
+      return {
+        name: "price-changed",
+        visit,
+        run: withoutCurrent(state.run),
+        order,
+        ...terms,
+        since: turn.now,
+      };
+  }
+  const currentOrder = state.run.current?.order;
+  const question =
+    input.name === "failed" && currentOrder && !isAway
+      ? questionOf(turn, input.problem, currentOrder)
+      : undefined;
+  if (question && currentOrder)
+    return {
+      name: "question",
+      visit,
+      run: withoutCurrent(state.run),
+      order: currentOrder,
+      ...question,
+      since: turn.now,
+    };
+  if (!run.current) return isAway ? continueInBackground(turn, state, run) : advanceRun(turn, visit, run);
+  if (run.current.progress?.state === "stopped" && !run.current.stopping) {
+    return state.name === "stopped" ? { ...state, run } : { name: "stopped", visit, run, since: turn.now };
+  }
+  return isAway ? continueInBackground(turn, state, run) : { name: "releasing", visit, run };
+}
+
+/**
+ * Says whether the user may cancel a print. The code that sends jobs to printers decides when a printer has
+ * been stopped long enough to offer cancelling.
+ */
+export const mayStop = (run: PrintRun): boolean => run.current?.progress?.mayStop ?? false;
+
+/**
+ * Says whether the terminal of a stopped printer has been idle for so long that the next key may be someone
+ * else's.
+ */
+export const isDeserted = (state: State, now: number): state is StateNamed<"stopped"> =>
+  state.name === "stopped" && now >= state.visit.touchedAt + inactivityMsFor(state.visit);
+
+/**
+ * Cancels the print. If the job's owner seems to have left the terminal, the person who cancels sees only how
+ * this job ends, and none of the owner's other data.
+ */
+function stopPrinting(turn: Transition, state: StateNamed<"stopped">): State {
+  const { visit } = state;
+  const run = turn.stop(state.run);
+  if (!isDeserted(state, turn.now)) return { name: "releasing", visit, run };
+  return {
+    name: "releasing",
+    visit: { ...newUserSession(visit.person, turn.now), sealed: true },
+    run: { ...run, ended: [] },
+  };
+}
+
+const withoutCurrent = ({ current: _, ...run }: PrintRun): PrintRun => run;
+
+/**
+ * Says whether the user has walked away from a stopped printer. If so, the user is signed out when the
+ * printer resumes, so that the next person does not see the user's job list.
+ */
+const hasWalkedAway = (turn: Transition, state: StateNamed<"releasing"> | StateNamed<"stopped">): boolean =>
+  state.name === "stopped" &&
+  turn.now >= state.visit.touchedAt + inactivityMsFor(state.visit) + countdownMsFor(state.visit);
+
+function continueInBackground(
+  turn: Transition,
+  { visit }: { readonly visit: UserSession },
+  run: PrintRun,
+): State {
+  const next = run.current ? run : turn.advance(run);
+  return turn.leave(next ? { name: "releasing", visit, run: next } : { name: "list", visit });
+}
+
+/**
+ * Removes the printed jobs from the list before it is fetched again, so that a digit cannot select one of
+ * them.
+ */
+function withoutPrinted(visit: UserSession, run: PrintRun): UserSession {
+  const printed = new Set(
+    run.ended.flatMap((ended) => ("settled" in ended && !ended.settled.heldAgain ? [ended.order.job] : [])),
+  );
+  return { ...visit, rows: visit.rows.filter(({ job }) => !printed.has(job.id)) };
+}
+
+export const releasingMoves: TransitionTable<
+  "releasing" | "stopped" | "price-changed" | "question" | "result"
+> = {
+  releasing: {
+    progress: handleReleaseInput,
+    ended: handleReleaseInput,
+    failed: handleReleaseInput,
+    key: (turn, state, { key }) => (key === "back" ? turn.leave(state) : state),
+  },
+  stopped: {
+    progress: handleReleaseInput,
+    ended: handleReleaseInput,
+    failed: handleReleaseInput,
+    key: (turn, state, { key }) => {
+      if (key === "back") return turn.leave(state);
+      return key === "2" && mayStop(state.run) ? stopPrinting(turn, state) : state;
+    },
+    tick: (turn, state) => (turn.now >= state.since + stopGiveUpMs ? turn.leave(state) : state),
+  },
+  "price-changed": {
+    key: (turn, state, { key }) => {
+      const { visit, run, order, total, effect, since } = state;
+      const skipped = withOutcome(run, order, { kept: true });
+      // Let a digit key select a job as on the job list, but only if no further jobs are waiting to be
+      // printed in this print run.
+      const again = run.left.length === 0 ? restartSelection(withoutPrinted(visit, run), key) : undefined;
+      if (again) return turn.fetch(again);
+      if (key === "back") return advanceRun(turn, visit, skipped);
+      if (key !== "enter" || turn.now < since + readingMs) return state;
+      return advanceRun(turn, visit, {
+        ...run,
+        left: [{ ...order, shown: total, ...defined({ effect }) }, ...run.left],
+      });
+    },
+  },
+  question: {
+    key: (turn, state, { key }) => {
+      const { visit, run, order, since } = state;
+      if (key === "back") return advanceRun(turn, visit, withOutcome(run, order, { kept: true }));
+      if (key === "0" && state.activities && state.activities.total > choicesOnPage)
+        return nextActivities(turn, state, state.activities);
+      const jobAnswer = turn.now < since + readingMs ? undefined : answerForKey(state, key);
+      return jobAnswer
+        ? advanceRun(turn, visit, {
+            ...run,
+            left: [{ ...order, said: { ...order.said, ...jobAnswer } }, ...run.left],
+          })
+        : state;
+    },
+    search: (turn, state, { text }) =>
+      state.activities
+        ? {
+            ...state,
+            activities: searchActivities(turn, state.order.job, {
+              search: text,
+              from: 0,
+              field: state.field,
+            }),
+          }
+        : state,
+    activities: (turn, state, answer) => withFoundActivities(state, turn.now, answer),
+  },
+  result: {
+    changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),
+    listed: (turn, state, { id, jobs, userCredit }) => {
+      if (id !== state.visit.listing) return state;
+      return {
+        ...state,
+        visit: turn.price({
+          ...withJobs(state.visit, jobs, turn.busy()),
+          ...(userCredit ? { userCredit } : {}),
+        }),
+      };
+    },
+    priced: (turn, state, { id, prices, elsewhere }) => {
+      if (id !== state.visit.pricing) return state;
+      const visit = withPrices(state.visit, prices, elsewhere);
+      // Also print jobs that were still being inspected when the card was read. Jobs that were already tried
+      // need the user's confirmation.
+      const tried = new Set(state.run.ended.map(({ order }) => order.job));
+      const fresh = state.automatic
+        ? listAutomaticRows(visit).filter((row) => !tried.has(row.job.id) && !isCheaperElsewhere(row))
+        : [];
+      return fresh.length === 0
+        ? { ...state, visit }
+        : advanceRun(turn, visit, { ...state.run, left: toUnpricedOrders(fresh) });
+    },
+    key: (turn, state, { key }) => {
+      if (key === "back" || (key === "enter" && state.visit.rows.length === 0 && !state.visit.asksCopies))
+        return signOutWithChange(turn, state);
+      const again = restartSelection(state.visit, key);
+      if (again) return turn.fetch(again);
+      if (key !== "enter") return state;
+      const opened = toWelcomeState(turn, state.visit);
+      return opened.name === "list" ? turn.fetch(opened) : opened;
+    },
+  },
+};
+
+/**
+ * Passes a release's progress or result to the print runs that continue after their users have left. Returns
+ * true if the input belonged to one of those runs.
+ */
+export function applyToBackgroundRuns(turn: Transition, input: Input): boolean {
+  if (input.name !== "progress" && input.name !== "ended" && input.name !== "failed") return false;
+  const found = turn.background.find((run) => run.current?.id === input.id);
+  const after = found && applyReleaseInput(found, input);
+  if (!found || !after) return false;
+  const next = after.current ? after : turn.advance(after);
+  if (next && !after.current) turn.unwatched(next);
+  turn.background = turn.background.flatMap((run) => (run !== found ? [run] : next ? [next] : []));
+  return true;
+}

@@ -1,0 +1,471 @@
+// The states, inputs and effects of a terminal's state machine, and its time limits. Pure.
+import type { Ticket } from "../domain/document.ts";
+import type { FaultCode } from "../domain/fault-code.ts";
+import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
+import type { JobFieldValues } from "../domain/job-field.ts";
+import type { Money } from "../domain/money.ts";
+import type { OptionName } from "../domain/option-choices.ts";
+import type { ActivityChoice } from "../domain/organisational-unit.ts";
+import type { Refusal } from "../domain/refusal.ts";
+import type { Message } from "../domain/user-notification.ts";
+import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
+import type { SettlementAnswer } from "../state/decide/settle.ts";
+import type { CreditView } from "../state/queries/credit.ts";
+import type {
+  ListedJob,
+  OtherPrinter,
+  Person,
+  PricedOffer,
+  PriceQuery,
+  UserSession,
+} from "./job-selection.ts";
+
+/**
+ * A keypad key: a digit, or one of the two other keys that every keypad has ("enter" and "back"), however
+ * they are labelled.
+ */
+export type TerminalKey = "0" | "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" | "enter" | "back";
+
+/** A refusal by the business rules, or a technical fault. */
+export type Problem = Refusal | { readonly fault: FaultCode };
+
+/** One job to release, with the printer, options and price that were confirmed for it. */
+export interface ConfirmedJob {
+  readonly job: JobId;
+  readonly title: string;
+  readonly printer: PrinterName;
+  readonly ticket: Ticket;
+  /** The price that the user saw and accepted; absent for an automatic release, which shows none. */
+  readonly shown?: Money;
+  /** The effect of the rules that the user saw with that price. */
+  readonly effect?: string;
+  readonly impressions: number;
+  /** The user's answer to a question about this document. */
+  readonly said?: JobAnswer;
+  /** The more expensive printer that the user was about to use before switching. */
+  readonly instead?: PrinterName;
+}
+
+/** An answer about a document: agreement to a rule's question, its activity, or its custom fields. */
+export interface JobAnswer {
+  readonly agreed?: true;
+  readonly activity?: string;
+  readonly fields?: JobFieldValues;
+}
+
+/** One page of the activities that a search found; a digit chooses one. */
+export interface ActivitySearch {
+  readonly found: readonly ActivityChoice[];
+  readonly total: number;
+  /** Offset of this page among all results. */
+  readonly from: number;
+  readonly search: string;
+  /** Effect id of the newest search; results of older ones are ignored. */
+  readonly id: number;
+}
+
+/** Whose activities are listed: those of a job's owner, or of a user who is copying. */
+export type ActivityOwner = { readonly job: JobId } | { readonly user: UserId };
+
+/** The outcome of one job in a print run. `kept` means that the job was not tried and is still held. */
+export type RunJobOutcome = { readonly order: ConfirmedJob } & (
+  | { readonly settled: SettlementAnswer }
+  | { readonly problem: Problem }
+  | { readonly kept: true }
+);
+
+/** One user's jobs, released one after another. A run continues after its user signs out. */
+export interface PrintRun {
+  readonly person: Person;
+  readonly left: readonly ConfirmedJob[];
+  readonly current?: CurrentRelease;
+  readonly ended: readonly RunJobOutcome[];
+  /** Set if a card tap started this print run, without any key press. */
+  readonly byCard?: true;
+}
+
+export interface CurrentRelease {
+  readonly order: ConfirmedJob;
+  /** The release effect's id. */
+  readonly id: number;
+  readonly progress?: Progress;
+  /** Set once the printer has been asked to stop. */
+  readonly stopping?: true;
+}
+
+export type State =
+  // No user is signed in.
+  | { readonly name: "idle" }
+  /** A client has asked the terminals of its queue to identify themselves (IPP Identify-Printer). */
+  | { readonly name: "identify"; readonly queue: QueueName; readonly until: number }
+  | { readonly name: "code"; readonly digits: string; readonly touchedAt: number }
+  /** A sign-in is being checked. `whole`: the credentials are sufficient, so no PIN is asked for. */
+  | {
+      readonly name: "checking";
+      readonly id: number;
+      readonly since: number;
+      readonly whole?: true;
+      /** Set if the person wants to buy a card: its price. */
+      readonly price?: Money;
+    }
+  | {
+      readonly name: "pin";
+      readonly person: Person;
+      readonly digits: string;
+      readonly touchedAt: number;
+      readonly problem?: Problem;
+    }
+  | { readonly name: "checking-pin"; readonly person: Person; readonly id: number; readonly since: number }
+  | { readonly name: "message"; readonly problem: Problem; readonly until: number }
+  | SignedInState
+  | { readonly name: "countdown"; readonly under: SignedInState; readonly until: number };
+
+export type SignedInState =
+  | {
+      readonly name: "opening";
+      readonly visit: UserSession;
+      readonly since: number;
+      readonly automatic: boolean;
+    }
+  /**
+   * Shows the first of the user's remaining messages. `since` is when it appeared, `of` the number of
+   * messages.
+   */
+  | { readonly name: "told"; readonly visit: UserSession; readonly of: number; readonly since: number }
+  /** Asks which activity the copies at the adjacent copier are for. */
+  | {
+      readonly name: "copy-activity";
+      readonly visit: UserSession;
+      readonly activities: ActivitySearch;
+      readonly since: number;
+    }
+  /** `unchosen`: print was pressed with nothing selected, and there are several documents. */
+  | { readonly name: "list"; readonly visit: UserSession; readonly unchosen?: true }
+  /**
+   * The screen of one job. `more` is set while a display that is too small for all options shows the
+   * remaining ones.
+   */
+  | { readonly name: "job"; readonly visit: UserSession; readonly job: JobId; readonly more?: boolean }
+  | { readonly name: "copies"; readonly visit: UserSession; readonly job: JobId; readonly digits: string }
+  /** The user types the first page to print or, once `from` is set, the last one. */
+  | {
+      readonly name: "pages";
+      readonly visit: UserSession;
+      readonly job: JobId;
+      readonly digits: string;
+      readonly from?: number;
+    }
+  /** A page of the job's print options or, if `option` is set, of that option's values. */
+  | {
+      readonly name: "choices";
+      readonly visit: UserSession;
+      readonly job: JobId;
+      readonly option?: OptionName;
+      readonly page: number;
+    }
+  /** The user types the secret of a locked job. `waiting` is set while it is being checked. */
+  | {
+      readonly name: "secret";
+      readonly visit: UserSession;
+      readonly job: JobId;
+      readonly digits: string;
+      readonly waiting?: number;
+      readonly since: number;
+      readonly problem?: Problem;
+    }
+  | { readonly name: "basket"; readonly visit: UserSession }
+  /** Change is being paid out; afterwards the `code` for any remainder is shown. */
+  | {
+      readonly name: "change";
+      readonly visit: UserSession;
+      readonly waiting?: number;
+      readonly code?: string;
+      readonly amount?: Money;
+      /** Reason why a card was not sold. */
+      readonly problem?: Problem;
+      readonly since: number;
+    }
+  /**
+   * A visitor buys a card. `waiting` is set while it is being dispensed; `sold` is the new account that it
+   * opens.
+   */
+  | {
+      readonly name: "card-sale";
+      readonly visit: UserSession;
+      readonly price: Money;
+      readonly waiting?: number;
+      readonly sold?: { readonly login: string; readonly credit: Money };
+      readonly since: number;
+    }
+  /** Waits for a bank card to pay `amount`, the part of these jobs' price that the credit does not cover. */
+  | {
+      readonly name: "paying";
+      readonly visit: UserSession;
+      readonly orders: readonly ConfirmedJob[];
+      readonly amount: Money;
+      readonly id: number;
+      readonly since: number;
+    }
+  | {
+      readonly name: "deleting";
+      readonly visit: UserSession;
+      readonly jobs: readonly JobId[];
+      readonly waiting: readonly number[];
+      readonly since: number;
+      readonly problem?: Problem;
+    }
+  | { readonly name: "notice"; readonly visit: UserSession; readonly problem: Problem }
+  | { readonly name: "releasing"; readonly visit: UserSession; readonly run: PrintRun }
+  | { readonly name: "stopped"; readonly visit: UserSession; readonly run: PrintRun; readonly since: number }
+  | {
+      readonly name: "price-changed";
+      readonly visit: UserSession;
+      readonly run: PrintRun;
+      readonly order: ConfirmedJob;
+      readonly total: Money;
+      /** Present if the rules now have a different effect than was shown. */
+      readonly effect?: string;
+      readonly since: number;
+    }
+  /**
+   * A question that must be answered before a job prints. For a rule's question `text` is its message, and #
+   * agrees.
+   */
+  | {
+      readonly name: "question";
+      readonly visit: UserSession;
+      readonly run: PrintRun;
+      readonly order: ConfirmedJob;
+      readonly text: string;
+      readonly activities?: ActivitySearch;
+      /** Name of the custom field that is asked for; `text` is then its title. */
+      readonly field?: string;
+      readonly since: number;
+    }
+  | {
+      readonly name: "result";
+      readonly visit: UserSession;
+      readonly run: PrintRun;
+      readonly since: number;
+      readonly automatic: boolean;
+    };
+
+/** Says whether a user is signed in in this state. */
+export const isSignedIn = (state: State): state is SignedInState => "visit" in state;
+
+export type StateName = State["name"];
+export type StateNamed<N extends StateName> = Extract<State, { readonly name: N }>;
+
+export type Input =
+  | { readonly name: "card"; readonly number: string }
+  /** A phone or card without a stable number was held to a reader. */
+  | { readonly name: "unusable-card"; readonly problem: Problem }
+  | { readonly name: "key"; readonly key: TerminalKey }
+  /** A login and its password or PIN, typed on a screen with a keyboard. */
+  | { readonly name: "login"; readonly login: string; readonly secret: string }
+  /** The secret of a locked job, typed on a screen with a keyboard. */
+  | { readonly name: "secret"; readonly secret: string }
+  /** A search text for activities, typed on a screen with a keyboard. */
+  | { readonly name: "search"; readonly text: string }
+  /** The user pressed the "read" button for this message. */
+  | { readonly name: "read"; readonly message: string }
+  | { readonly name: "tick" }
+  /**
+   * Counts as user input for the inactivity timeout, so that a user who is waiting for a scan is not signed
+   * out.
+   */
+  | { readonly name: "stay" }
+  /** A coin was inserted and durably recorded. `returnable`: this terminal can return coins. */
+  | { readonly name: "coin"; readonly amount: Money; readonly returnable: boolean }
+  /** The adjacent copier is unlocked; `pages` were copied in this session, for `amount`. */
+  | { readonly name: "copied"; readonly pages: number; readonly amount: Money }
+  /** The user asks for this session's coins back, with the device's lever or on the screen. */
+  | { readonly name: "give-back" }
+  | { readonly name: "identify"; readonly queue: QueueName }
+  /** Someone wants to buy one of the cards that this terminal sells. */
+  | { readonly name: "buy-card"; readonly price: Money }
+  /** A job or the credit of this user has changed. */
+  | { readonly name: "changed"; readonly user: UserId }
+  // This and the following inputs are results of effects, each with its effect's id.
+  | { readonly name: "known"; readonly id: number; readonly person: Person }
+  /** The visitor account for a card's buyer, and what was already paid into it. */
+  | { readonly name: "buyer"; readonly id: number; readonly person: Person; readonly paid: Money }
+  | { readonly name: "sold"; readonly id: number; readonly login: string; readonly credit: Money }
+  | { readonly name: "pin-right"; readonly id: number }
+  | {
+      readonly name: "listed";
+      readonly id: number;
+      readonly jobs: readonly ListedJob[];
+      /** Queues whose documents a card tap prints automatically, unless the user's own setting differs. */
+      readonly automatic?: readonly QueueName[];
+      readonly userCredit?: CreditView;
+      /** Set if this terminal takes bank card payments. */
+      readonly cards?: true;
+      /** Set if the adjacent copier unlocks only after an activity is chosen. */
+      readonly asksCopies?: true;
+      readonly messages?: readonly Message[];
+    }
+  | {
+      readonly name: "priced";
+      readonly id: number;
+      readonly prices: readonly PricedOffer[];
+      readonly elsewhere?: ReadonlyMap<JobId, OtherPrinter>;
+    }
+  | {
+      readonly name: "activities";
+      readonly id: number;
+      readonly found: readonly ActivityChoice[];
+      readonly total: number;
+    }
+  | { readonly name: "deleted"; readonly id: number }
+  | { readonly name: "unlocked"; readonly id: number }
+  | { readonly name: "confirmed"; readonly id: number }
+  /** Change was given. `code` is a voucher for the `amount` that could not be paid in coins. */
+  | { readonly name: "given-back"; readonly id: number; readonly code?: string; readonly amount?: Money }
+  /** The bank card payment was approved and credited. */
+  | { readonly name: "paid"; readonly id: number }
+  | { readonly name: "progress"; readonly id: number; readonly progress: Progress }
+  | { readonly name: "ended"; readonly id: number; readonly settled: SettlementAnswer }
+  | { readonly name: "failed"; readonly id: number; readonly problem: Problem };
+
+export type InputName = Input["name"];
+export type InputNamed<N extends InputName> = Extract<Input, { readonly name: N }>;
+
+export type Effect =
+  | { readonly name: "sign-in-by-card"; readonly id: number; readonly number: string }
+  | { readonly name: "sign-in-by-code"; readonly id: number; readonly code: string }
+  | {
+      readonly name: "sign-in-by-login";
+      readonly id: number;
+      readonly login: string;
+      readonly secret: string;
+    }
+  | { readonly name: "begin-sale"; readonly id: number }
+  | { readonly name: "sell-card"; readonly id: number; readonly user: UserId }
+  | { readonly name: "check-pin"; readonly id: number; readonly user: UserId; readonly pin: string }
+  | { readonly name: "list"; readonly id: number; readonly user: UserId }
+  | { readonly name: "price"; readonly id: number; readonly asks: readonly PriceQuery[] }
+  /** Fetches a page of the activities that a user may choose. */
+  | {
+      readonly name: "activities";
+      readonly id: number;
+      readonly of: ActivityOwner;
+      readonly search: string;
+      readonly from: number;
+      /** If set, fetches the values of this custom field instead. */
+      readonly field?: string;
+    }
+  | { readonly name: "release"; readonly id: number; readonly order: ConfirmedJob; readonly person: Person }
+  /**
+   * Records a refusal that the terminal found from the price and the credit, without attempting a release.
+   */
+  | {
+      readonly name: "refused";
+      readonly job: JobId;
+      readonly printer: PrinterName;
+      readonly refusal: Refusal;
+      readonly person: Person;
+    }
+  | { readonly name: "stop"; readonly release: number }
+  /** The user who watched this release has left. */
+  | { readonly name: "leave"; readonly release: number }
+  | { readonly name: "delete"; readonly id: number; readonly job: JobId; readonly person: Person }
+  | {
+      readonly name: "unlock";
+      readonly id: number;
+      readonly job: JobId;
+      readonly secret: string;
+      readonly person: Person;
+    }
+  | { readonly name: "confirm"; readonly id: number; readonly message: string; readonly person: Person }
+  | { readonly name: "give-back"; readonly id: number; readonly amount: Money }
+  | { readonly name: "pay-by-card"; readonly id: number; readonly user: UserId; readonly amount: Money }
+  | { readonly name: "cancel-card" }
+  /** Charges this session's copies to this activity. */
+  | { readonly name: "copy-for"; readonly activity: string }
+  | { readonly name: "signed-in"; readonly user: UserId }
+  | { readonly name: "signed-out"; readonly user: UserId }
+  /** Sets the timer to tick at `at`, replacing any earlier one; without `at`, cancels it. */
+  | { readonly name: "wake"; readonly at?: number };
+
+export interface TerminalSession {
+  readonly terminal: TerminalName;
+  readonly printers: readonly PrinterName[];
+  readonly state: State;
+  /** Print runs that are still printing after their users left. */
+  readonly background: readonly PrintRun[];
+  /** The next effect's id. Ids only grow, so a late result for an earlier user matches nothing. */
+  readonly next: number;
+  /**
+   * The last card read, and when; `lies` is set if it is lying on the reader. Needed because readers report
+   * the same card repeatedly.
+   */
+  readonly card?: { readonly number: string; readonly at: number; readonly lies: boolean };
+  /** Set when a user confirms by tapping their card again; `to` summarises exactly what the screen showed. */
+  readonly yes?: { readonly person: UserId; readonly to: string };
+  /**
+   * Keypad keys pressed while the terminal was waiting for a look-up. They are replayed on the screen that
+   * follows.
+   */
+  readonly ahead?: readonly TerminalKey[];
+  readonly wakeAt?: number;
+}
+
+/** Inactivity before the sign-out countdown starts. */
+export const inactivityMs = 30_000;
+export const countdownMs = 10_000;
+/** Multiplies the inactivity time and the countdown for users who asked for more time. */
+const extraTimeFactor = 3;
+/**
+ * Returns the inactivity time in ms. It is longer while a copier is unlocked, because people who copy a book
+ * press no keys.
+ */
+export const inactivityMsFor = ({ person, copied }: UserSession): number =>
+  (person.moreTime || copied ? extraTimeFactor : 1) * inactivityMs;
+/** Returns the length of the sign-out countdown in ms; longer for a user who asked for more time. */
+export const countdownMsFor = ({ person }: UserSession): number =>
+  (person.moreTime ? extraTimeFactor : 1) * countdownMs;
+/** A partly typed code or PIN is discarded after this long. */
+export const entryMs = 20_000;
+/**
+ * Timeout for requests to the box, which normally answers within a second (800 ms if cut off). After it, the
+ * user is shown an error.
+ */
+export const requestTimeoutMs = 10_000;
+/** Timeout for unlocking a document, which includes inspecting it. */
+export const unlockMs = 60_000;
+/** How long an error is shown: enough for a two-line display to page through the longest sentence once. */
+export const messageMs = 20_000;
+/** How long a terminal identifies itself: enough to look around a corridor. */
+export const identifyMs = 10_000;
+/** How long the result of an automatic release is shown. Short, because there is only the total to read. */
+export const automaticResultMs = 8_000;
+/** Timeout for a bank card payment; the card readers' own timeouts are shorter. */
+export const cardPayMs = 6 * 60_000;
+/** The same card within this time is a repeated read; a deliberate second tap takes longer. */
+export const sameCardMs = 1_500;
+/**
+ * Confirmation is ignored for this long after a price or question appears, because the user cannot have read
+ * it yet.
+ */
+export const readingMs = 700;
+/**
+ * A key pressed sooner than this after a message appears was meant for the job list. The message then stays
+ * unread and is shown again.
+ */
+export const messageReadMs = 1_500;
+/**
+ * After this long at a stopped printer, the user is signed out and the job is cancelled, because its pages
+ * may be confidential. When the user is first offered to cancel is decided elsewhere, by the code that sends
+ * jobs to printers.
+ */
+export const stopGiveUpMs = 5 * 60_000;
+/** Longest code or PIN that can be typed. */
+export const maxDigits = 16;
+/**
+ * Limit on print runs that continue after their users signed out. Each run is one person's jobs, so more than
+ * this means that the printers are not keeping up.
+ */
+export const maxBackgroundRuns = 32;
+/** Activities per page, one for each digit from 1 to 9. */
+export const choicesOnPage = 9;

@@ -1,0 +1,135 @@
+// What a terminal needs from its box. `daemon/box.ts` provides it; tests use an in-memory fake.
+import type { Ticket } from "../domain/document.ts";
+import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
+import type { Actor } from "../domain/ledger.ts";
+import type { Money } from "../domain/money.ts";
+import type { Quote } from "../domain/price.ts";
+import type { Terminal } from "../domain/printing.ts";
+import type { Refusal } from "../domain/refusal.ts";
+import type { User } from "../domain/user.ts";
+import type { Message } from "../domain/user-notification.ts";
+import type { ReleaseRequest, RunningRelease } from "../printing/jobs/release.ts";
+import type { CreditView } from "../state/queries/credit.ts";
+import type { Answer } from "../state/queries.ts";
+import type { ListedJob, OtherPrinter, PrinterOutlook } from "./job-selection.ts";
+import type { ActivityOwner, JobAnswer } from "./states-and-timeouts.ts";
+
+/** A terminal's coin slot, while one user is signed in. */
+export interface CoinSlot {
+  readonly givesBack: boolean;
+  /**
+   * Returns coins. What cannot be paid in coins stays as credit; for a visitor it becomes a voucher, whose
+   * `code` and `amount` are returned.
+   */
+  giveBack(amount: Money): Promise<{ readonly code?: string; readonly amount?: Money }>;
+  end(): void;
+}
+
+/** The copier beside a terminal, while one user is signed in. */
+export interface OpenCopier {
+  /** Charges further copies to this activity. */
+  copyFor(activity: string): void;
+  end(): void;
+}
+
+/**
+ * The box's service for terminals. Async methods may reject with a Fault; synchronous ones read this box's
+ * copy of the state and may throw one.
+ */
+export interface TerminalService {
+  /** Signs in by card. Failed attempts are counted against the user and the terminal before it resolves. */
+  signInByCard(number: string, terminalName: TerminalName): Promise<User | Refusal>;
+  signInByCode(code: string, terminalName: TerminalName): Promise<User | Refusal>;
+  /** Signs a user in by login and password or PIN; no further PIN is asked for. */
+  signInByLogin(login: string, secret: string, terminalName: TerminalName): Promise<User | Refusal>;
+  checkPin(user: UserId, pin: string, terminalName: TerminalName): Promise<User | Refusal>;
+  /**
+   * Lists the held jobs in queues that print at one of the terminal's printers: the user's own jobs, and
+   * other people's jobs that the user may release.
+   */
+  jobs(user: UserId, terminal: Terminal): readonly ListedJob[];
+  /** Queues whose documents a card tap prints automatically, for users who have no setting of their own. */
+  automaticQueues(): readonly QueueName[];
+  quote(job: JobId, printer: PrinterName, ticket: Ticket): Quote | Refusal;
+  outlook(job: JobId, printer: PrinterName, ticket: Ticket): PrinterOutlook;
+  /** Finds a printer of the job's queue, other than those in `here`, that could print it now. */
+  elsewhere(job: JobId, ticket: Ticket, here: readonly PrinterName[]): OtherPrinter | undefined;
+  /**
+   * Lists nine of the activities that a user may choose, from offset `from`, the most recently chosen first.
+   * With `field`, lists that custom field's values instead.
+   */
+  activities(of: ActivityOwner, search: string, from: number, field?: string): Answer<"activities-of">;
+  /** Messages for the user, oldest first. */
+  messages(user: UserId): readonly Message[];
+  confirmMessage(user: UserId, message: string, by: Actor): Promise<unknown>;
+  userCredit(user: UserId): CreditView | undefined;
+  /**
+   * Releases a job. `said` is the user's answer to a question about the document, such as its activity; it is
+   * stored with the job before the release. `at` names the terminal and the user signed in there.
+   */
+  release(
+    request: ReleaseRequest & {
+      readonly said?: JobAnswer;
+      readonly at: { readonly terminal: TerminalName; readonly user: UserId };
+    },
+  ): Promise<Refusal | Pick<RunningRelease, "done" | "follow" | "leave" | "stop">>;
+  /**
+   * Unlocks a job, provided that `lasts` says that the user is still signed in. Failed attempts are counted.
+   */
+  unlock(
+    job: JobId,
+    secret: string,
+    by: Actor,
+    lasts: () => boolean,
+  ): Promise<{ readonly done: true } | Refusal>;
+  /** Records a refusal that the terminal itself showed, without attempting a release. Never rejects. */
+  refused(request: Pick<ReleaseRequest, "job" | "printer" | "by">, refusal: Refusal): Promise<void>;
+  deleteJob(job: JobId, by: Actor): Promise<unknown>;
+  /**
+   * Accepts coins for this user until they are signed out. Returns undefined if the terminal takes no coins.
+   */
+  takeCoins?(
+    user: UserId,
+    terminalName: TerminalName,
+    listener: { coin(amount: Money): void; backAsked(): void },
+  ): CoinSlot | undefined;
+  /**
+   * Unlocks the adjacent copier for this user until they are signed out. Returns undefined if there is no
+   * copier.
+   */
+  openCopier?(
+    user: UserId,
+    terminalName: TerminalName,
+    copied: (pages: number, amount: Money) => void,
+  ): OpenCopier | undefined;
+  /** Says whether the terminal's copier unlocks only after this user has chosen an activity. */
+  asksCopies?(user: UserId, terminalName: TerminalName): boolean;
+  /** Says whether the terminal takes bank card payments. */
+  takesCards?(terminalName: TerminalName): boolean;
+  /**
+   * Takes a bank card payment. Resolves once it is credited; call `done` after printing, because the reader
+   * waits for the outcome.
+   */
+  payByCard?(
+    user: UserId,
+    amount: Money,
+    terminalName: TerminalName,
+  ): Promise<{ done(): Promise<void> } | Refusal>;
+  cancelCard?(terminalName: TerminalName): void;
+  /** Returns the price of a card at this terminal, or undefined if none is on sale now. */
+  cardPrice?(terminalName: TerminalName): Money | undefined;
+  /** Starts the visitor account that a card buyer's coins are paid into; `paid` is what it already holds. */
+  beginSale?(terminalName: TerminalName): Promise<{ readonly user: User; readonly paid: Money } | Refusal>;
+  /** Dispenses a card and turns the visitor account into that card's account. */
+  sellCard?(
+    user: UserId,
+    terminalName: TerminalName,
+  ): Promise<{ readonly login: string; readonly credit: Money } | Refusal>;
+  /** Calls `changed` whenever cards go on or off sale. Returns a function that unsubscribes. */
+  followSales?(changed: () => void): () => void;
+  /**
+   * Calls `changed` whenever the user's jobs or credit, a price or a printer may have changed. Returns a
+   * function that unsubscribes.
+   */
+  follow(user: UserId, changed: () => void): () => void;
+}

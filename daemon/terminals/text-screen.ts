@@ -1,0 +1,507 @@
+// Draws a screen as lines of at most 80 columns, for `quoin terminal`. Displays with two lines of 16 use
+// `daemon/terminals/two-line-display.ts`. Pure.
+import { unreachable } from "../domain/bug.ts";
+import type { ColorMode } from "../domain/document.ts";
+import { say } from "../words/index.ts";
+import { effectSentences } from "../words/rule-effect.ts";
+import { alignLeft, alignRight, cellWidth, sanitizeText, toPlainSpaces, wrapToCells } from "./cell-text.ts";
+import { formatKeysLine } from "./keys-line.ts";
+import { choiceLines, summarizeOptions } from "./option-text.ts";
+import type { EndedView, Header, Options, RowView, Screen, ScreenOf } from "./screen.ts";
+import {
+  backgroundPrintTexts,
+  costText,
+  countUnknownResults,
+  dots,
+  failureReasonText,
+  isResultUnknown,
+  knownRefund,
+  layoutText,
+  messageText,
+  outlookTexts,
+  priceText,
+  printerText,
+  problemText,
+  reasonsText,
+  reviewText,
+  titleText,
+  type Viewer,
+} from "./viewer.ts";
+
+export const textColumns = 80;
+
+/** Draws a screen as lines: the heading, the body, and last the meaning of the keys. */
+export function drawTextScreen(screen: Screen, viewer: Viewer): string[] {
+  const keys = formatKeysLine(screen, viewer);
+  const lines = [
+    ...headingLines(screen, viewer),
+    ...bodyLines(screen, viewer),
+    ...(keys === "" ? [] : ["", ...wrapToCells(keys.replaceAll("   ", "\u00a0\u00a0 "), textColumns)]),
+  ];
+  return lines.map((line) => toPlainSpaces(line).trimEnd());
+}
+
+function headingLines(screen: Screen, viewer: Viewer): string[] {
+  if (screen.state === "countdown") return headingLines(screen.under, viewer);
+  const name = "terminal" in screen ? `Quoin · ${sanitizeText(screen.terminal)}` : "Quoin";
+  const credit = "credit" in screen ? ` · ${creditText(screen, viewer)}` : "";
+  const coins =
+    "coins" in screen && screen.coins
+      ? ` · ${say(viewer.language, "screen.coins", { amount: priceText(viewer, screen.coins.amount) })}`
+      : "";
+  const copied = "copied" in screen && screen.copied ? ` · ${copiedText(screen.copied, viewer)}` : "";
+  const userText = "person" in screen ? `${sanitizeText(screen.person)}${credit}${coins}${copied}` : "";
+  return [
+    alignLeft(name, textColumns - 1 - Math.min(cellWidth(userText), 60)) +
+      " " +
+      alignRight(userText, Math.min(cellWidth(userText), 60)),
+    "─".repeat(textColumns),
+    "",
+  ];
+}
+
+const copiedText = ({ pages, amount }: NonNullable<Header["copied"]>, viewer: Viewer): string =>
+  pages === 0
+    ? say(viewer.language, "screen.copier-open")
+    : say(viewer.language, "screen.copied", { n: pages, amount: priceText(viewer, amount) });
+
+const creditText = ({ credit }: Header, viewer: Viewer): string =>
+  credit === undefined ? "" : say(viewer.language, "screen.credit", { credit: priceText(viewer, credit) });
+
+const pinLines = ({ problem, digits }: ScreenOf<"pin">, viewer: Viewer): string[] => [
+  ...(problem ? [...wrapToCells(problemText(viewer, problem), textColumns), ""] : []),
+  ...wrapToCells(say(viewer.language, "screen.pin", { dots: dots(digits) }), textColumns),
+];
+
+function deletingLines({ busy, titles }: ScreenOf<"deleting">, viewer: Viewer): string[] {
+  const headingLines = busy
+    ? say(viewer.language, "screen.deleting.busy")
+    : say(viewer.language, "screen.deleting", { n: titles.length });
+  return [
+    ...wrapToCells(headingLines, textColumns),
+    ...titles.map((title) => `  ${alignLeft(titleText(viewer, title), textColumns - 2)}`),
+  ];
+}
+
+function bodyLines(screen: Screen, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const text = (sentence: string): string[] => wrapToCells(sentence, textColumns);
+  switch (screen.state) {
+    case "idle":
+      return idleLines(screen, viewer);
+    case "identify":
+      return [
+        ...text(say(language, "screen.identify", { queue: sanitizeText(screen.queue) })),
+        "",
+        ...idleLines(screen, viewer),
+      ];
+    case "code":
+      return text(say(language, "screen.code", { dots: dots(screen.digits) }));
+    case "checking":
+      return text(say(language, "screen.checking"));
+    case "pin":
+      return pinLines(screen, viewer);
+    case "message":
+    case "notice":
+      return text(problemText(viewer, screen.problem));
+    case "opening":
+      return text(say(language, "screen.opening", { person: sanitizeText(screen.person) }));
+    case "told":
+      return [
+        ...text(say(language, "told.of", { place: screen.place, of: screen.of })),
+        "",
+        ...text(messageText(viewer, screen.message)),
+      ];
+    case "list":
+      return listLines(screen, viewer);
+    case "job":
+      return jobLines(screen, viewer);
+    case "copies":
+    case "pages":
+      return text(numberText(screen, viewer));
+    case "choices":
+      return choiceLines(screen, language);
+    case "secret":
+      return secretLines(screen, viewer);
+    case "basket":
+      return basketLines(screen, viewer);
+    case "change":
+      return text(changeText(screen, viewer));
+    case "card-sale":
+      return text(saleText(screen, viewer));
+    case "paying":
+      return text(say(language, "screen.paying", { amount: priceText(viewer, screen.amount) }));
+    case "deleting":
+      return deletingLines(screen, viewer);
+    case "releasing":
+    case "stopped":
+      return printingLines(screen, viewer);
+    case "price-changed":
+      return text(newPriceText(screen, viewer));
+    case "question":
+      return questionLines(screen, viewer);
+    case "result":
+      return resultLines(screen, viewer);
+    case "countdown":
+      return [
+        ...text(say(language, "screen.countdown", { n: screen.seconds })),
+        "",
+        ...bodyLines(screen.under, viewer),
+      ];
+    default:
+      return unreachable(screen);
+  }
+}
+
+/** Text of the screen for change, with the voucher code for what could not be paid in coins. */
+export const changeText = ({ code, amount, problem }: ScreenOf<"change">, viewer: Viewer): string => {
+  const change =
+    code === undefined || amount === undefined
+      ? say(viewer.language, "screen.change")
+      : say(viewer.language, "screen.change.code", { code, amount: priceText(viewer, amount) });
+  return problem ? `${problemText(viewer, problem)} ${change}` : change;
+};
+
+/** Text of the screen that sells a card. */
+export function saleText(
+  { price: total, busy, ready, login, balance }: ScreenOf<"card-sale">,
+  viewer: Viewer,
+): string {
+  const { language } = viewer;
+  if (busy) return say(language, "screen.card-sale.busy");
+  if (login !== undefined && balance !== undefined)
+    return say(language, "screen.card-sale.sold", { login, credit: priceText(viewer, balance) });
+  if (ready) return say(language, "screen.card-sale.ready");
+  return total > 0
+    ? say(language, "screen.card-sale", { price: priceText(viewer, total) })
+    : say(language, "screen.card-sale.free");
+}
+
+const secretLines = (
+  { problem, busy, lock, title, digits }: ScreenOf<"secret">,
+  viewer: Viewer,
+): string[] => [
+  ...(problem ? [...wrapToCells(problemText(viewer, problem), textColumns), ""] : []),
+  ...wrapToCells(
+    say(viewer.language, busy ? "screen.secret.busy" : `screen.secret.${lock}`, {
+      title: titleText(viewer, title),
+    }),
+    textColumns,
+  ),
+  ...(digits > 0 ? [dots(digits)] : []),
+];
+
+function numberText(screen: ScreenOf<"copies" | "pages">, viewer: Viewer): string {
+  const params = { title: titleText(viewer, screen.title), digits: screen.digits || `[${screen.now}]` };
+  if (screen.state === "copies") return say(viewer.language, "screen.copies", params);
+  const { from } = screen;
+  return from === undefined
+    ? say(viewer.language, "screen.pages.from", params)
+    : say(viewer.language, "screen.pages.to", { ...params, from });
+}
+
+function idleLines(
+  { printers, behind, cutOff }: Pick<ScreenOf<"idle">, "printers" | "behind" | "cutOff">,
+  viewer: Viewer,
+): string[] {
+  const names = printers.map((printer) => printerText(viewer, printer)).join(", ");
+  const beside =
+    names === "" ? [] : [say(viewer.language, "screen.idle.printers", { n: printers.length, names })];
+  const alone = cutOff ? [say(viewer.language, "screen.idle.cut-off")] : [];
+  return [
+    say(viewer.language, "screen.idle"),
+    ...alone,
+    ...beside,
+    ...backgroundPrintTexts(viewer, behind),
+  ].flatMap((line) => wrapToCells(line, textColumns));
+}
+
+const questionLines = (screen: ScreenOf<"question">, viewer: Viewer): string[] => [
+  ...wrapToCells(questionText(screen, viewer), textColumns),
+  ...(screen.choices ?? []).map((choice, i) => `  ${i + 1}  ${alignLeft(choice, textColumns - 5)}`),
+];
+
+/**
+ * Text of a question about a document: a rule's message, which activity it is for, or a custom field's title.
+ */
+export const questionText = (
+  { title, text, choices, copies }: ScreenOf<"question">,
+  viewer: Viewer,
+): string =>
+  choices && text === ""
+    ? copies
+      ? say(viewer.language, "screen.copy-activity")
+      : say(viewer.language, "screen.activity", { title: titleText(viewer, title) })
+    : text || say(viewer.language, "refused.rule-asks");
+
+function newPriceText(
+  { title, printer, before, total, effect }: ScreenOf<"price-changed">,
+  viewer: Viewer,
+): string {
+  const { language } = viewer;
+  const facts = {
+    title: titleText(viewer, title),
+    printer: printerText(viewer, printer),
+    total: priceText(viewer, total),
+  };
+  if (effect)
+    return [say(language, "screen.rules-changed", facts), ...effectSentences(language, effect)].join(" ");
+  return say(language, "screen.price-changed", { ...facts, before: priceText(viewer, before) });
+}
+
+/**
+ * Returns a job's page counts for display. `each` is the number of pages of one copy, if that is a whole
+ * number. It is shown instead of the total, because "6 pages × 2" would read as twelve.
+ */
+function pagesOf({ impressions, copies }: RowView): {
+  impressions: number | undefined;
+  each: number | undefined;
+} {
+  return {
+    impressions,
+    each: impressions !== undefined && impressions % copies === 0 ? impressions / copies : undefined,
+  };
+}
+
+function rowLine(row: RowView, mark: string, viewer: Viewer): string {
+  const { language } = viewer;
+  const { impressions, each } = pagesOf(row);
+  const pages = impressions === undefined ? "" : say(language, "screen.pages", { n: each ?? impressions });
+  const copies =
+    row.copies > 1 && (impressions === undefined || each !== undefined)
+      ? say(language, "screen.copies-times", { n: row.copies })
+      : "";
+  const cost = costText(viewer, row);
+  const rest = `${alignRight(pages, 12)}  ${alignLeft(copies, 6)}${alignLeft(say(language, row.color ? "screen.color" : "screen.mono"), 9)}${alignRight(cost, Math.max(10, cellWidth(cost)))}`;
+  return `${mark}${alignLeft(titleText(viewer, row.title), textColumns - cellWidth(mark) - cellWidth(rest))}${rest}`;
+}
+
+function listLines(screen: ScreenOf<"list">, viewer: Viewer): string[] {
+  const { language } = viewer;
+  if (screen.jobs === 0) return wrapToCells(say(language, "screen.list.none"), textColumns);
+  const { page, pages } = screen;
+  const pageText = pages > 1 ? ` · ${say(language, "screen.list.page", { page, pages })}` : "";
+  return [
+    `${say(language, "screen.list", { n: screen.jobs })}${pageText}`,
+    ...(screen.unchosen ? wrapToCells(say(language, "screen.unchosen"), textColumns) : []),
+    "",
+    ...screen.rows.map((row, index) => rowLine(row, `[${row.chosen ? "x" : " "}] ${index + 1}  `, viewer)),
+    ...(screen.unlisted > 0 ? [say(language, "screen.list.unlisted", { n: screen.unlisted })] : []),
+    ...(screen.chosen > 0
+      ? ["", say(language, "screen.chosen", { n: screen.chosen, total: priceText(viewer, screen.total) })]
+      : []),
+  ];
+}
+
+const colorText = ({ offers }: Options, color: ColorMode, { language }: Viewer): string =>
+  say(
+    language,
+    offers === "color" ? "rule.keep-color" : offers === "black" ? "rule.do.black" : `color.${color}`,
+  );
+
+function jobLines(screen: ScreenOf<"job">, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const { row, options, missing, repriced } = screen;
+  const option = (digit: number, name: string, value: string): string =>
+    `  ${digit}  ${alignLeft(name, 16)} ${alignLeft(value, 50)}`;
+  return [
+    rowLine(row, "", viewer),
+    "",
+    ...(row.owner ? [] : [option(1, say(language, "screen.option.copies"), String(options.copies))]),
+    ...(options.color
+      ? [option(2, say(language, "screen.option.color"), colorText(options, options.color, viewer))]
+      : []),
+    ...(options.sides
+      ? [option(3, say(language, "screen.option.sides"), say(language, `sides.${options.sides}`))]
+      : []),
+    ...(row.owner ? [] : [option(4, say(language, "screen.option.delete"), "")]),
+    ...(options.otherPrinter
+      ? [option(5, say(language, "screen.option.printer"), printerText(viewer, row.printer))]
+      : []),
+    ...(options.finishing
+      ? [option(6, say(language, "ticket.finishing"), say(language, `ticket.finishing.${options.finishing}`))]
+      : []),
+    ...(options.pages === undefined
+      ? []
+      : [
+          option(7, say(language, "screen.option.pages"), options.pages || say(language, "ticket.pages.all")),
+        ]),
+    ...(options.layout
+      ? [option(8, say(language, "ticket.layout"), layoutText(viewer, options.layout))]
+      : []),
+    ...(options.printOptions
+      ? [
+          option(
+            9,
+            say(language, "screen.option.print-options"),
+            summarizeOptions(language, options.printOptions),
+          ),
+        ]
+      : []),
+    ...(row.checking ? ["", ...wrapToCells(say(language, "screen.examining.hint"), textColumns)] : []),
+    ...(row.refusal ? ["", ...wrapToCells(problemText(viewer, row.refusal), textColumns)] : []),
+    ...outlookTexts(viewer, row).flatMap((line) => ["", ...wrapToCells(line, textColumns)]),
+    ...(missing === undefined
+      ? []
+      : [
+          "",
+          ...wrapToCells(
+            say(language, "screen.missing", { missing: priceText(viewer, missing) }),
+            textColumns,
+          ),
+        ]),
+    ...(repriced && row.price !== undefined
+      ? [
+          "",
+          ...wrapToCells(
+            say(language, "screen.repriced", { total: priceText(viewer, row.price) }),
+            textColumns,
+          ),
+        ]
+      : []),
+    ...(screen.takesCard ? ["", ...wrapToCells(say(language, "screen.card-again"), textColumns)] : []),
+  ];
+}
+
+function basketLines(screen: ScreenOf<"basket">, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const { rows, covered, missing } = screen;
+  const refused = rows.filter((row) => row.refusal);
+  return [
+    say(language, "screen.chosen", { n: rows.length, total: priceText(viewer, screen.total) }),
+    "",
+    ...rows.map((row) => rowLine(row, "  ", viewer)),
+    ...refused.flatMap((row) => [
+      "",
+      ...wrapToCells(
+        say(language, "screen.not-printable", { title: titleText(viewer, row.title) }),
+        textColumns,
+      ),
+      ...(row.refusal ? wrapToCells(problemText(viewer, row.refusal), textColumns) : []),
+    ]),
+    ...new Set(
+      rows.flatMap((row) => outlookTexts(viewer, row)).flatMap((line) => wrapToCells(line, textColumns)),
+    ),
+    ...(rows.some((row) => row.checking)
+      ? ["", ...wrapToCells(say(language, "screen.examining.hint"), textColumns)]
+      : []),
+    ...(missing === undefined
+      ? []
+      : [
+          "",
+          ...wrapToCells(
+            say(language, "screen.missing", { missing: priceText(viewer, missing) }),
+            textColumns,
+          ),
+        ]),
+    ...(covered
+      ? wrapToCells(
+          say(language, "screen.covered", {
+            n: covered.count,
+            of: rows.length,
+            total: priceText(viewer, covered.total),
+          }),
+          textColumns,
+        )
+      : []),
+    ...(screen.repriced
+      ? [
+          "",
+          ...wrapToCells(
+            say(language, "screen.repriced", { total: priceText(viewer, screen.total) }),
+            textColumns,
+          ),
+        ]
+      : []),
+    ...(screen.takesCard ? ["", ...wrapToCells(say(language, "screen.card-again"), textColumns)] : []),
+  ];
+}
+
+function printingLines(screen: ScreenOf<"releasing" | "stopped">, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const { place, of, impressions, expected } = screen;
+  const out =
+    impressions === undefined
+      ? []
+      : wrapToCells(say(language, "screen.releasing.pages", { out: impressions, n: expected }), textColumns);
+  const state = (): string => {
+    if (screen.stopping) return say(language, "screen.releasing.stopping");
+    if (screen.state === "stopped")
+      return say(language, "screen.stopped", { reasons: reasonsText(viewer, screen.reasons) });
+    if (screen.progress === "printing") return "";
+    if (screen.progress !== "waiting") return say(language, "screen.releasing.sending");
+    const many = screen.ahead !== undefined && screen.ahead > 1;
+    return many
+      ? say(language, "screen.releasing.ahead", { n: screen.ahead ?? 0 })
+      : say(language, "screen.releasing.waiting");
+  };
+  return [
+    ...wrapToCells(
+      say(language, "screen.releasing", { place, of, printer: printerText(viewer, screen.printer) }),
+      textColumns,
+    ),
+    `  ${alignLeft(titleText(viewer, screen.title), textColumns - 2)}`,
+    "",
+    ...out,
+    ...(state() === "" ? [] : wrapToCells(state(), textColumns)),
+    ...(screen.state === "stopped"
+      ? wrapToCells(say(language, screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint"), textColumns)
+      : []),
+    ...(screen.progress === "waiting" && screen.reasons.length > 0 && !screen.stopping
+      ? wrapToCells(
+          say(language, "screen.releasing.standstill", { reasons: reasonsText(viewer, screen.reasons) }),
+          textColumns,
+        )
+      : []),
+  ];
+}
+
+function resultLines(screen: ScreenOf<"result">, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const { impressions, charged, waiting, sealed } = screen;
+  const refunded = knownRefund(screen.ended);
+  const unknown = countUnknownResults(screen.ended);
+  const nothing =
+    unknown > 0
+      ? say(language, "screen.result.unknown", { n: unknown })
+      : say(language, "screen.result.none");
+  return [
+    ...(impressions === 0 && charged === 0
+      ? wrapToCells(nothing, textColumns)
+      : [say(language, "screen.result.printed", { n: impressions, charged: priceText(viewer, charged) })]),
+    ...(refunded > 0
+      ? wrapToCells(
+          say(language, "screen.result.refunded", { refunded: priceText(viewer, refunded) }),
+          textColumns,
+        )
+      : []),
+    "",
+    ...screen.ended.flatMap((ended) => endedLines(ended, viewer)),
+    ...(sealed ? ["", ...wrapToCells(say(language, "screen.result.sealed"), textColumns)] : []),
+    ...(waiting > 0 ? ["", say(language, "screen.result.waiting", { n: waiting })] : []),
+  ];
+}
+
+function endedLines(ended: EndedView, viewer: Viewer): string[] {
+  const { language } = viewer;
+  const title = titleText(viewer, ended.title);
+  if (ended.problem)
+    return [
+      `  ${alignLeft(title, textColumns - 2)}`,
+      ...wrapToCells(problemText(viewer, ended.problem), textColumns - 4).map((line) => `    ${line}`),
+    ];
+  const cost = ended.charged === undefined ? "" : priceText(viewer, ended.charged);
+  const outcomeText = ended.waits
+    ? say(language, ended.impressions === undefined ? "screen.result.kept" : "screen.result.waits")
+    : isResultUnknown(ended)
+      ? say(language, "screen.result.unsure")
+      : say(language, "screen.result.partly", { out: ended.impressions ?? 0, n: ended.expected });
+  const review = ended.waits
+    ? failureReasonText(viewer, ended.printer, ended.reasons)
+    : reviewText(viewer, ended.review);
+  const rest = `  ${outcomeText}  ${alignRight(cost, Math.max(10, cellWidth(cost)))}`;
+  return [
+    `  ${alignLeft(title, textColumns - 2 - cellWidth(rest))}${rest}`,
+    ...(review === "" ? [] : wrapToCells(review, textColumns - 4).map((line) => `    ${line}`)),
+  ];
+}

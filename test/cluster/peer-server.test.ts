@@ -1,0 +1,230 @@
+// Tests requests between boxes: which peers are accepted or rejected, and what the caller knows about an
+// unanswered request.
+import assert from "node:assert/strict";
+import { connect as connectPlain } from "node:net";
+import { test } from "node:test";
+import { connect } from "node:tls";
+import { fingerprintOf, makeCa } from "../../cluster/certificate-authority.ts";
+import { readJson } from "../../cluster/peer-server.ts";
+import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/store.ts";
+import { systemClock } from "../../daemon/runtime/clock.ts";
+import { identityOf, startNodes, tools } from "../fakes/nodes.ts";
+
+const until = async (holds: () => boolean, what: string): Promise<void> => {
+  const end = systemClock.monotonic() + 20_000;
+  while (!holds()) {
+    if (systemClock.monotonic() > end) throw new Error(`never: ${what}`);
+    await systemClock.sleep(10);
+  }
+};
+
+test("a node is heard as who its certificate says it is", async () => {
+  await using nodes = await startNodes("a", "b");
+  nodes.peers("b").serve("echo", async ({ node, body }) => ({ body: { node, heard: await readJson(body) } }));
+  const reply = await nodes.peers("a").call("b", "echo", { body: { say: "hé" } });
+  assert.deepEqual(await reply.json(), { node: "a", heard: { say: "hé" } });
+  assert.deepEqual(await (await nodes.peers("a").call("b", "echo", { body: { n: 2 } })).json(), {
+    node: "a",
+    heard: { n: 2 },
+  });
+});
+
+test("streams go both ways, and wait for their reader", async () => {
+  await using nodes = await startNodes("a", "b");
+  let sent = 0;
+  nodes.peers("b").serve("count", async ({ body }) => {
+    let length = 0;
+    for await (const part of body) length += part.length;
+    return { body: { length } };
+  });
+  nodes.peers("b").serve("endless", async () => ({
+    body: (async function* () {
+      for (;;) {
+        yield Buffer.alloc(65_536);
+        sent += 65_536;
+      }
+    })(),
+  }));
+  const big = (async function* () {
+    for (let i = 0; i < 100; i++) yield Buffer.alloc(65_536);
+  })();
+  assert.deepEqual(await (await nodes.peers("a").call("b", "count", { body: big })).json(), {
+    length: 100 * 65_536,
+  });
+  const { body } = await nodes.peers("a").call("b", "endless");
+  let read = 0;
+  for await (const part of body) if ((read += part.length) > 1_000_000) break;
+  await systemClock.sleep(100);
+  const at = sent;
+  await systemClock.sleep(100);
+  assert.equal(sent, at, "the sender stopped when its reader went");
+});
+
+for (const [who, make] of [
+  ["a certificate of another authority", async () => identityOf(await makeCa("Another", tools), "a")],
+  [
+    "another certificate of the same authority and name",
+    async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "a"),
+  ],
+  [
+    "a node the ledger does not know",
+    async (nodes: Awaited<ReturnType<typeof startNodes>>) => identityOf(nodes.ca, "c"),
+  ],
+] as const) {
+  test(`${who} reaches nothing but open doors`, async () => {
+    await using nodes = await startNodes("a", "b");
+    let received = 0;
+    nodes.peers("b").serve("money", async () => ({ body: { heard: ++received } }));
+    nodes.peers("b").serve("join", async ({ node }) => ({ body: { node } }), "open");
+    const stranger = await make(nodes);
+    const answers = await sendRawRequests(nodes.peers("b").address, stranger, [
+      "/money",
+      "/join",
+      "/../money",
+      "/join/../money",
+    ]);
+    assert.deepEqual(
+      answers.map(({ status }) => status),
+      [403, 200, 403, 403],
+    );
+    assert.match(answers[0]?.text ?? "", /no member of the cluster/);
+    assert.equal(answers[1]?.text, '{"node":""}');
+    assert.equal(received, 0);
+    assert.ok(nodes.said.some(({ event }) => event === "a stranger was turned away"));
+  });
+}
+
+test("an expired certificate is nobody's", async () => {
+  await using nodes = await startNodes("b");
+  nodes.peers("b").serve("money", async () => ({}));
+  const old = await identityOf(nodes.ca, "a", false, {
+    ...tools,
+    dateOf: (at) => new Date(at - 20 * 365 * 86_400_000),
+  });
+  nodes.ledger.set("a", { addresses: [], fingerprints: [fingerprintOf(old.certificate)] });
+  assert.equal((await sendRawRequests(nodes.peers("b").address, old, ["/money"]))[0]?.status, 403);
+});
+
+test("a removed node is cut amid a stream, and not let in again", async () => {
+  await using nodes = await startNodes("a", "b");
+  nodes.peers("b").serve("feed", async () => ({
+    body: (async function* () {
+      for (;;) {
+        yield "line\n";
+        await systemClock.sleep(5);
+      }
+    })(),
+  }));
+  const { body } = await nodes.peers("a").call("b", "feed");
+  let lines = 0;
+  const reading = (async () => {
+    for await (const _ of body) lines++;
+  })();
+  const ended = assert.rejects(reading);
+  await until(() => lines > 3, "lines come");
+  nodes.ledger.delete("a");
+  nodes.peers("b").cut("a");
+  await ended;
+  await assert.rejects(nodes.peers("a").call("b", "feed"), StoreUnavailable);
+});
+
+test("what answers in the place of a node is not taken for it", async () => {
+  await using nodes = await startNodes("a", "b", "c");
+  const c = nodes.ledger.get("c");
+  assert.ok(c);
+  // Point b's address at c, which is a valid node but has the wrong identity.
+  nodes.ledger.set("b", { addresses: c.addresses, fingerprints: nodes.ledger.get("b")?.fingerprints ?? [] });
+  let received = 0;
+  nodes.peers("c").serve("money", async () => ({ body: { heard: ++received } }));
+  await assert.rejects(nodes.peers("a").call("b", "money", { body: {} }), StoreUnavailable);
+  assert.equal(received, 0);
+});
+
+test("what surely did not arrive is told from what nobody knows", async () => {
+  await using nodes = await startNodes("a", "b");
+  nodes.peers("b").serve("hang", () => new Promise(() => undefined));
+  nodes.peers("b").serve("break", async () => {
+    throw new Error("amid it");
+  });
+  await assert.rejects(nodes.peers("a").call("b", "hang", { timeoutMs: 100, body: {} }), AmbiguousOutcome);
+  await assert.rejects(nodes.peers("a").call("b", "break", { body: {} }), AmbiguousOutcome);
+  await assert.rejects(nodes.peers("a").call("b", "no-such-route", { body: {} }), StoreUnavailable);
+  await nodes.peers("b").close();
+  await assert.rejects(nodes.peers("a").call("b", "hang", { body: {} }), StoreUnavailable);
+  await assert.rejects(nodes.peers("a").call("nobody", "hang", { body: {} }), StoreUnavailable);
+});
+
+test("a renewed certificate is used from the next connection on, and the door never closes", async () => {
+  await using nodes = await startNodes("a", "b");
+  nodes.peers("b").serve("who", async ({ node }) => ({ body: { node } }));
+  const renewed = await identityOf(nodes.ca, "b");
+  const known = nodes.ledger.get("b");
+  assert.ok(known);
+  nodes.ledger.set("b", {
+    ...known,
+    fingerprints: [fingerprintOf(renewed.certificate), ...known.fingerprints],
+  });
+  nodes.peers("b").renew(renewed);
+  assert.deepEqual(await (await nodes.peers("a").call("b", "who")).json(), { node: "a" });
+  nodes.ledger.set("b", { ...known, fingerprints: [fingerprintOf(renewed.certificate)] });
+  nodes.peers("a").cut("b");
+  assert.deepEqual(await (await nodes.peers("a").call("b", "who")).json(), { node: "a" });
+});
+
+test("a stranger's address that is none is answered like any other", async () => {
+  await using nodes = await startNodes("b");
+  nodes.peers("b").serve("money", async () => ({}));
+  const stranger = await identityOf(await makeCa("Another", tools), "a");
+  const paths = ["//", "http://[", "*", "/%", "/?%ff&a=%", "/money?", "//money", "/money/", "/money#a"];
+  const answers = await sendRawRequests(nodes.peers("b").address, stranger, paths);
+  assert.deepEqual(
+    answers.map(({ status }) => status),
+    paths.map(() => 403),
+  );
+});
+
+test("nonsense, half requests and endless heads on the door harm nobody", async () => {
+  await using nodes = await startNodes("a", "b");
+  nodes.peers("b").serve("who", async ({ node }) => ({ body: { node } }));
+  const { hostname, port } = new URL(`https://${nodes.peers("b").address}`);
+  for (let i = 0; i < 200; i++) {
+    const socket = connectPlain(Number(port), hostname);
+    socket.on("error", () => undefined);
+    socket.write(
+      i % 3 === 0 ? "GET / HTTP/1.1\r\n" : i % 3 === 1 ? Buffer.alloc(2_000, i) : "\u0016\u0003\u0001",
+    );
+    if (i % 2 === 0) socket.destroy();
+    else systemClock.after(200, () => socket.destroy());
+  }
+  assert.deepEqual(await (await nodes.peers("a").call("b", "who")).json(), { node: "a" });
+});
+
+/** Sends raw HTTPS requests with the given certificate, bypassing the peer client. */
+async function sendRawRequests(
+  address: string,
+  { key, certificate, ca }: { key: string; certificate: string; ca: string },
+  paths: readonly string[],
+): Promise<{ status: number; text: string }[]> {
+  const { hostname, port } = new URL(`https://${address}`);
+  const answers: { status: number; text: string }[] = [];
+  for (const path of paths) {
+    const text = await new Promise<string>((resolve, reject) => {
+      const socket = connect({
+        host: hostname,
+        port: Number(port),
+        key,
+        cert: certificate,
+        ca,
+        rejectUnauthorized: false,
+      });
+      let received = "";
+      socket.on("data", (part) => (received += part));
+      socket.on("end", () => resolve(received));
+      socket.on("error", reject);
+      socket.write(`GET ${path} HTTP/1.1\r\nHost: b\r\nConnection: close\r\n\r\n`);
+    });
+    const [head = "", body = ""] = text.split("\r\n\r\n");
+    answers.push({ status: Number(head.split(" ")[1]), text: /\{.*\}/s.exec(body)?.[0] ?? body });
+  }
+  return answers;
+}

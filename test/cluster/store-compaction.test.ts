@@ -1,0 +1,246 @@
+// Tests the upkeep of a cluster's store: compacting its history, and recovering automatically from a full
+// store.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { EtcdClient } from "../../cluster/etcd-client.ts";
+import { createStoreFile, type StoreFile } from "../../cluster/etcd-database-file.ts";
+import { HistoryHorizon, type HistoryNeeds } from "../../cluster/history-horizon.ts";
+import {
+  AmbiguousOutcome,
+  dumpStore,
+  type OtherMember,
+  type StateStore,
+  StoreUnavailable,
+  StoreUpkeep,
+} from "../../cluster/index.ts";
+import { createLateStore } from "../../cluster/late-store.ts";
+import { ReadMarks } from "../../cluster/read-marks.ts";
+import { systemClock as clock } from "../../daemon/runtime/clock.ts";
+import { type Etcd, startEtcd, startEtcds } from "../fakes/etcd.ts";
+import { needs } from "../setup/tools.ts";
+import { commitWrites, put } from "./conformance/engine.ts";
+import { until } from "./until.ts";
+
+const skip = needs("etcd");
+const quiet = { info: () => undefined, warn: () => undefined, error: () => undefined };
+
+const minute = 60_000;
+const horizonAt = (
+  horizon: HistoryHorizon,
+  minutes: number,
+  head: number,
+  more: Partial<HistoryNeeds> = {},
+): number => horizon.next({ now: minutes * minute, head, copies: [], reads: [], tight: false, ...more });
+
+test("history is kept behind the slowest copy, for an hour, and behind whoever reads, for as long as they do", () => {
+  const horizon = new HistoryHorizon();
+  assert.equal(horizonAt(horizon, 0, 100), 0, "never the newest");
+  assert.equal(horizonAt(horizon, 1, 200), 100);
+  assert.equal(horizonAt(horizon, 2, 300, { copies: [250, 150] }), 150);
+  assert.equal(horizonAt(horizon, 50, 400, { copies: [150] }), 150);
+  assert.equal(
+    horizonAt(horizon, 61, 500, { copies: [150] }),
+    200,
+    "what stood there an hour ago is forgotten",
+  );
+  assert.equal(horizonAt(horizon, 62, 600, { copies: [600], reads: [120] }), 120);
+  assert.equal(horizonAt(horizon, 500, 700, { copies: [150], reads: [120] }), 120);
+});
+
+test("where there is little room, copies that are away are waited for a minute, and readers as before", () => {
+  const horizon = new HistoryHorizon();
+  horizonAt(horizon, 0, 100);
+  assert.equal(horizonAt(horizon, 0.5, 200, { copies: [50], tight: true }), 50);
+  assert.equal(horizonAt(horizon, 1.5, 300, { copies: [50], tight: true }), 200);
+  assert.equal(horizonAt(horizon, 3, 400, { copies: [50], reads: [40], tight: true }), 40);
+});
+
+test("half-empty files are written anew one after the other; the member that leads hands over the lead and leaves its own to the next", async () => {
+  const acts: string[] = [];
+  const loose = { file: 100_000_000, used: 10_000_000, limit: 2_000_000_000 };
+  const tidy = { ...loose, file: 10_000_000 };
+  const played = (name: string, size = loose) => ({
+    name,
+    size,
+    isInStep: name !== "lags",
+    defragment: async () => {
+      acts.push(name);
+      return tidy;
+    },
+  });
+  const own = played("own");
+  const upkeep = (others: readonly OtherMember[]) =>
+    new StoreUpkeep({
+      clock,
+      log: quiet,
+      head: () => 1,
+      copies: () => [],
+      reads: () => [],
+      others: () => others,
+      store: { compact: async () => undefined },
+      file: {
+        ...own,
+        size: () => loose,
+        look: async () => ({ ...loose, full: false }),
+        reopen: async () => undefined,
+      },
+      handOver: async (name) => void acts.push(`${name} leads`),
+    });
+  await upkeep([played("lags"), played("tidy", tidy), played("b"), played("c")]).look();
+  assert.deepEqual(acts.splice(0), ["b", "c", "tidy leads"]);
+  await upkeep([played("lags")]).look();
+  assert.deepEqual(acts, ["own"], "nobody else can lead now");
+});
+
+test("a full store is also made smaller at a member whose size lags behind its last writes", async () => {
+  const defragmented: string[] = [];
+  const small = { file: 10, used: 10, limit: 1_000 };
+  const member = (name: string, file: number) => ({
+    name,
+    size: { ...small, file },
+    isInStep: true,
+    defragment: async () => {
+      defragmented.push(name);
+      return small;
+    },
+  });
+  const own = member("own", 1_000);
+  let head = 0;
+  const upkeep = new StoreUpkeep({
+    clock,
+    log: quiet,
+    head: () => (head += 10),
+    copies: () => [],
+    reads: () => [],
+    others: () => [member("lagging", 870)],
+    store: { compact: async () => undefined },
+    file: {
+      defragment: own.defragment,
+      size: () => own.size,
+      look: async () => ({ ...own.size, full: true }),
+      reopen: async () => undefined,
+    },
+    handOver: () => assert.fail("the lead stays"),
+  });
+  await upkeep.look(); // the first check never compacts the newest history
+  await upkeep.look();
+  assert.deepEqual(defragmented, ["lagging", "own"]);
+});
+
+/** Small enough to fill within a second. */
+const storeBytes = 4 * 1024 * 1024;
+
+interface UpkeepStore {
+  readonly store: StateStore;
+  readonly upkeep: StoreUpkeep;
+  readonly files: readonly StoreFile[];
+  close(): Promise<void>;
+}
+
+/**
+ * Opens the store on the first etcd, together with the upkeep task that the cluster's leading box would run
+ * on it.
+ */
+async function openWithUpkeep(etcds: readonly Etcd[]): Promise<UpkeepStore> {
+  const marks = new ReadMarks(clock);
+  const store = createLateStore(() => (etcds[0] as Etcd).open(), clock, marks);
+  await store.ready;
+  const clients = etcds.map(({ member }) => new EtcdClient({ address: new URL(member.client).host, clock }));
+  const files = clients.map((client) => createStoreFile(client, storeBytes));
+  await Promise.all(files.map((file) => file.look()));
+  const other = (file: StoreFile, i: number): OtherMember => ({
+    name: `box-${i + 1}`,
+    isInStep: true,
+    defragment: () => file.defragment(),
+    get size() {
+      return file.size();
+    },
+  });
+  let head = 0;
+  const upkeep = new StoreUpkeep({
+    store,
+    file: files[0] as StoreFile,
+    clock,
+    log: quiet,
+    head: () => head,
+    copies: () => [],
+    reads: () => [marks.oldest()].filter((at) => at !== undefined),
+    others: () => files.slice(1).map(other),
+    handOver: () => Promise.reject(new Error("a full store has no writes that the lead is handed over for")),
+  });
+  const follow = async (): Promise<void> => void (head = (await store.status()).revision);
+  const look = async (): Promise<void> => {
+    await follow();
+    await Promise.all(files.map((file) => file.look()));
+    await upkeep.look();
+  };
+  return {
+    store,
+    files,
+    upkeep: Object.assign(Object.create(upkeep) as StoreUpkeep, { look }),
+    close: async () => {
+      for (const client of clients) client.close();
+      await store.close();
+    },
+  };
+}
+
+/** Rewrites one key until the store refuses further writes. */
+async function fill(store: StateStore): Promise<void> {
+  for (let n = 0; ; n++) {
+    try {
+      await commitWrites(store, put("busy", `${n}`.padEnd(60_000, ".")));
+    } catch (error) {
+      assert.ok(error instanceof StoreUnavailable || error instanceof AmbiguousOutcome, String(error));
+      return;
+    }
+  }
+}
+
+test("a store that was filled by its history accepts writes again by itself, at every member", {
+  skip,
+  timeout: 120_000,
+}, async (t) => {
+  const etcds = await startEtcds(3, { storeBytes });
+  t.after(() => Promise.all(etcds.map((etcd) => etcd.stop())));
+  const { store, upkeep, files, close } = await openWithUpkeep(etcds);
+  await commitWrites(store, put("quiet", "kept"));
+  for (let life = 0; life < 2; life++) {
+    await fill(store);
+    assert.equal((await (files[0] as StoreFile).look()).full, true);
+    await until("room again", async () => {
+      await upkeep.look();
+      return !(await (files[0] as StoreFile).look()).full;
+    });
+    for (const file of files) assert.ok((await file.look()).file < storeBytes / 2);
+    for (const [i, etcd] of etcds.entries()) {
+      const there = await etcd.open();
+      await commitWrites(there, put(`after ${life}`, `${i}`));
+      await there.close();
+    }
+    assert.equal((await store.get("quiet"))?.value, "kept");
+  }
+  await close();
+});
+
+test("a backup that is being written is not cut off by it", { skip, timeout: 60_000 }, async (t) => {
+  const etcd = await startEtcd({ storeBytes });
+  t.after(() => etcd.stop());
+  const { store, upkeep, close } = await openWithUpkeep([etcd]);
+  for (let i = 0; i < 4; i++)
+    await commitWrites(store, ...Array.from({ length: 300 }, (_, n) => put(`${i}/${n}`, "as it was")));
+  const busy = (changes: number) =>
+    Promise.all(Array.from({ length: changes }, (_, n) => commitWrites(store, put(`0/${n % 300}`, `${n}`))));
+  await busy(1_100);
+  const { revision } = await store.status();
+  const lines = dumpStore(store, revision);
+  for (let i = 0; i < 10; i++) await lines.next();
+  await busy(1_100);
+  await upkeep.look();
+  await upkeep.look();
+  const rest: string[] = [];
+  for await (const line of lines) rest.push(line);
+  assert.equal(rest.length, 1_200 + 2 - 10);
+  assert.equal((await store.status()).compacted, revision, "everything before it is forgotten");
+  await close();
+});

@@ -1,0 +1,155 @@
+// Tests that reports from cached sums equal reports from the whole ledger, for any period and after the
+// ledger was replaced.
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { BooksFile } from "../../../daemon/books/ledger-database.ts";
+import { ReportSumsFile } from "../../../daemon/books/report-cache.ts";
+import { computeReport, computeTransactionsReport } from "../../../daemon/books/report-queries.ts";
+import type { Row } from "../../../daemon/domain/ledger.ts";
+import { reportKeys } from "../../../daemon/domain/report.ts";
+
+const dayMs = 24 * 60 * 60_000;
+const startTime = Date.UTC(2025, 8, 1);
+
+/** Returns a seeded pseudo-random generator (Numerical Recipes' constants). */
+function createRandom(seed: number): (max: number) => number {
+  let state = seed;
+  return (max) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 2 ** 32) * max);
+  };
+}
+
+/**
+ * Generates the ledger rows of a job and its charge. Some jobs lack the details for reports, as in older
+ * ledgers; some were never printed; and some are refunded later.
+ */
+function rowsOf(chance: (max: number) => number, n: number): Row[] {
+  const at = startTime + chance(400 * dayMs);
+  const [mono, color] = chance(8) === 0 ? [0, 0] : [chance(20), chance(3)];
+  const common = { by: { kind: "box", name: "b" }, box: "b", user: `u${chance(30)}`, login: "x" };
+  const amount = 100 * (mono + color);
+  const charge = {
+    ...common,
+    kind: "charge",
+    id: `settle.r${n}/0`,
+    at,
+    reservation: `r${n}`,
+    job: `j${n}`,
+    legs: [
+      { account: common.user, currency: "money", amount: -amount },
+      { account: "revenue", currency: "money", amount },
+    ],
+  };
+  const job = {
+    ...common,
+    kind: "job",
+    id: `job.j${n}/0`,
+    at,
+    job: `j${n}`,
+    number: n,
+    spoolBox: "b",
+    queue: "q",
+    named: "x",
+    strength: "named",
+    title: "",
+    ended: mono + color > 0 ? "completed" : "canceled",
+    impressions: mono + color,
+    impressionsColor: color,
+    expected: 3,
+    sheets: mono + color,
+    charged: amount,
+    reservation: `r${n}`,
+    printer: `p${chance(4)}`,
+    ...(chance(9) === 0
+      ? {}
+      : {
+          report: {
+            groups: ["a", "b"].slice(chance(3)),
+            sides: { a4: [mono, color] },
+            twoSided: 0,
+            department: `d${chance(5)}`,
+          },
+        }),
+  };
+  const refund = {
+    ...common,
+    kind: "refund",
+    id: `refund.r${n}/0`,
+    at: at + chance(60 * dayMs),
+    corrects: charge.id,
+    legs: [
+      { account: common.user, currency: "money", amount },
+      { account: "revenue", currency: "money", amount: -amount },
+    ],
+  };
+  return (amount === 0
+    ? [job]
+    : chance(10) === 0
+      ? [charge, job, refund]
+      : [charge, job]) as unknown as Row[];
+}
+
+async function createLedger(t: TestContext, seed: number) {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-sums-"));
+  const chance = createRandom(seed);
+  const books = new BooksFile(join(directory, "books.sqlite"));
+  const kept = new ReportSumsFile(join(directory, "books.sqlite"), join(directory, "sums.sqlite"));
+  t.after(async () => {
+    kept.close();
+    books.close();
+    await rm(directory, { recursive: true });
+  });
+  let next = 1;
+  let revision = 0;
+  const add = (jobs: number): void => {
+    const rows = Array.from({ length: jobs }, () => rowsOf(chance, next++)).flat();
+    books.append(rows, { incarnation: "i", revision: ++revision });
+  };
+  return { directory, books, kept, chance, add };
+}
+
+test("kept sums give what the whole ledger gives, whatever the period and however the rows came", async (t) => {
+  const seed = 7;
+  const { books, kept, chance, add } = await createLedger(t, seed);
+  for (let round = 0; round < 12; round++) {
+    add(60);
+    const from = startTime + chance(300 * dayMs);
+    const period = { from, to: from + chance(200 * dayMs) + 1 };
+    const by = reportKeys[round % reportKeys.length] ?? "user";
+    for (const more of [
+      {},
+      { upTo: 1 + chance(books.rows) },
+      { only: { department: "d1" } },
+      { most: 3 },
+      { most: 2, skip: 2 },
+    ])
+      assert.deepEqual(
+        kept.report({ by, ...period, ...more }),
+        computeReport(books, { by, ...period, ...more }),
+        `seed ${seed}, round ${round}`,
+      );
+    assert.deepEqual(
+      kept.transactions(period),
+      computeTransactionsReport(books, period),
+      `seed ${seed}, round ${round}`,
+    );
+  }
+});
+
+test("a ledger that took the place of another one is counted anew", async (t) => {
+  const { directory, kept, books, add } = await createLedger(t, 11);
+  add(50);
+  const year = { by: "user", from: startTime, to: startTime + 500 * dayMs } as const;
+  const before = kept.report(year);
+  const other = await createLedger(t, 12);
+  other.add(80);
+  const moved = new ReportSumsFile(join(other.directory, "books.sqlite"), join(directory, "sums.sqlite"));
+  t.after(() => moved.close());
+  assert.deepEqual(moved.report(year), computeReport(other.books, year));
+  assert.notDeepEqual(before, computeReport(other.books, year));
+  assert.deepEqual(before, computeReport(books, year));
+});

@@ -1,0 +1,159 @@
+// Tests the cluster status view: one summary sentence, one sentence per box, and no unknown numbers.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { buildClusterView, type ClusterViewParts } from "../../../daemon/boxes/cluster-status-view.ts";
+import type { NeighbourStatus } from "../../../daemon/boxes/health-polling.ts";
+import type { BoxRecord, BoxRole } from "../../../daemon/domain/box.ts";
+import type { BoxId } from "../../../daemon/domain/ids.ts";
+import { zero } from "../../../daemon/domain/money.ts";
+
+const box = (id: string, role: BoxRole, more: Partial<BoxRecord> = {}): BoxRecord => ({
+  id: id as BoxId,
+  name: id,
+  role,
+  ...more,
+});
+const neighbourStatus = (revision: number, behind = 0, undrained = 0): NeighbourStatus => ({
+  health: { revision, version: "1.0.0", undrained, executor: false },
+  behind,
+  at: 1_000,
+  silent: false,
+});
+
+const buildView = (
+  boxes: readonly BoxRecord[],
+  seen: Readonly<Record<string, NeighbourStatus>>,
+  more: Partial<ClusterViewParts> = {},
+) =>
+  buildClusterView({
+    here: "here",
+    role: "voter",
+    version: "1.0.0",
+    boxes,
+    level: 1,
+    link: { revision: 100, undrained: 0 },
+    executor: "here",
+    seen: (id) => seen[id],
+    held: () => ({ setAside: zero, open: zero, pages: 0 }),
+    zone: "Europe/Paris",
+    language: "en",
+    ...more,
+  });
+
+test("the sentence for all tells what works, who does not answer, and how many may fail", () => {
+  const a = box("here", "voter");
+  const b = box("hall", "voter");
+  const c = box("attic", "voter");
+  const all = { hall: neighbourStatus(100), attic: neighbourStatus(100) };
+  assert.equal(buildView([a], {}).sentence, "Everything works. Add another box.");
+  assert.equal(buildView([a, b], all).sentence, "Everything works. 2 boxes are connected.");
+  const three = buildView([a, b, c], all);
+  assert.match(three.sentence, /^Everything works\. 3 boxes .* 1 main boxes can fail\.$/);
+  assert.equal(three.mayFail, 1);
+  const silent = { ...all, attic: { ...neighbourStatus(90), silent: true } };
+  assert.equal(buildView([a, b, c], silent).sentence, "Everything works here. attic doesn't answer.");
+  const both = { hall: { silent: true }, attic: { silent: true } };
+  assert.equal(
+    buildView([a, b, c], both).sentence,
+    "Everything works here. 2 boxes don't answer: hall, attic.",
+  );
+});
+
+test("a box is behind by what stood here when it answered; this one by what others have and it has not", () => {
+  const boxes = [box("here", "voter"), box("hall", "observer")];
+  const behind = buildView(boxes, { hall: neighbourStatus(98, 2) }).boxes.map((one) => one.behind);
+  assert.deepEqual(behind, [0, 2]);
+  assert.equal(buildView(boxes, { hall: neighbourStatus(130) }).boxes[0]?.behind, 30);
+});
+
+test("of each box that votes it is told how large its store's file is, against its limit", () => {
+  const boxes = [box("here", "voter"), box("hall", "voter"), box("attic", "observer")];
+  const sizes = [7, 8].map((file) => ({ file, used: 3, limit: 2_000 }));
+  const [here, hall] = sizes as [
+    NonNullable<ClusterViewParts["storage"]>,
+    NonNullable<ClusterViewParts["storage"]>,
+  ];
+  const heardWith = {
+    ...neighbourStatus(100),
+    health: { revision: 100, version: "1.0.0", undrained: 0, executor: false, store: hall },
+  };
+  const views = buildView(boxes, { hall: heardWith, attic: neighbourStatus(100) }, { storage: here }).boxes;
+  assert.deepEqual(
+    views.map(({ name, storage }) => [name, storage]),
+    [
+      ["here", here],
+      ["attic", undefined],
+      ["hall", hall],
+    ],
+  );
+});
+
+test("of a box whose clock is another day's it is told by how much, and what to do", () => {
+  const boxes = [box("here", "voter"), box("hall", "observer"), box("attic", "observer")];
+  const day = 24 * 60 * 60_000;
+  const { boxes: views } = buildView(boxes, {
+    hall: { ...neighbourStatus(100), aheadMs: day },
+    attic: { ...neighbourStatus(100), aheadMs: -day },
+  });
+  const sentenceOf = (name: string): string => views.find((one) => one.name === name)?.sentence ?? "";
+  assert.match(sentenceOf("hall"), /^Its clock is 24 hours fast\. Set it under System/);
+  assert.match(sentenceOf("attic"), /24 hours slow/);
+});
+
+test("of a box that was removed, or never heard, nothing is told that nobody knows", () => {
+  const boxes = [
+    box("here", "voter"),
+    box("hall", "observer"),
+    box("old", "voter", { removed: { at: 5_000, reason: "stolen" } }),
+  ];
+  const { boxes: views, mayFail } = buildView(boxes, { old: neighbourStatus(50, 50, 3) });
+  const [, hall, old] = views;
+  assert.equal(hall?.state, "silent");
+  assert.equal(hall?.sentence, "Not seen since this box started.");
+  assert.equal(hall?.behind, undefined);
+  assert.equal(old?.state, "removed");
+  assert.match(old?.sentence ?? "", /^Removed .*: stolen$/);
+  assert.deepEqual([old?.behind, old?.undrained], [undefined, undefined]);
+  assert.equal(mayFail, 0);
+});
+
+test("of an upgrade it is told which boxes it waits for, then that what is new begins soon, then nothing", () => {
+  const at = (levels: readonly number[], inForce: number) => {
+    const boxes = levels.map((level, i) => box(["here", "hall", "attic"][i] as string, "voter", { level }));
+    const { upgrade, boxes: views } = buildView(boxes, {}, { level: inForce });
+    return [upgrade, views.filter(({ late }) => late).map(({ name }) => name)];
+  };
+  assert.deepEqual(at([1, 1, 1], 1), [undefined, []]);
+  assert.deepEqual(at([2, 1, 1], 1), [
+    "Update in progress: 2 boxes don't have it yet (hall, attic).",
+    ["attic", "hall"],
+  ]);
+  assert.deepEqual(at([2, 2, 1], 1), ["Update in progress: attic doesn't have it yet.", ["attic"]]);
+  assert.match(String(at([2, 2, 2], 1)[0]), /^Every box is up to date\. New features start in a few minutes/);
+  assert.deepEqual(at([2, 2, 2], 2), [undefined, []]);
+});
+
+test("a box that upgrades go on without holds none of them back, and says what will be", () => {
+  const drawer = box("attic", "observer", { level: 1, passedOver: { at: 5_000 } });
+  const { upgrade, boxes } = buildView([box("here", "voter", { level: 2 }), drawer], {}, { level: 2 });
+  assert.equal(upgrade, undefined);
+  assert.match(boxes[1]?.sentence ?? "", /^Updates continued without it on .* Update it to use it again/);
+});
+
+test("a box that holds an older copy says so, here and from elsewhere, with the way out", () => {
+  const boxes = [box("here", "voter"), box("hall", "observer")];
+  const copy =
+    /^(here|hall) has stopped printing: its data is an old copy\. Stop .* resume printing in the console of /;
+  const here = buildView(
+    boxes,
+    { hall: neighbourStatus(100) },
+    { link: { revision: 100, undrained: 0, halt: "copy" } },
+  );
+  assert.match(here.sentence, copy);
+  assert.deepEqual([here.boxes[0]?.halt, here.boxes[1]?.halt], ["copy", undefined]);
+  const seen = neighbourStatus(100);
+  const elsewhere = buildView(boxes, {
+    hall: { ...seen, health: { ...seen.health, halt: "copy" } as NonNullable<NeighbourStatus["health"]> },
+  });
+  assert.match(elsewhere.boxes.find(({ name }) => name === "hall")?.sentence ?? "", copy);
+});

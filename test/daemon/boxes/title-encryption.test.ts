@@ -1,0 +1,76 @@
+// Tests that job titles are encrypted in the store once every box can decrypt them, and are plain text to
+// queries and decisions.
+import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { RevisionChanges } from "../../../cluster/store.ts";
+import { type Decide, openStandaloneEngine } from "../../../daemon/boxes/engine.ts";
+import { createTitleTexts, withOpenTitles } from "../../../daemon/boxes/title-encryption.ts";
+import type { BoxId } from "../../../daemon/domain/ids.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../daemon/runtime/log.ts";
+import { createShutdown } from "../../../daemon/runtime/shutdown.ts";
+import { TitleSeal } from "../../../daemon/runtime/title-seal.ts";
+
+const log = createLog({ level: "error", sink: { write: () => undefined } });
+const key = "/q/job/j1";
+
+test("a box of an older level reads the titles that a newer one writes; from the level of all on they are sealed, and read as before", async (t) => {
+  const data = mkdtempSync(join(tmpdir(), "quoin-open-titles-"));
+  const shutdown = createShutdown({ clock: systemClock, log });
+  t.after(async () => {
+    await shutdown.run("the test is over");
+    rmSync(data, { recursive: true });
+  });
+  mkdirSync(join(data, "secrets"));
+  writeFileSync(join(data, "secrets", "pepper.key"), "p".repeat(32));
+  const stored = await openStandaloneEngine(data, shutdown, assert.ifError);
+  const engine = withOpenTitles(stored, createTitleTexts(stored, new TitleSeal(data)));
+  const notified: RevisionChanges[] = [];
+  engine.replica.follow((changes) => notified.push(changes));
+
+  /** A decision that reads the title and appends a letter to it. */
+  const decide = ((_command, read) => {
+    const before = read(key);
+    const { title } = JSON.parse(before?.value ?? '{"title":"Thesis "}') as { title: string };
+    const writes = [key, "/q/printer/hall"].map(
+      (each) => [each, JSON.stringify({ title: `${title}x` })] as const,
+    );
+    return {
+      outcome: { done: true },
+      reads: new Map([[key, before?.revision ?? 0]]),
+      writes: new Map(writes),
+    };
+  }) as Decide;
+  const propose = engine.start({ box: "box" as BoxId, decide, now: () => 0 });
+  const act = () => propose({ name: "raise-level", by: { kind: "box", name: "box" } });
+  const level = (now: number) =>
+    engine.store?.commit({
+      compares: [],
+      writes: [{ key: "/q/meta", value: JSON.stringify({ level: now }) }],
+    });
+
+  await level(1);
+  await act();
+  assert.equal(stored.replica.get(key)?.value, '{"title":"Thesis x"}');
+  await level(2);
+  await act();
+  assert.match(stored.replica.get(key)?.value ?? "", /^\{"sealedTitle":"[\w-]+"\}$/);
+  assert.equal(
+    stored.replica.get("/q/printer/hall")?.value,
+    '{"title":"Thesis xx"}',
+    "the name of a printer is no secret",
+  );
+  await act();
+  const expected = '{"title":"Thesis xxx"}';
+  assert.equal(engine.replica.get(key)?.value, expected);
+  assert.deepEqual(
+    Array.from(engine.replica.scan("/q/job/"), ({ value }) => value),
+    [expected],
+  );
+  assert.equal(notified.at(-1)?.changes.find((change) => change.key === key)?.value, expected);
+  await engine.store?.commit({ compares: [], writes: [{ key, value: '{"title":"Letter"}' }] });
+  assert.ok(!stored.replica.get(key)?.value.includes("Letter"), "a record that is amended is sealed, too");
+});

@@ -1,0 +1,123 @@
+// Tests a copier's setup test (its "trial") through the API. In each step, only the counter for the kind of
+// page being made may increase.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { controlOf, type TrialPart } from "../../../../daemon/domain/copier.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { mergeTrialPart, runCopierTrial } from "../../../../daemon/features/copiers/copier-calibration.ts";
+import type { CopierMeter } from "../../../../daemon/features/copiers/meters/meter-interface.ts";
+import { isCountedByCopier } from "../../../../daemon/features/scans/scanners.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import type { CopierCounts } from "../../../fakes/copier-layouts.ts";
+import { needs } from "../../../setup/tools.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { goodTrial, library, startSnmpCopierBox } from "./copier-fixture.ts";
+
+const skip = needs("snmpd");
+type ServedMachine = Awaited<ReturnType<typeof startSnmpCopierBox>>;
+
+/** Starts a trial, and produces pages once the trial has taken its first reading. */
+async function duringTrial<T>(
+  { copiers, machine, during }: ServedMachine,
+  pages: Partial<CopierCounts>,
+  act: () => Promise<T>,
+): Promise<T> {
+  const point = (await during(copiers.running(library))) ?? assert.fail("not counted here");
+  const trial = point.trial.bind(point);
+  point.trial = (run) =>
+    trial((meter) => {
+      let looks = 0;
+      const read: CopierMeter["read"] = async (signal) => {
+        if (++looks === 2) await machine.press(pages);
+        return meter.read(signal);
+      };
+      return run({ ...meter, read });
+    });
+  return during(act());
+}
+
+const tryPart = async (place: ServedMachine, part: TrialPart, made: number, pages: Partial<CopierCounts>) =>
+  (await duringTrial(place, pages, () => place.call("POST", "copiers/library/trial", { part, made }))).json;
+
+test("a colour copy, a scan and an A3 copy each move their own price; the command line names what is left to try", {
+  skip,
+}, async (t) => {
+  const place = await startSnmpCopierBox(t, "konica-minolta");
+  const { stdout } = await duringTrial(place, { "copy-color": 1 }, () =>
+    runQuoinInProcess(["copier", "try", "library", "--part", "color", "--data", place.it.data]),
+  );
+  assert.match(stdout, /Colour is counted as colour\. Counted only\.\n.*--part scan\n.*--part a3/);
+  await tryPart(place, "scan", 1, { scan: 1 });
+  const { control, trial } = await tryPart(place, "a3", 1, { "copy-a3": 1 });
+  assert.deepEqual(
+    [control, trial.color.counted, trial.scan.counted, trial.a3.counted, trial.a3.total],
+    ["counted", 1, 1, 1, 2],
+  );
+  assert.deepEqual(place.jobs(), []);
+});
+
+test("copies that also move the scan counter fail the trial, and pass once that counter is ignored", {
+  skip,
+}, async (t) => {
+  const place = await startSnmpCopierBox(t, "canon-scanning-copies", { profile: "canon" });
+  const { call, it, machine, signIn, booked } = place;
+  const failed = await tryPart(place, "counted", 3, { copy: 3 });
+  assert.deepEqual([failed.control, failed.trial.counted, failed.trial.alsoMoved], ["none", 3, ["scan"]]);
+  assert.equal((await call("PUT", "copiers/library", { ignoreScans: true })).json.trial, undefined);
+  assert.equal(
+    (await call("POST", "copiers/library/trial", { part: "color" })).json.code,
+    "copier-trial-first",
+  );
+  const passed = await tryPart(place, "counted", 3, { copy: 3 });
+  assert.deepEqual([passed.control, passed.counters.scans], ["counted", "unknown"]);
+  assert.equal(
+    isCountedByCopier(it.box.deps.accounting, library, false),
+    false,
+    "scans are booked when they arrive",
+  );
+  assert.equal((await tryPart(place, "scan", 1, {})).code, "copier-counter-unknown");
+  await signIn();
+  await machine.press({ copy: 2 });
+  assert.deepEqual(await booked(1), [["copy", 2, "ann", 1_000, undefined]]);
+});
+
+/** Returns the copier's control mode after a trial step in which its counters changed by `moved`. */
+async function controlAfter(part: TrialPart, moved: Record<string, number>): Promise<string> {
+  const clock = new ManualClock();
+  clock.sleep = async (ms) => clock.advance(ms);
+  const before = { copy: 0, "copy-color": 0, scan: 0, fax: 0, "copy:a3": 0 };
+  let looks = 0;
+  const meter = {
+    lateMs: 0,
+    lookMs: 1_000,
+    read: async () => (looks++ === 0 ? before : { ...before, ...moved }),
+  };
+  const result = await runCopierTrial(meter, { part, made: 1, clock, signal: new AbortController().signal });
+  assert.ok(result && !isRefusal(result));
+  // A successful step with black copies must not make up for another failed step.
+  const trial = mergeTrialPart(goodTrial, part, result);
+  return controlOf({
+    interface: "counters",
+    trial: part === "counted" ? trial : mergeTrialPart(trial, "counted", goodTrial),
+  });
+}
+
+test("an act that moves two prices, or the wrong one, fails the trial", async () => {
+  const acts: readonly (readonly [TrialPart, Record<string, number>, string])[] = [
+    ["counted", { copy: 1 }, "counted"],
+    ["counted", { copy: 1, fax: 1 }, "none"],
+    ["counted", { copy: 1, "copy:a3": 1 }, "none"],
+    ["counted", { "copy-color": 1 }, "none"],
+    ["counted", { scan: 1 }, "none"],
+    ["color", { "copy-color": 1 }, "counted"],
+    ["color", { "copy-color": 1, copy: 1 }, "none"],
+    ["color", { copy: 1 }, "none"],
+    ["scan", { scan: 1 }, "counted"],
+    ["scan", { scan: 1, fax: 1 }, "none"],
+    ["scan", { scan: 2 }, "none"],
+    ["a3", { copy: 1 }, "counted"],
+    ["a3", { copy: 1, "copy:a3": 1, scan: 1 }, "none"],
+  ];
+  for (const [part, moved, control] of acts)
+    assert.equal(await controlAfter(part, moved), control, `${part}: ${JSON.stringify(moved)}`);
+});

@@ -1,0 +1,427 @@
+// Tests that each charge and top-up has a receipt that only its payer can see, and that a month's VAT equals
+// the sum of the VAT on those receipts.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type BoxId,
+  type CommandId,
+  type JobId,
+  suspenseAccount,
+  type UserId,
+} from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/job.ts";
+import type { JobRow, Leg, MoneyRow } from "../../../../daemon/domain/ledger.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import type { User } from "../../../../daemon/domain/user.ts";
+import { vatIn } from "../../../../daemon/domain/vat.ts";
+import type { VatMonthView } from "../../../../daemon/features/credit/routes/receipts.ts";
+import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
+import { requestApi, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { box } from "../../state/world.ts";
+
+test("the receipts of a month and its VAT are the same money, to the last digit", async () => {
+  await using it = await startFurnishedApi();
+  const { world, deps } = it.box;
+  const ann = await signInBrowser(it, "ann");
+  const id = (deps.accounting.query({ name: "user-by-login", login: "ann" }) as User).id as UserId;
+  const price = (body: object) => requestApi(it.socket, "PUT", "/api/v1/prices/default", { body });
+  const print = async (title: string): Promise<void> => {
+    const { json } = await requestApi(ann, "GET", "/api/v1/me/printers");
+    const job = it.box.hold(title, id).id as JobId;
+    const sent = {
+      body: { printer: "hall", shown: 2 * json.printers[0].mono },
+      headers: { "idempotency-key": `print-${job}` },
+    };
+    assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
+    await new Promise(setImmediate);
+  };
+  const movesTo = (issuer: string): void => {
+    world.now += 1000;
+    world.must({ name: "report-box", by: { kind: "box", name: box }, box, issuer });
+  };
+  movesTo("Lycée Ada Lovelace, rue des Écoles");
+  await print("Before");
+  movesTo("Lycée Ada Lovelace, quai du Port");
+  for (const [at, vat] of [200, 200, 200, 55].entries()) {
+    assert.equal((await price({ mono: 333 + at, vat })).status, 200);
+    await print(`Essay ${at}`);
+  }
+  const { rows } = (await requestApi(ann, "GET", "/api/v1/me/statement")).json;
+  const receipts = await Promise.all(
+    rows.map(
+      async (row: { id: string }) =>
+        (await requestApi(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(row.id)}`)).json,
+    ),
+  );
+  const [last, , , , first, paidIn] = receipts;
+  assert.deepEqual(
+    [last.title, last.printer, last.total, last.vat],
+    ["Essay 3", "hall", 672, { permille: 55, net: 637, amount: 35 }],
+  );
+  assert.deepEqual([last.name, last.login, last.lines.length], ["Ann Martin", "ann", 1]);
+  assert.deepEqual(
+    [last.issuer, first.issuer],
+    ["Lycée Ada Lovelace, quai du Port", "Lycée Ada Lovelace, rue des Écoles"],
+  );
+  assert.deepEqual([first.title, first.vat], ["Before", undefined], "a rate changes no receipt of before");
+  assert.deepEqual(
+    [paidIn.kind, paidIn.total, paidIn.vat],
+    ["top-up", 50_000, undefined],
+    "VAT is told once, with the print",
+  );
+  assert.equal(new Set(receipts.map(({ number }) => number)).size, rows.length);
+
+  const year = new Date(world.now).getUTCFullYear();
+  const { months } = (await requestApi(it.socket, "GET", `/api/v1/ledger/vat?year=${year}`)).json;
+  const sumOf = (permille: number) => {
+    const these = receipts.filter(({ vat }) => vat?.permille === permille).map(({ vat }) => vat);
+    const sum = (of: "net" | "amount"): number => these.reduce((all, vat) => all + vat[of], 0);
+    return { receipts: these.length, permille, net: sum("net"), amount: sum("amount") };
+  };
+  assert.deepEqual(
+    months.map(({ month: _month, ...total }: { month: string }) => total),
+    [sumOf(55), sumOf(200)],
+  );
+  assert.deepEqual(
+    (await requestApi(it.socket, "GET", `/api/v1/ledger/vat?year=${year - 1}`)).json.months,
+    [],
+  );
+});
+
+test("what is given back of a print lowers the VAT of the month, once, and the job says so", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  assert.equal(
+    (await requestApi(it.socket, "PUT", "/api/v1/prices/default", { body: { mono: 333, vat: 200 } })).status,
+    200,
+  );
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  const job = it.box.hold("Stained", id).id as JobId;
+  const sent = { body: { printer: "hall", shown: 666 }, headers: { "idempotency-key": `print-${job}` } };
+  assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
+  await new Promise(setImmediate);
+  const vat = async () =>
+    (
+      await requestApi(
+        it.socket,
+        "GET",
+        `/api/v1/ledger/vat?year=${new Date(it.box.world.now).getUTCFullYear()}`,
+      )
+    ).json.months[0];
+  const giveBack = (body: object) => requestApi(it.socket, "PUT", `/api/v1/jobs/${job}/refund`, { body });
+  const before = await vat();
+  assert.deepEqual([before.receipts, before.net, before.amount], [1, 555, 111]);
+  const fetchJob = async () => (await requestApi(it.socket, "GET", `/api/v1/jobs/${job}`)).json;
+  const { rows } = it.box.world;
+  const ended = rows.findIndex((row) => row.kind === "job");
+  rows[ended] = { ...(rows[ended] as JobRow), review: "no-count" };
+  const review = async () =>
+    (await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true")).json.jobs[0].review;
+  const { lines, refundable: paid } = await fetchJob();
+  assert.deepEqual([paid, await review()], [666, "no-count"]);
+  assert.deepEqual(
+    lines.map(({ impressions, amount }: { impressions: number; amount: number }) => [impressions, amount]),
+    [[2, 666]],
+    "how it came about",
+  );
+  const whole = (await giveBack({ reason: "a stain" })).json;
+  assert.deepEqual([whole.givenBack, whole.balance], [666, 50_000]);
+  const after = await vat();
+  assert.deepEqual([after.receipts, after.net, after.amount], [1, 0, 0]);
+  const again = await giveBack({ reason: "a stain", amount: 1 });
+  assert.deepEqual([again.status, again.json.code], [409, "refunded-before"]);
+  const { givenBack, refundable } = await fetchJob();
+  assert.deepEqual(
+    [givenBack, refundable, await review()],
+    [666, undefined, undefined],
+    "whoever gave it back has looked",
+  );
+  rows[ended] = { ...(rows[ended] as JobRow), refunded: money(333) };
+  const [back, charge] = (await requestApi(ann, "GET", "/api/v1/me/statement")).json.rows;
+  assert.deepEqual([back.kind, back.title, back.refunded], ["refund", "Stained", undefined]);
+  assert.deepEqual([charge.kind, charge.title, charge.refunded], ["charge", "Stained", 333]);
+  const receipt = (await requestApi(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(charge.id)}`))
+    .json;
+  assert.deepEqual(
+    [receipt.total, receipt.givenBack],
+    [666, 666],
+    "nobody shows as paid what they have back",
+  );
+  const waiting = it.box.hold("Waiting", id).id;
+  assert.equal(
+    (await requestApi(it.socket, "PUT", `/api/v1/jobs/${waiting}/refund`, { body: { reason: "r" } })).json
+      .code,
+    "job-not-possible",
+  );
+});
+
+test("by a number that two jobs had, nobody is given another's money; a number is this box's, or of the box that is named", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  const north = "north-id" as BoxId;
+  const by = { kind: "operator", name: "test" } as const;
+  it.box.world.must({ name: "add-join-token", by, hash: "token" });
+  const joins = {
+    hash: "token",
+    box: north,
+    boxName: "north",
+    fingerprint: "f",
+    serial: "1",
+    addresses: [],
+    version: "1",
+    level: ownFeatureLevel,
+  };
+  it.box.world.must({ name: "join-box", by, ...joins });
+  const print = async (number: number, more: Partial<Job> = {}): Promise<JobRow> => {
+    const job = it.box.hold("Essay", id, { number, ...more }).id as JobId;
+    const sent = { body: { printer: "hall", shown: 1_000 }, headers: { "idempotency-key": `print-${job}` } };
+    assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
+    await new Promise(setImmediate);
+    return it.box.world.rows.findLast((row) => row.kind === "job") ?? assert.fail("nothing ended");
+  };
+  const [first, , alone] = [await print(7), await print(7), await print(8)];
+  const giveBack = (job: string | number) =>
+    requestApi(it.socket, "PUT", `/api/v1/jobs/${job}/refund`, { body: { reason: "a stain" } });
+  const refused = (await giveBack(7)).json;
+  assert.equal(refused.code, "job-not-possible");
+  assert.match(refused.detail, /Several jobs have number/);
+  assert.match(
+    (await requestApi(it.socket, "PUT", "/api/v1/jobs/7/approval")).json.detail,
+    /Several jobs have number/,
+  );
+  assert.equal((await giveBack(first.job)).json.givenBack, 1_000);
+  assert.equal((await giveBack(8)).json.givenBack, 1_000);
+  const given = it.box.world.rows.flatMap((row) => (row.kind === "refund" ? [row.job] : []));
+  assert.deepEqual(given, [first.job, alone.job]);
+
+  const theirs = await print(8, { spoolBox: north });
+  const shown = async (ref: string) => (await requestApi(it.socket, "GET", `/api/v1/jobs/${ref}`)).json;
+  assert.deepEqual([(await shown("8")).id, (await shown("8@north")).id], [alone.job, theirs.job]);
+  assert.deepEqual([(await shown("8")).box, (await shown("8@north")).box], [undefined, "north"]);
+  assert.equal((await giveBack("8@north")).json.givenBack, 1_000);
+  const waiting = it.box.hold("Essay", id, { number: 9, spoolBox: north });
+  assert.equal(
+    (await shown("9")).code,
+    "no-such-thing",
+    "what waits on another box is not deleted by a number of this one",
+  );
+  assert.equal((await shown("9@north")).id, waiting.id);
+  assert.match((await shown("9@south")).detail, /9@south/);
+});
+
+test("where several boxes have one name, a job's number still says whose it is", async () => {
+  await using it = await startFurnishedApi();
+  const { world } = it.box;
+  const by = { kind: "operator", name: "test" } as const;
+  const joins = (id: string, boxName: string): BoxId => {
+    world.must({ name: "add-join-token", by, hash: id });
+    world.must({
+      name: "join-box",
+      by,
+      hash: id,
+      box: id as BoxId,
+      boxName,
+      fingerprint: id,
+      serial: "1",
+      addresses: [],
+      version: "1",
+      level: ownFeatureLevel,
+    });
+    return id as BoxId;
+  };
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  const waits = (spoolBox: BoxId) => it.box.hold("Essay", id, { number: 7, spoolBox }).id;
+  const boxes = [joins("a-first", "quoin"), joins("b-second", "quoin"), joins("c-former", "north")];
+  world.must({ name: "remove-box", by, box: "c-former" as BoxId, reason: "broken" });
+  boxes.push(joins("e-north", "north"));
+  const jobs = boxes.map(waits);
+  const { json } = await requestApi(it.socket, "GET", "/api/v1/jobs");
+  const named = jobs.map((job) => json.jobs.find((each: { id: string }) => each.id === job).box as string);
+  assert.equal(named[3], "north", "whoever took a removed box's place has its name");
+  const found = named.map(
+    async (box) =>
+      (await requestApi(it.socket, "GET", `/api/v1/jobs/${encodeURIComponent(`7@${box}`)}`)).json.id,
+  );
+  assert.deepEqual(await Promise.all(found), jobs);
+  assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs/7@quoin")).json.code, "no-such-thing");
+});
+
+test("a charge that was found right is to be looked at no more", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  const job = it.box.hold("Essay", id).id as JobId;
+  const sent = { body: { printer: "hall", shown: 1_000 }, headers: { "idempotency-key": "print-the-essay" } };
+  assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
+  await new Promise(setImmediate);
+  const { rows } = it.box.world;
+  const ended = rows.findIndex((row) => row.kind === "job");
+  const approve = () => requestApi(it.socket, "PUT", `/api/v1/jobs/${job}/approval`);
+  const toReview = async () => (await requestApi(it.socket, "GET", "/api/v1/jobs?review=true")).json.total;
+  assert.deepEqual([(await approve()).json.code, await toReview()], ["job-not-possible", 0]);
+  const unproved = { ...(rows[ended] as JobRow), review: "no-count" };
+  rows[ended] = unproved;
+  it.box.world.records.set(`/k/row/${unproved.id}`, { value: unproved, revision: 1 });
+  assert.equal(await toReview(), 1);
+  assert.equal((await approve()).status, 200);
+  assert.equal(await toReview(), 0);
+});
+
+test("what the phone says of a printer is what a page costs there, its paper included", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const price = { sheet: 100, groups: { staff: 500 } };
+  assert.equal((await requestApi(it.socket, "PUT", "/api/v1/prices/default", { body: price })).status, 200);
+  assert.equal(
+    (await requestApi(it.socket, "PATCH", "/api/v1/users/ann", { body: { groups: ["Staff"] } })).status,
+    200,
+  );
+  const { mono, colorPrice, sheet } = (await requestApi(ann, "GET", "/api/v1/me/printers")).json.printers[0];
+  assert.deepEqual([mono, colorPrice, sheet], [250, 1_000, 50]);
+});
+
+test("nobody reads another's receipt, nor one of what was neither charged nor paid in", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const ben = await signInBrowser(it, "ben");
+  const adjusted = {
+    body: { amount: 100, reason: "a present" },
+    headers: { "idempotency-key": "a-present-for-ann" },
+  };
+  assert.equal((await requestApi(it.socket, "POST", "/api/v1/users/ann/adjustments", adjusted)).status, 200);
+  const [present, paidIn] = (await requestApi(ann, "GET", "/api/v1/me/statement")).json.rows;
+  const status = async (who: typeof ann, of: string) =>
+    (await requestApi(who, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(of)}`)).status;
+  assert.deepEqual(
+    [
+      await status(ann, paidIn.id),
+      await status(ben, paidIn.id),
+      await status(ann, present.id),
+      await status(ann, "none/0"),
+    ],
+    [200, 404, 404, 404],
+  );
+  assert.equal((await requestApi(ann, "GET", "/api/v1/ledger/vat?year=2026")).status, 403);
+  assert.equal(
+    (await requestApi(it.socket, "GET", "/api/v1/ledger/vat?year=9999")).status,
+    400,
+    "the year after has five digits",
+  );
+});
+
+test("a receipt says what was not paid: on an account without a limit, and where credit did not cover it", async () => {
+  await using it = await startFurnishedApi();
+  const { world, deps } = it.box;
+  const ann = await signInBrowser(it, "ann");
+  const { id } = deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  world.must({
+    name: "change-user",
+    by: { kind: "operator", name: "test" },
+    user: id,
+    change: { limited: false },
+  });
+  world.must({
+    name: "adjust",
+    by: { kind: "operator", name: "test" },
+    id: "all-out" as CommandId,
+    user: id,
+    amount: money(-49_500),
+    reason: "out",
+  });
+  const job = it.box.hold("On account", id).id as JobId;
+  const sent = { body: { printer: "hall", shown: 1_000 }, headers: { "idempotency-key": `print-${job}` } };
+  assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
+  await new Promise(setImmediate);
+  const receiptOf = async (of: string) =>
+    (await requestApi(ann, "GET", `/api/v1/me/receipt?of=${encodeURIComponent(of)}`)).json;
+  const [{ id: charge }] = (await requestApi(ann, "GET", "/api/v1/me/statement")).json.rows;
+  const { total, owed, uncovered } = await receiptOf(charge);
+  assert.deepEqual([total, owed, uncovered], [1_000, 500, undefined]);
+
+  const at = world.rows.findIndex((row) => row.id === charge);
+  const row = world.rows[at] as MoneyRow;
+  const legs = [
+    { ...row.legs[0], amount: -700, balance: 0 } as Leg,
+    { account: suspenseAccount, currency: "money", amount: -300 } as const,
+    ...row.legs.slice(1),
+  ];
+  world.rows[at] = { ...row, legs, suspense: "not-covered" };
+  const partly = await receiptOf(charge);
+  assert.deepEqual([partly.total, partly.owed, partly.uncovered], [700, undefined, 300]);
+});
+
+test("a month begins and ends by the clock of the place, also where that was put forward or back in it", async () => {
+  await using it = await startFurnishedApi();
+  const { rows } = it.box.world;
+  const charged = (at: string): void => {
+    const legs = [{ account: suspenseAccount, currency: "money", amount: 0 }] as const;
+    const row = { kind: "charge", id: at, at: Date.parse(at), legs, vat: vatIn(money(1_200), 200) };
+    rows.push(row as unknown as MoneyRow);
+  };
+  const firsts = [
+    "2026-02-28T23:00:00Z",
+    "2026-03-31T22:00:00Z",
+    "2026-09-30T22:00:00Z",
+    "2026-10-31T23:00:00Z",
+    "2026-12-31T23:00:00Z",
+  ];
+  for (const first of firsts) {
+    charged(first);
+    charged(new Date(Date.parse(first) - 1).toISOString());
+    charged(new Date(Date.parse(first) - 2).toISOString());
+  }
+  const { months } = (await requestApi(it.socket, "GET", "/api/v1/ledger/vat?year=2026")).json;
+  assert.deepEqual(
+    months.map(({ month, receipts, amount }: VatMonthView) => [month, receipts, amount]),
+    [
+      ["2026-02", 2, 400],
+      ["2026-03", 3, 600],
+      ["2026-04", 1, 200],
+      ["2026-09", 2, 400],
+      ["2026-10", 3, 600],
+      ["2026-11", 1, 200],
+      ["2026-12", 2, 400],
+    ],
+  );
+});
+
+test("an operator refunds pages at their price, and grants a request for pages that cost nothing", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const { id } = it.box.deps.accounting.query({ name: "user-by-login", login: "ann" }) as User;
+  const put = async (path: string, body: object) =>
+    (await requestApi(it.socket, "PUT", `/api/v1/${path}`, { body })).json;
+  const used = async () => (await requestApi(it.socket, "GET", "/api/v1/quotas/user/ann")).json.lines[0].used;
+  const print = async (mono: number): Promise<JobId> => {
+    await put("prices/default", { mono });
+    const job = it.box.hold("Stained", id).id as JobId;
+    const sent = {
+      body: { printer: "hall", shown: 2 * mono, effect: "none" },
+      headers: { "idempotency-key": `print-${job}` },
+    };
+    assert.equal((await requestApi(ann, "POST", `/api/v1/me/jobs/${job}/release`, sent)).status, 200);
+    await new Promise(setImmediate);
+    return job;
+  };
+  await put("quotas/user/ann", { pages: 10 });
+  const paid = await print(300);
+  for (const _ of [1, 2])
+    assert.partialDeepStrictEqual(await put(`jobs/${paid}/refund`, { pages: 1, reason: "torn" }), {
+      givenBack: 300,
+      pages: 1,
+    });
+  assert.equal(await used(), 1);
+  const free = await print(0);
+  const request = (
+    await requestApi(ann, "POST", "/api/v1/me/refund-requests", { body: { job: free, reason: "pale" } })
+  ).json;
+  const { decision } = await put(`refund-requests/${request.reservation}`, { reason: "sorry" });
+  assert.partialDeepStrictEqual(decision, { amount: 0, pages: 2, granted: true });
+  assert.equal(await used(), 1);
+  assert.partialDeepStrictEqual((await requestApi(it.socket, "GET", `/api/v1/jobs/${free}`)).json, {
+    givenBack: 0,
+    pagesGivenBack: 2,
+  });
+  assert.equal((await put(`jobs/${free}/refund`, { reason: "again" })).code, "refunded-before");
+});

@@ -1,0 +1,364 @@
+// Tests syncing the box's users with an external source of users: who is added and who leaves. Also tests the
+// safeguard that stops a broken user list from closing every account.
+import assert from "node:assert/strict";
+import { mkdir, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { defined } from "../../../../../daemon/domain/defined.ts";
+import type { BoxId, SourceName } from "../../../../../daemon/domain/ids.ts";
+import type { Actor } from "../../../../../daemon/domain/ledger.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import type { SourceRun } from "../../../../../daemon/domain/user-source.ts";
+import { isSourceProblem } from "../../../../../daemon/features/directories/sources/source-problem.ts";
+import { SourceRuns } from "../../../../../daemon/features/directories/sources/sync-runner.ts";
+import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../../daemon/runtime/log.ts";
+import { baseOf, readerOf, readerPassword, startSlapd } from "../../../../fakes/slapd.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { openBooksFixture } from "../../../books/books-fixture.ts";
+
+const by: Actor = { kind: "operator", name: "test" };
+const school = "school" as SourceName;
+const index = (number: string): string => `1.${number}`;
+const secrets = { cardIndex: index, codeIndex: index, unseal: (text: string) => text };
+
+async function setUp(t: TestContext) {
+  const data = await mkdtemp(join(tmpdir(), "quoin-sources-"));
+  const { accounting, close } = await openBooksFixture(data);
+  const folder = join(data, "lists");
+  await mkdir(folder);
+  const log = createLog({ level: "error", sink: { write: () => undefined } });
+  const given: string[] = [];
+  const pins = { add: (_user: string, pin: string) => void given.push(pin) };
+  const reader = (): SourceRuns =>
+    new SourceRuns({
+      currency: "EUR",
+      accounting,
+      pins,
+      language: () => "en" as const,
+      isBooked: () => false,
+      secrets,
+      box: "box" as BoxId,
+      clock,
+      log,
+      folder,
+      zone: "UTC",
+      mayRead: true,
+    });
+  const runs = reader();
+  const stop = runs.start();
+  t.after(async () => {
+    await stop();
+    await close();
+    await rm(data, { recursive: true, force: true });
+  });
+  const ended = async ({ source, run: number }: SourceRun): Promise<SourceRun> => {
+    for (;;) {
+      const run = accounting.query({ name: "run", source });
+      if (run?.run === number && run.endedAt !== undefined) return run;
+      await clock.sleep(5);
+    }
+  };
+  /** Runs a full sync of a list, and returns the finished run. */
+  const read = async (list: string | Uint8Array, leavers?: number, source = school): Promise<SourceRun> => {
+    await writeFile(join(folder, source), list);
+    if (!accounting.query({ name: "source", source }))
+      await accounting.execute({
+        name: "set-source",
+        by,
+        source: { name: source, kind: "list", options: { file: source } },
+      });
+    const begun = await runs.run(source, { by, full: true, ...defined({ leavers }) });
+    assert.ok(!isRefusal(begun), JSON.stringify(begun));
+    return ended(begun);
+  };
+  const named = (login: string) => accounting.query({ name: "user-by-login", login });
+  return { accounting, runs, reader, folder, read, ended, named, given };
+}
+
+const head = "login;nom complet;carte;matricule";
+const rows = (from: number, to: number, more = ""): string =>
+  [
+    head,
+    ...Array.from(
+      { length: to - from },
+      (_, n) => `p${from + n};Person ${from + n}${more};C${1000 + from + n};${from + n}`,
+    ),
+  ].join("\n");
+
+test("people come from a list, change with it, and are left alone when it says the same", async (t) => {
+  const { read, named, accounting } = await setUp(t);
+  assert.deepEqual((await read(rows(0, 20))).counts, {
+    read: 20,
+    added: 20,
+    changed: 0,
+    left: 0,
+    refused: 0,
+  });
+  assert.deepEqual((await read(rows(0, 20))).counts, { read: 20, added: 0, changed: 0, left: 0, refused: 0 });
+  const renamed = `${head}\namelie;Amélie;C1000;0\n${rows(1, 20).slice(head.length + 1)}`;
+  assert.deepEqual((await read(renamed)).counts, { read: 20, added: 0, changed: 1, left: 0, refused: 0 });
+  assert.equal(named("amelie")?.id, named("p0")?.id, "a changed login is the same person");
+  assert.equal(accounting.query({ name: "user-by-card", indexes: [index("C1000")] })?.login, "amelie");
+});
+
+test("a list gives credit and PIN once, whatever it says later", async (t) => {
+  const { read, named, accounting, given } = await setUp(t);
+  const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
+  const balance = (): number | undefined =>
+    accounting.query({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
+  const first = await read(listed("12,50 €"));
+  assert.deepEqual([first.counts?.added, first.counts?.refused, balance(), given], [2, 1, 125_000, ["0420"]]);
+  await read(listed("99,00"));
+  await read(`${listed("50,00")}\nzoe;1,00;`);
+  assert.equal(balance(), 125_000);
+});
+
+test("a list that a program put there is read by itself, once, whoever looks", async (t) => {
+  const { reader, folder, accounting, named } = await setUp(t);
+  const file = "export.csv";
+  await accounting.execute({
+    name: "set-source",
+    by,
+    source: { name: school, kind: "list", options: { file } },
+  });
+  const look = (): Promise<unknown> => Promise.all([reader().runDue(), reader().runDue()]);
+  await writeFile(join(folder, file), rows(0, 5));
+  await look();
+  assert.equal(accounting.query({ name: "run", source: school }), undefined, "it may still be copied");
+  const aMinuteAgo = clock.now() / 1000 - 60;
+  await utimes(join(folder, file), aMinuteAgo, aMinuteAgo);
+  await look();
+  assert.deepEqual(
+    [accounting.query({ name: "run", source: school })?.run, named("p4")?.name],
+    [1, "Person 4"],
+  );
+  await look();
+  assert.equal(accounting.query({ name: "run", source: school })?.run, 1, "it is the same file");
+});
+
+test("a list that comes empty, damaged or without logins closes nobody", async (t) => {
+  const { read, named } = await setUp(t);
+  await read(rows(0, 5));
+  for (const [list, problem] of [
+    ["", "list-empty"],
+    [head, "nobody-found"],
+    ["PK\u0003\u0004 not a workbook", "list-damaged"],
+    ["a,b\nc,d", "list-no-login"],
+  ] as const) {
+    const run = await read(list);
+    assert.equal(run.problem, problem, list);
+    assert.equal(named("p0")?.leavingSince, undefined);
+  }
+});
+
+test("half a school is gone: they stay until an administrator says yes, and their credit stays for ever", async (t) => {
+  const { read, named, accounting, runs } = await setUp(t);
+  await read(rows(0, 200));
+  const gone = named("p150");
+  assert.ok(gone);
+  await accounting.execute({
+    name: "top-up",
+    by,
+    id: "t-1" as never,
+    user: gone.id,
+    amount: 50_000 as never,
+    reason: "cash",
+  });
+  const half = await read(rows(0, 100));
+  assert.deepEqual([half.awaits, half.counts?.left], [100, 0]);
+  assert.equal(named("p150")?.leavingSince, undefined);
+  const source = accounting.query({ name: "source", source: school });
+  const preview = source && (await runs.preview(source));
+  assert.ok(preview && !isSourceProblem(preview) && preview.asks && preview.left.length === 100);
+  assert.equal((await read(rows(0, 90), 100)).awaits, 110, "a yes to a hundred is none to more");
+  const sure = await read(rows(0, 100), 100);
+  assert.deepEqual([sure.awaits, sure.counts?.left], [undefined, 100]);
+  assert.equal(accounting.query({ name: "user", id: gone.id })?.closed, true);
+  assert.equal(accounting.query({ name: "user-credit", user: gone.id })?.balance, 50_000);
+  assert.equal((await read(rows(0, 99))).counts?.left, 1, "after a yes the days are counted anew");
+  await read(rows(0, 200));
+  assert.equal(named("p150")?.id, gone.id, "who returns is the same person");
+  assert.equal(accounting.query({ name: "user-credit", user: gone.id })?.balance, 50_000);
+});
+
+test("49 people fewer each hour are noticed at the second hour", async (t) => {
+  const { read } = await setUp(t);
+  await read(rows(0, 300));
+  assert.equal((await read(rows(49, 300))).counts?.left, 49);
+  const second = await read(rows(98, 300));
+  assert.deepEqual([second.awaits, second.counts?.left], [49, 0]);
+});
+
+test("an activity that the source has no more is closed and keeps its name; it opens again with the first who has it", async (t) => {
+  const { accounting, read } = await setUp(t);
+  const list = (...activities: string[]): string =>
+    [
+      "login;matricule;activité;groupe",
+      ...activities.map((activity, n) => `p${n};${n};${activity};choir`),
+    ].join("\n");
+  const activities = () =>
+    accounting
+      .query({ name: "units", kind: "activity" })
+      .map(({ unit, members }) => [unit.name, unit.closed ?? false, members]);
+  await read(list("P-1", "P-2"));
+  await read(list("P-1", "P-1"));
+  assert.deepEqual(activities().toSorted(), [
+    ["P-1", false, 2],
+    ["P-2", true, 0],
+  ]);
+  assert.deepEqual(
+    accounting.query({ name: "units", kind: "group" }).map(({ unit }) => [unit.name, unit.closed]),
+    [["choir", undefined]],
+  );
+  await read(list("P-2", "P-1"));
+  assert.deepEqual(activities().toSorted(), [
+    ["P-1", false, 1],
+    ["P-2", false, 1],
+  ]);
+  const own = { kind: "activity", name: "P-2", closed: true, source: "" as SourceName } as const;
+  await accounting.execute({ name: "set-unit", by, unit: own });
+  await read(list("P-2", "P-2"));
+  assert.deepEqual(activities().toSorted(), [
+    ["P-1", true, 0],
+    ["P-2", true, 2],
+  ]);
+});
+
+test("a list with other ids for the same logins brings no second school", async (t) => {
+  const { read, accounting } = await setUp(t);
+  await read(rows(0, 100));
+  const moved = rows(0, 100).replaceAll(/;(\d+)$/gm, ";new$1");
+  const run = await read(moved);
+  assert.deepEqual([run.awaits, run.counts?.added], [100, 0]);
+  assert.equal(accounting.query({ name: "user-count" }), 101);
+});
+
+test("of two sources that claim one card the first keeps it, and the second has it once it is free", async (t) => {
+  const { read, accounting } = await setUp(t);
+  const letters = "letters" as SourceName;
+  await read(`${head}\nann.b;Ann;C0FFEE;1`);
+  await read(`${head}\nbob;Bob;C0FFEE;1`, undefined, letters);
+  const owner = (): string | undefined =>
+    accounting.query({ name: "user-by-card", indexes: [index("C0FFEE")] })?.login;
+  assert.equal(owner(), "ann.b");
+  await read(`${head}\nann.b;Ann;;1`);
+  await read(`${head}\nbob;Bob;C0FFEE;1`, undefined, letters);
+  assert.equal(owner(), "bob");
+});
+
+test("what people typed stays text, and what cannot be used is told with its row", async (t) => {
+  const { read, named, runs } = await setUp(t);
+  const list = [
+    "Élèves de l'année;;;",
+    head,
+    "amelie;Amélie;4,56E+15;1",
+    `bob;${"x".repeat(10_000)};C1001;2`,
+    "eve;<script>alert(1)</script>;C1002;3",
+    "=cmd|'/C calc'!A0;Mallory;C1003;4",
+    "zoe;*)(uid=*;C1002;5",
+    "amelie;Autre;C1005;6",
+  ].join("\r\n");
+  const windows = Buffer.from(list, "latin1");
+  const wide = Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(list, "utf16le")]);
+  for (const bytes of [windows, wide]) {
+    const run = await read(bytes);
+    assert.equal(run.counts?.read, 5);
+    assert.deepEqual(
+      runs.problems(school).map(({ row, why }) => [row, why]),
+      [
+        ["3", "spoilt-card"],
+        ["4", "too-long"],
+        ["6", "bad-login"],
+        ["7", "card-twice"],
+        ["8", "twice"],
+      ],
+    );
+  }
+  assert.deepEqual(
+    [named("amelie")?.name, named("eve")?.name, named("zoe")?.name],
+    ["Amélie", "<script>alert(1)</script>", "*)(uid=*"],
+  );
+  assert.equal(named("bob")?.cards.length, 1, "somebody with one wrong field prints all the same");
+});
+
+test("three directories have a paul each, and nobody has another's card", {
+  skip: needs("slapd", "openssl"),
+}, async (t) => {
+  const { accounting, runs, ended } = await setUp(t);
+  const realms = ["sciences", "letters", "staff"];
+  await using server = await startSlapd(
+    Object.fromEntries(
+      realms.map((realm) => [
+        realm,
+        { people: [{ uid: "paul", name: `Paul of ${realm}`, cards: [`{MIFARE}${realm}`] }] },
+      ]),
+    ),
+  );
+  for (const [order, realm] of realms.entries()) {
+    const source = realm as SourceName;
+    const options = {
+      address: server.secure,
+      authority: server.certificate,
+      base: baseOf(realm),
+      account: readerOf(realm),
+      preset: "supann",
+    };
+    const domains = [`${realm}.example`];
+    await accounting.execute({
+      name: "set-source",
+      by,
+      source: { name: source, kind: "directory", order, domains, options, secret: readerPassword },
+    });
+    const begun = await runs.run(source, { by, full: true });
+    assert.ok(!isRefusal(begun));
+    assert.deepEqual([(await ended(begun)).problem, (await ended(begun)).counts?.added], [undefined, 1]);
+  }
+  const nameOf = (typed: string): string | undefined =>
+    accounting.query({ name: "user-by-name", typed })?.name;
+  assert.deepEqual(
+    realms.map((realm) => nameOf(`paul@${realm}.example`)),
+    realms.map((realm) => `Paul of ${realm}`),
+  );
+  assert.equal(nameOf("paul"), undefined, "the name alone means none of them");
+  assert.deepEqual(
+    realms.map((realm) => accounting.query({ name: "user-by-card", indexes: [index(realm)] })?.name),
+    realms.map((realm) => `Paul of ${realm}`),
+  );
+});
+
+test("codes of a supann directory get the names of their entities, and keep those that an administrator gave", {
+  skip: needs("slapd", "openssl"),
+}, async (t) => {
+  const { accounting, runs, ended } = await setUp(t);
+  const realm = {
+    entities: { HS4: "UFR Sciences", HS5: "UFR Lettres" },
+    people: [{ uid: "amelie", entity: "HS4", affiliation: "student" }],
+  };
+  await using server = await startSlapd({ sciences: realm });
+  const options = {
+    address: server.secure,
+    authority: server.certificate,
+    preset: "supann",
+    base: `ou=people,${baseOf("sciences")}`,
+    account: readerOf("sciences"),
+  };
+  await accounting.execute({
+    name: "set-source",
+    by,
+    source: { name: school, kind: "directory", options, secret: readerPassword },
+  });
+  const titles = async (): Promise<unknown> => {
+    const begun = await runs.run(school, { by, full: true });
+    assert.ok(!isRefusal(begun));
+    assert.equal((await ended(begun)).problem, undefined);
+    return (["department", "group"] as const).map((kind) =>
+      accounting.query({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title]),
+    );
+  };
+  assert.deepEqual(await titles(), [[["HS4", "UFR Sciences"]], [["student", "Students"]]]);
+  const own = { kind: "department", name: "HS4", title: "Sciences", source: "" as SourceName } as const;
+  await accounting.execute({ name: "set-unit", by, unit: own });
+  assert.deepEqual(await titles(), [[["HS4", "Sciences"]], [["student", "Students"]]]);
+});

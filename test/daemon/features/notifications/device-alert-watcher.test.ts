@@ -1,0 +1,223 @@
+// Tests the operations report on printers and boxes: how alerts are detected, how they are recorded in a real
+// ledger, and their totals for a period.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { listAlerts, sumDeviceAlerts } from "../../../../daemon/books/alerts.ts";
+import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
+import { defined } from "../../../../daemon/domain/defined.ts";
+import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
+import type { AlertRow } from "../../../../daemon/domain/ledger.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { AlertWatch } from "../../../../daemon/features/notifications/device-alert-watcher.ts";
+import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";
+import { Fault } from "../../../../daemon/runtime/faults.ts";
+import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
+import type { BoxParts } from "../../../fakes/api-parts.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { byBox, hall, operator } from "../../state/school.ts";
+import { box } from "../../state/world.ts";
+
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+const start = Date.UTC(2026, 2, 9, 8);
+
+/**
+ * Creates a box with one printer whose condition the test sets. `pass` advances the time while the box checks
+ * the printer.
+ */
+function boxWithPrinter() {
+  const clock = new ManualClock(start);
+  const fake = fakeBox(clock);
+  fake.world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://192.0.2.5/ipp/print" });
+  const watch = new AlertWatch(fake.deps);
+  const pass = async (ms: number): Promise<void> => {
+    for (let gone = 0; gone < ms; gone += 10_000) {
+      await watch.poll();
+      clock.advance(10_000);
+      fake.world.now = clock.now();
+    }
+  };
+  const stands = (state: "idle" | "stopped" | "unreachable" | "unknown", ...reasons: string[]): void =>
+    void fake.conditions.set("hall", { name: "hall", state, reasons });
+  return { clock, fake, pass, stands };
+}
+
+const rowsOf = ({ world }: FakeBox): AlertRow[] =>
+  world.rows.filter((row): row is AlertRow => row.kind === "alert");
+const summarizeAlerts = (rows: readonly AlertRow[]) =>
+  rows.map(({ cause, since, until }) => [
+    cause,
+    (since - start) / minuteMs,
+    ...(until === undefined ? [] : [(until - start) / minuteMs]),
+  ]);
+
+/** Builds an on-disk ledger from the rows that the fake box wrote. */
+function ledgerOf(fake: FakeBox): BooksFile {
+  const books = new BooksFile(":memory:");
+  books.append(fake.world.rows, { incarnation: "i", revision: 1 });
+  return books;
+}
+
+test("a jam leaves a row when it begins and one when it is over, however often the printer stops again within five minutes", async () => {
+  const { fake, pass, stands } = boxWithPrinter();
+  stands("idle");
+  await pass(2 * minuteMs);
+  for (let again = 0; again < 3; again++) {
+    stands("stopped", "media-jam-error");
+    await pass(minuteMs);
+    stands("idle");
+    await pass(minuteMs);
+  }
+  await pass(6 * minuteMs);
+  assert.deepEqual(summarizeAlerts(rowsOf(fake)), [
+    ["jam", 2],
+    ["jam", 2, 7],
+  ]);
+});
+
+test("what a cut-off box saw begin and end is in the ledger when it is linked again, with its own times", async () => {
+  const { fake, pass, stands } = boxWithPrinter();
+  const { execute: propose } = fake.deps.accounting;
+  fake.deps.accounting.execute = () =>
+    Promise.reject(new Fault("store-unavailable", "cut off", { retry: "later" }));
+  stands("stopped", "media-empty");
+  await pass(10 * minuteMs);
+  stands("idle");
+  await pass(20 * minuteMs);
+  assert.deepEqual(rowsOf(fake), []);
+  fake.deps.accounting.execute = propose;
+  await pass(minuteMs);
+  assert.deepEqual(summarizeAlerts(rowsOf(fake)), [
+    ["paper", 0],
+    ["paper", 0, 10],
+  ]);
+});
+
+test("a printer that two boxes miss is offline once, until both have it again", () => {
+  const { fake, clock } = boxWithPrinter();
+  const other = "box-2" as BoxId;
+  const reportAlert = (by: BoxId, id: string, until?: number): void =>
+    void fake.world.must({
+      name: "report-alert",
+      by: byBox,
+      box: by,
+      id: id as CommandId,
+      device: { kind: "printer", name: "hall" },
+      cause: "offline",
+      since: clock.now(),
+      ...defined({ until }),
+    });
+  reportAlert(box, "a1");
+  reportAlert(other, "a2");
+  reportAlert(box, "a3", clock.now());
+  assert.equal(rowsOf(fake).length, 1);
+  reportAlert(other, "a4", clock.now());
+  assert.equal(rowsOf(fake).length, 2);
+});
+
+test("the report sums up a period's alerts by printer, and each number is that of the list behind it", async () => {
+  const { fake, clock, pass, stands } = boxWithPrinter();
+  fake.conditions.set("hall", {
+    name: "hall",
+    state: "idle",
+    reasons: [],
+    supplies: [{ name: "Black Toner", level: 4, low: true, colors: [] }],
+  });
+  await pass(hourMs);
+  stands("stopped", "media-jam-error");
+  await pass(hourMs);
+  stands("unreachable");
+  await pass(2 * hourMs);
+  const books = ledgerOf(fake);
+  const deps: BoxParts = {
+    ...fake.deps,
+    books: {
+      ...fake.deps.books,
+      alerts: async (query, limit) => listAlerts(books, query, limit),
+      deviceAlerts: async (query, now) => sumDeviceAlerts(books, query, now),
+    },
+  };
+  const ask = async (report: "operations" | "alerts", query: object) => {
+    const call = {
+      params: { report },
+      query: { from: "2026-03-09", to: "2026-03-09", ...query },
+      language: "en",
+    };
+    const table = await reportHandlers["GET /api/v1/reports/{report}"](deps, call as never);
+    assert.ok(!isRefusal(table));
+    return table;
+  };
+  const { columns, rows, total } = await ask("operations", {});
+  const printer = rows.find(({ key }) => key === "printer hall");
+  const figures = Object.fromEntries(columns.slice(1).map(({ head }, i) => [head, printer?.values[i]]));
+  assert.deepEqual(
+    [
+      figures["Paper jams"],
+      figures["Supplies to replace"],
+      figures["Offline"],
+      figures["Hours out of order"],
+      figures["% in order"],
+    ],
+    [1, 1, 1, 3, 0.25],
+  );
+  assert.equal(total.values[0], 1);
+  for (const [i, { cause }] of columns.slice(1).entries())
+    if (cause)
+      assert.equal((await ask("alerts", { printer: "hall", cause })).rows.length, printer?.values[i], cause);
+  // On the next day only the ongoing alerts count, starting at midnight.
+  clock.advance(20 * hourMs);
+  const next = (await ask("operations", { from: "2026-03-10", to: "2026-03-10" })).rows.find(
+    ({ key }) => key === "printer hall",
+  );
+  assert.deepEqual([next?.values[0], next?.values[4]], [0, 1]);
+  assert.ok((next?.values[5] ?? 0) > 0);
+  books.close();
+});
+
+test("what a box charged while the others did not hear it stands beside its hours offline", () => {
+  const { fake } = boxWithPrinter();
+  const device = { kind: "box", name: "box-2" } as const;
+  const alert = {
+    name: "report-alert",
+    by: byBox,
+    box,
+    device,
+    cause: "offline",
+    since: start - 2 * hourMs,
+  } as const;
+  fake.world.must({ ...alert, id: "b1" as CommandId, until: start - hourMs });
+  const job = (n: number, at: number, of: string) =>
+    ({
+      kind: "job",
+      id: `job.${n}/0`,
+      at,
+      box: of,
+      by: byBox,
+      charged: 100 * n,
+      impressions: 1,
+      impressionsColor: 0,
+      sheets: 1,
+    }) as never;
+  const books = ledgerOf(fake);
+  const inside = start - 1.5 * hourMs;
+  books.append([job(1, inside, "box-2"), job(2, inside, box), job(4, start, "box-2")], {
+    incarnation: "i",
+    revision: 2,
+  });
+  const { devices } = sumDeviceAlerts(books, { from: start - 24 * hourMs, to: start + hourMs }, start);
+  assert.deepEqual(devices, [
+    { device, counts: { jam: 0, paper: 0, stopped: 0, supply: 0, offline: 1 }, outMs: hourMs, charged: 100 },
+  ]);
+  books.close();
+});
+
+test("a printer that is removed leaves no alert that goes on for ever", async () => {
+  const { fake, pass, stands } = boxWithPrinter();
+  stands("unreachable");
+  await pass(minuteMs);
+  fake.world.must({ name: "remove-printer", by: operator, printer: hall, usedBy: [] });
+  assert.deepEqual(summarizeAlerts(rowsOf(fake)), [
+    ["offline", 0],
+    ["offline", 0, 1],
+  ]);
+});

@@ -1,0 +1,125 @@
+// Tests that each incident and each message is mailed once, however many boxes see it or could send it.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxId, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { sendQueuedMessages } from "../../../../daemon/features/notifications/mail-queue-sender.ts";
+import { reportIncidents } from "../../../../daemon/features/system/incidents.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { mailSettings } from "../../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import {
+  acceptTestJob,
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  printedEvidence,
+} from "../../state/school.ts";
+import { box } from "../../state/world.ts";
+
+const minuteMs = 60_000;
+const anomalies = ["technician", "office@school.example"];
+
+test("paper that runs out is one mail to each who is told, one when it is over, and none again within the hour", async () => {
+  await using server = await startSmtpServer();
+  const clock = new ManualClock(Date.UTC(2026, 10, 20, 10));
+  const fake = fakeBox(clock);
+  const { world, config, conditions } = fake;
+  config.mail = mailSettings(server.port, { anomalies });
+  const deps = { ...fake.deps, settings: { config } as never };
+  const technician = {
+    name: "add-user",
+    by: operator,
+    user: "u-tech" as UserId,
+    login: "tech",
+    displayName: "Tech",
+    limited: false,
+  } as const;
+  world.must({ ...technician, email: "tech@school.example" });
+  world.must({
+    name: "change-user",
+    by: operator,
+    user: technician.user,
+    change: { roles: ["technician"], language: "en" },
+  });
+  world.must({ name: "set-printer", by: operator, printer: hall, uri: "ipp://192.0.2.5/ipp/print" });
+  const seen = new Map<string, number>();
+  const look = async (state: "stopped" | "idle"): Promise<void> => {
+    conditions.set("hall", { name: "hall", state, reasons: state === "stopped" ? ["media-empty"] : [] });
+    for (let i = 0; i < 2; i++) {
+      await reportIncidents(deps, seen);
+      clock.advance(5_000);
+      world.now = clock.now();
+    }
+    await sendQueuedMessages(deps);
+    await sendQueuedMessages(deps);
+    while (deps.mailer.pending().length > 0) await systemClock.sleep(5);
+  };
+  const mailsTo = (to: string): number => server.mails.filter((mail) => mail.to.includes(to)).length;
+  await look("stopped");
+  assert.deepEqual([mailsTo("office@school.example"), mailsTo("tech@school.example")], [1, 1]);
+  // Another box sees the same incident, and then its end.
+  const other = "box-2" as BoxId;
+  const [incident = ""] = Object.keys(deps.accounting.query({ name: "incidents" }));
+  const texts = { en: { sentence: "hall stands still", remedy: "-" } };
+  world.must({ name: "report-incident", by: byBox, box: other, incident, texts });
+  world.must({ name: "report-incident", by: byBox, box: other, incident });
+  await look("stopped");
+  assert.equal(server.mails.length, 2);
+  await look("idle");
+  await look("stopped");
+  await look("idle");
+  assert.equal(mailsTo("tech@school.example"), 2, "nothing new within the hour");
+  clock.advance(61 * minuteMs);
+  world.now = clock.now();
+  await look("stopped");
+  assert.equal(mailsTo("tech@school.example"), 3);
+});
+
+test("a person who chose mail for low credit gets one, in their language, with the way to add some", async () => {
+  await using server = await startSmtpServer();
+  const { deps, world, config } = fakeBox();
+  Object.assign(deps.certificates, { publicName: "print.school.example" });
+  config.mail = mailSettings(server.port, { anomalies });
+  world.records.clear();
+  for (const [key, record] of createSchool(money(600)).records) world.records.set(key, record);
+  const user = "u-amelie" as UserId;
+  world.must({
+    name: "change-user",
+    by: operator,
+    user,
+    change: { email: "amelie@school.example", language: "en" },
+  });
+  world.must({
+    name: "set-notices",
+    by: byBox,
+    notices: { events: { "credit-low": "info" }, lowCredit: money(500) },
+  });
+  const choice = { name: "choose-notice", by: asAmelie, user, event: "credit-low" } as const;
+  world.must({ ...choice, mail: true });
+  acceptTestJob(world, jobOf("j1", buildDocumentFacts(1)));
+  const reserved = world.must({
+    name: "reserve",
+    by: asAmelie,
+    job: "j1" as never,
+    printer: hall,
+    settler: box,
+  });
+  assert.ok(!isRefusal(reserved));
+  world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(1) });
+  await sendQueuedMessages(deps);
+  await sendQueuedMessages(deps);
+  const mail = await server.mail();
+  assert.equal(server.mails.length, 1);
+  assert.deepEqual(mail.to, ["amelie@school.example"]);
+  assert.match(mail.text, /^Subject: Low credit$/m);
+  assert.match(mail.text, /^https?:\/\/print\.school\.example\S*\/my\/account$/m);
+  assert.equal(deps.accounting.query({ name: "mail-orders" }).length, 0);
+});

@@ -1,0 +1,67 @@
+// Tests that an unknown card is bound to the user who signs in after tapping it, and to no other user.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import { CardClaims } from "../../../../daemon/features/people/card-conflicts.ts";
+import { CardBinding } from "../../../../daemon/features/people/card-enrolment-at-terminal.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+const [hall, attic] = ["hall", "attic"] as unknown as [TerminalName, TerminalName];
+const [ann, bob] = ["u-ann", "u-bob"] as unknown as [UserId, UserId];
+const by = { kind: "user", name: "ann" } as const;
+
+function setUp(outcome: object = { id: ann }) {
+  const clock = new ManualClock();
+  const proposed: unknown[] = [];
+  const claims = new CardClaims(clock, { warn: () => undefined });
+  const propose = async (command: unknown): Promise<object> => {
+    proposed.push(command);
+    return outcome;
+  };
+  const accounting = { execute: propose } as never;
+  const binding = new CardBinding({
+    accounting,
+    secrets: { cardIndex: (number) => `1.${number}` },
+    clock,
+    claims,
+  });
+  return { clock, proposed, claims, binding };
+}
+
+test("who signs in right after an unknown card is asked about it, and a yes makes it theirs", async () => {
+  const { binding, proposed } = setUp();
+  binding.seen(hall, "C0FFEE");
+  binding.signedIn(hall, ann);
+  const [question] = binding.question(ann);
+  assert.deepEqual([question?.notice, question?.facts], ["confirm", { ends: "EE" }]);
+  assert.equal(await binding.confirm(ann, "another message", by), undefined);
+  await binding.confirm(ann, question?.id ?? "", by);
+  assert.deepEqual(proposed, [{ name: "add-card", by, user: ann, index: "1.C0FFEE", ends: "EE" }]);
+  assert.deepEqual(binding.question(ann), []);
+});
+
+test("a card of another terminal, of a minute ago, or of whom somebody else followed, is offered to nobody", () => {
+  const { binding, clock } = setUp();
+  binding.seen(attic, "C0FFEE");
+  binding.signedIn(hall, ann);
+  assert.deepEqual(binding.question(ann), []);
+  binding.seen(hall, "C0FFEE");
+  binding.forget(hall);
+  binding.signedIn(hall, ann);
+  assert.deepEqual(binding.question(ann), []);
+  binding.seen(hall, "C0FFEE");
+  clock.advance(60_000);
+  binding.signedIn(hall, bob);
+  assert.deepEqual(binding.question(bob), []);
+});
+
+test("a card that belongs to somebody by now is refused, and administrators are told for a week", async () => {
+  const { binding, claims, clock } = setUp(refuse("card-taken"));
+  binding.seen(hall, "C0FFEE");
+  binding.signedIn(hall, ann);
+  await binding.confirm(ann, binding.question(ann)[0]?.id ?? "", by);
+  assert.deepEqual(claims.recent(), [{ user: ann, index: "1.C0FFEE", ends: "EE", at: clock.now() }]);
+  clock.advance(7 * 24 * 3_600_000);
+  assert.deepEqual(claims.recent(), []);
+});

@@ -1,0 +1,40 @@
+// Tests enrolling a card from the portal: only the first unknown card counts, for a short time, for one user
+// at a time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
+import { CardReading } from "../../../../daemon/features/people/card-enrolment-from-web.ts";
+
+const ann = "ann" as UserId;
+const ben = "ben" as UserId;
+const hall = "hall" as TerminalName;
+const door = "door" as TerminalName;
+
+function setUp() {
+  const clock = { at: 0, monotonic: () => clock.at };
+  return { clock, cards: new CardReading(clock) };
+}
+
+test("what is read where somebody waits is kept for them alone; the next card is not taken for it", () => {
+  const { cards } = setUp();
+  assert.equal(cards.seen(hall, "C0FFEE"), false, "nobody waits");
+  assert.equal(cards.begin(ann, hall), true);
+  assert.equal(cards.begin(ben, hall), false, "one at a time");
+  assert.equal(cards.seen(door, "C0FFEE"), false, "another reader");
+  assert.equal(cards.seen(hall, "C0FFEE"), true);
+  assert.equal(cards.seen(hall, "C0FFEE"), true, "readers repeat");
+  assert.equal(cards.seen(hall, "BADCAFE"), false);
+  assert.deepEqual([cards.of(ann), cards.of(ben)], [{ terminal: hall, number: "C0FFEE" }, undefined]);
+  cards.end(ann);
+  assert.deepEqual([cards.of(ann), cards.seen(hall, "C0FFEE")], [undefined, false]);
+});
+
+test("who waits elsewhere waits here no longer; after a while nobody waits", () => {
+  const { clock, cards } = setUp();
+  cards.begin(ann, hall);
+  cards.begin(ann, door);
+  assert.equal(cards.seen(hall, "C0FFEE"), false);
+  clock.at = 90_000;
+  assert.equal(cards.seen(door, "C0FFEE"), false);
+  assert.equal(cards.begin(ben, door), true);
+});

@@ -1,0 +1,139 @@
+// Tests parsing print servers' logs in the formats that people export.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { readPrintLog } from "../../../../daemon/features/print-servers/print-log-parser.ts";
+
+const read = (log: string) => readPrintLog(Buffer.from(log));
+const printsIn = (log: string) => read(log).prints.map(({ source: _, ...print }) => print);
+const skippedIn = (log: string) => read(log).skipped.map(({ line, reason }) => [line, reason]);
+
+const event = (id: number, ...fields: readonly string[]): string =>
+  `<Event xmlns='http://schemas.microsoft.com/win/2004/08/events/event'><System><Provider Name='Microsoft-Windows-PrintService'/><EventID>${id}</EventID>` +
+  `<TimeCreated SystemTime='2026-12-21T08:15:30.1234567Z'/><EventRecordID>77</EventRecordID><Computer>PC-12.lycee.local</Computer></System>` +
+  `<UserData><DocumentPrinted xmlns='http://manifests.microsoft.com/win/2005/08/windows/printing/spooler/core/events'>` +
+  `${fields.map((text, i) => `<Param${i + 1}>${text}</Param${i + 1}>`).join("")}</DocumentPrinted></UserData></Event>`;
+
+test("event 307 names the document, its sender and its pages", () => {
+  const log = [
+    event(
+      307,
+      "12",
+      "Cours &amp; exercices",
+      "LYCEE\\amelie",
+      "\\\\PC-12",
+      "HP DeskJet",
+      "USB001",
+      "48213",
+      "14",
+    ),
+    event(805, "12", "1"),
+    // This job went through the box, which has already counted it.
+    event(307, "13", "Essai", "amelie", "\\\\PC-12", "Salle 2", "Quoin_salle-2", "100", "3"),
+    event(307, "14", "Essai", "amelie", "\\\\PC-12", "HP DeskJet", "USB001", "100", "0"),
+    event(307, "15", "Cut off"),
+  ].join("\n");
+  assert.deepEqual(printsIn(`<?xml version='1.0'?><Events>${log}</Events>`), [
+    {
+      computer: "PC-12.lycee.local",
+      printer: "HP DeskJet",
+      user: "amelie",
+      title: "Cours & exercices",
+      at: Date.UTC(2026, 11, 21, 8, 15, 30, 123),
+      number: 12,
+      impressions: 14,
+    },
+  ]);
+  assert.deepEqual(skippedIn(log), [
+    [2, "other-event"],
+    [3, "through-box"],
+    [4, "no-pages"],
+    [5, "not-understood"],
+  ]);
+  assert.equal(readPrintLog(Buffer.from(`\ufeff${log}`, "utf16le")).prints[0]?.title, "Cours & exercices");
+});
+
+test("page_log: the last total of a job holds, whatever its tries; pages are added where it has none", () => {
+  const log = [
+    "salle amelie 1 [21/Dec/2026:02:19:14 +0000] total 0 P-2026 localhost Cours n° 1 - two-sided-long-edge",
+    "salle amelie 1 [21/Dec/2026:02:19:15 +0000] total 4 P-2026 localhost Cours n° 1 - two-sided-long-edge",
+    "salle hugo 2 [21/Dec/2026:03:19:15 +0100] 1 2 - pc-3 Plan A4 iso_a4_210x297mm one-sided",
+    "salle hugo 2 [21/Dec/2026:03:19:16 +0100] 2 2 - pc-3 Plan A4 iso_a4_210x297mm one-sided",
+    "not a line of it",
+  ].join("\n");
+  assert.deepEqual(
+    printsIn(log).map(({ user, title, impressions, twoSided, at }) => [
+      user,
+      title,
+      impressions,
+      twoSided,
+      at,
+    ]),
+    [
+      ["amelie", "Cours n° 1", 4, true, Date.UTC(2026, 11, 21, 2, 19, 15)],
+      ["hugo", "Plan A4", 4, undefined, Date.UTC(2026, 11, 21, 2, 19, 16)],
+    ],
+  );
+  assert.deepEqual(skippedIn(log), [[5, "not-understood"]]);
+  assert.deepEqual(read("\n"), { prints: [], skipped: [] });
+});
+
+const time = "[21/Dec/2026:02:19:14 +0000]";
+
+test("page_log: lines of shorter formats, of a system log and of a quoted format are counted", () => {
+  for (const [line, user, title] of [
+    [`salle Room 12 7 ${time} total 2`, "Room 12", ""],
+    [`salle - 7 ${time} 1 2 - pc-3`, "", ""],
+    [`salle hugo 7 ${time} total 2 - pc-3 Plan de table`, "hugo", "Plan de table"],
+    [`salle hugo 7 ${time} total 2 - - - - -`, "hugo", ""],
+    [
+      `salle hugo 7 ${time} total 2 - [v1.fe80::1] <Event 1> 8 ${time} total 9 - -`,
+      "hugo",
+      `<Event 1> 8 ${time} total 9`,
+    ],
+    [`"salle hugo 7 ${time} total 2 - pc-3 Plan A4 one-sided"\r`, "hugo", "Plan"],
+    [`Dec 21 02:19:14 server cupsd[412]: salle hugo 7 ${time} total 2 - pc-3 Plan - -`, "hugo", "Plan"],
+    [`salle hugo 7 ${time} total 2 - pc-3 Why cupsd: fails - -`, "hugo", "Why cupsd: fails"],
+  ] as const)
+    assert.deepEqual(
+      printsIn(line),
+      [{ printer: "salle", user, title, number: 7, at: Date.UTC(2026, 11, 21, 2, 19, 14), impressions: 2 }],
+      line,
+    );
+});
+
+test("page_log: a job number that comes again is another job, and a title in Latin-1 spoils no other line", () => {
+  const log = Buffer.concat([
+    Buffer.from(`salle zoé 1 ${time} total 5 - localhost Été - -\n`),
+    Buffer.from(`salle hugo 1 ${time} total 4 - localhost Noël - -\n`, "latin1"),
+    Buffer.from(`\0\0\0salle hugo 1 [22/Dec/2026:02:19:14 +0000] total 2 - localhost Noël - -\n`),
+  ]);
+  assert.deepEqual(
+    readPrintLog(log).prints.map(({ printer, user, title, impressions }) => [
+      printer,
+      user,
+      title,
+      impressions,
+    ]),
+    [
+      ["salle", "zoé", "Été", 5],
+      ["salle", "hugo", "Noël", 4],
+      ["salle", "hugo", "Noël", 2],
+    ],
+  );
+});
+
+test("page_log: another order of fields, an impossible date or count, and a job without pages are named", () => {
+  const lines = [
+    `salle 7 hugo ${time} total 2`,
+    "salle hugo 7 [21/Dez/2026:02:19:14 +0000] total 2 - - - - -",
+    `salle hugo 8 ${time} total 99999999 - - - - -`,
+    `salle hugo 9 ${time} total 0 - - - - -`,
+  ];
+  assert.deepEqual(printsIn(lines.join("\n")), []);
+  assert.deepEqual(skippedIn(lines.join("\n")), [
+    [1, "not-understood"],
+    [2, "not-understood"],
+    [3, "not-understood"],
+    [4, "no-pages"],
+  ]);
+});

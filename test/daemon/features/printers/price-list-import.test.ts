@@ -1,0 +1,40 @@
+// Tests lists of prices as other products and spreadsheets save them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parsePriceList } from "../../../../daemon/features/printers/price-list-import.ts";
+import { readSheetRows } from "../../../../daemon/runtime/sheets/sheet.ts";
+
+const read = async (text: string) => {
+  const rows = await readSheetRows(Buffer.from(text));
+  assert.ok(typeof rows !== "string", String(rows));
+  return parsePriceList(rows, "EUR");
+};
+
+test("a row of prices is one profile, with the factor of A3 from its price", async () => {
+  const { prices, refused } = await read(
+    [
+      "Tarifs 2026",
+      "Imprimante;A4 N&B;A4 couleur;A3 N&B;A3 couleur;TVA",
+      "Copieur du hall;0,05;0,25 €;0,10;0,50;20 %",
+      "Salle;0,05;0,25;0,10;0,30;",
+      "copieur du HALL;1;1;;;",
+      ";1;1;;;",
+      "CDI;gratuit;;;;",
+    ].join("\n"),
+  );
+  assert.deepEqual(prices, [{ row: 3, name: "copieur-du-hall", mono: 500, color: 2500, a3: 2000, vat: 200 }]);
+  assert.deepEqual(
+    refused.map(({ row, why }) => [row, why]),
+    [
+      [4, "a3-differs"],
+      [5, "twice"],
+      [6, "no-name"],
+      [7, "no-price"],
+    ],
+  );
+});
+
+test("a printer list of PaperCut has one cost for a page", async () => {
+  const { prices } = await read("Printer Name\tCost per page\nlibrary\t0.08");
+  assert.deepEqual(prices, [{ row: 2, name: "library", mono: 800, color: 800 }]);
+});

@@ -1,0 +1,383 @@
+// Tests deleting personal data at one box, by age and after an erasure, with a real store, ledger and log.
+import assert from "node:assert/strict";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import {
+  ErasedPeople,
+  findFieldsDueForDeletion,
+  hashUserIdentifiers,
+  Keeper,
+} from "../../../../daemon/books/index.ts";
+import { type BoxId, type CommandId, type UserId, uuidTimeOf } from "../../../../daemon/domain/ids.ts";
+import type { Actor, Row } from "../../../../daemon/domain/ledger.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { defaultRetention } from "../../../../daemon/domain/personal-data-retention.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { trimStore } from "../../../../daemon/expired-record-cleanup.ts";
+import {
+  eraseUser,
+  readErasedList,
+  repeatErasures,
+  saveErasedList,
+} from "../../../../daemon/features/privacy/erasing.ts";
+import { PrivacyUpkeep } from "../../../../daemon/features/privacy/expired-data-cleanup.ts";
+import type { Clock } from "../../../../daemon/runtime/clock.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { openLogFiles } from "../../../../daemon/runtime/log-files.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { type BooksFixture, incarnation, openBooksFixture } from "../../books/books-fixture.ts";
+
+const root = mkdtempSync(join(tmpdir(), "quoin-privacy-"));
+after(() => rmSync(root, { recursive: true }));
+const log = createLog({ level: "error", sink: { write: () => undefined } });
+const by: Actor = { kind: "operator", name: "odile" };
+const day = 24 * 60 * 60_000;
+/** Time of a store's first command. */
+const start = 1_750_000_000_000;
+const zoe = "u-zoe" as UserId;
+
+/** Lists the files under a directory that contain the text in any likely encoding. */
+const findFilesContaining = (directory: string, text: string): string[] =>
+  readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .filter((path) => readFileSync(path).includes(text));
+
+async function withZoe(name: string): Promise<
+  BooksFixture & {
+    readonly data: string;
+    keep(): Promise<void>;
+    upkeepAt(now: number, isClockRight?: boolean): Promise<void>;
+  }
+> {
+  const data = join(root, name);
+  mkdirSync(data);
+  const place = await openBooksFixture(data);
+  const must = async (command: Command): Promise<void> => {
+    const outcome = await place.accounting.execute(command);
+    assert.ok(!isRefusal(outcome), JSON.stringify(outcome));
+  };
+  await must({
+    name: "add-user",
+    by,
+    user: zoe,
+    login: "zoe.quartz",
+    displayName: "Zoé Quartz",
+    limited: true,
+    email: "zoe@school.example",
+  });
+  await must({
+    name: "top-up",
+    by,
+    id: "http.zoe.one" as CommandId,
+    user: zoe,
+    amount: money(500),
+    reason: "Paid by Zoé",
+  });
+  await must({
+    name: "adjust",
+    by,
+    id: "http.zoe.two" as CommandId,
+    user: zoe,
+    amount: money(-500),
+    reason: "Paid out",
+  });
+  const logFiles = await openLogFiles(data);
+  logFiles.write(
+    `${JSON.stringify({ level: 30, time: new Date(start).toISOString(), msg: "signed in", by: "zoe.quartz" })}\n`,
+  );
+  return {
+    ...place,
+    data,
+    keep: async () => {
+      const keeper = new Keeper({
+        books: place.books.file,
+        outbox: place.accounting,
+        incarnation,
+        clock: new ManualClock(),
+        log,
+      });
+      await keeper.settled();
+      await keeper.close();
+    },
+    upkeepAt: (now, isClockRight = true) =>
+      new PrivacyUpkeep({
+        data,
+        accounting: place.accounting,
+        books: place.books,
+        logFiles,
+        log,
+        mayTrim: () => true,
+        box: "box" as BoxId,
+        repeatErasures: async () => undefined,
+        forgetPasswords: () => undefined,
+        isClockRight: () => isClockRight,
+        forgetJournal: async () => undefined,
+        rewriteState: () => place.store.rewrite(),
+        clock: { now: () => now, sleep: async () => undefined } as unknown as Clock,
+      }).run(),
+  };
+}
+
+test("an erased person's names leave the state, the ledger and the log; sums and chain stay, and the login is free", async () => {
+  const place = await withZoe("erased");
+  const { accounting, books, data } = place;
+  await place.keep();
+  const user = accounting.query({ name: "user", id: zoe });
+  assert.ok(user);
+  const end = books.hashOf(books.rows);
+  assert.ok(findFilesContaining(data, "zoe.quartz").length >= 3, "store, ledger and log");
+  assert.deepEqual(await eraseUser(accounting, { user, by, formerLogins: [], salt: "box", now: 0 }), {
+    done: true,
+  });
+  await place.keep();
+  await place.upkeepAt(start + 60_000);
+  assert.deepEqual(findFilesContaining(data, "Quartz"), []);
+  // Advance the clock by a day, because idempotency records keep the reason that the operator typed for that
+  // long.
+  const clock = { now: () => start + 25 * 60 * 60_000, sleep: async () => undefined };
+  await trimStore({ accounting, books, clock });
+  await place.upkeepAt(start + 3 * day);
+  for (const word of ["zoe.quartz", "Zoé", "Quartz", "zoe@school.example"])
+    assert.deepEqual(findFilesContaining(data, word), [], word);
+  assert.equal(books.verify().ok, true);
+  assert.equal(books.hashOf(books.rows - 2), end, "the chain is the same");
+  assert.equal(books.balances().find(({ account }) => account.includes(zoe))?.balance, 0);
+  assert.deepEqual(await readErasedList(data), [
+    { user: zoe, at: accounting.query({ name: "user", id: zoe })?.erasedAt },
+  ]);
+  const next = {
+    name: "add-user",
+    by,
+    user: "u-2" as UserId,
+    login: "zoe.quartz",
+    displayName: "Another",
+    limited: true,
+  } as const;
+  assert.ok(!isRefusal(await accounting.execute(next)));
+  await place.keep();
+  await place.upkeepAt(start + 4 * day);
+  assert.equal(
+    [...books.rowsAfter(0)].filter((row) => row.kind === "audit" && row.subject === "zoe.quartz").length,
+    1,
+    "of the new person",
+  );
+  await place.close();
+});
+
+test("a box whose copy of the state lags behind the closing erases nobody: it may not know of an open payment", async () => {
+  const place = await withZoe("lagging");
+  const { accounting } = place;
+  const user = accounting.query({ name: "user", id: zoe });
+  assert.ok(user);
+  const lagging: Pick<typeof accounting, "query" | "execute"> = {
+    query: (query) => (query.name === "user" ? (user as never) : accounting.query(query)),
+    execute: (command) => accounting.execute(command),
+  };
+  const refused = await eraseUser(lagging, { user, by, formerLogins: [], salt: "box", now: 0 });
+  assert.deepEqual(refused, { refused: "changed-meanwhile", with: { kind: "user", name: user.login } });
+  assert.equal(accounting.query({ name: "user", id: zoe })?.erasedAt, undefined);
+  await place.close();
+});
+
+test("nobody with credit is erased", async () => {
+  const place = await withZoe("credit");
+  await place.accounting.execute({
+    name: "top-up",
+    by,
+    id: "http.zoe.more" as CommandId,
+    user: zoe,
+    amount: money(70),
+    reason: "cash",
+  });
+  const user = place.accounting.query({ name: "user", id: zoe });
+  assert.ok(user);
+  const refused = await eraseUser(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
+  assert.deepEqual(refused, { refused: "credit-left", with: { balance: 70 } });
+  assert.equal(place.accounting.query({ name: "user", id: zoe })?.closed, false);
+  await place.close();
+});
+
+test("after a restore, whoever was erased since the backup is erased again, with the credit that was paid out", async () => {
+  const place = await withZoe("restored");
+  await place.accounting.execute({
+    name: "top-up",
+    by,
+    id: "http.zoe.more" as CommandId,
+    user: zoe,
+    amount: money(70),
+    reason: "cash",
+  });
+  writeFileSync(join(place.data, "erased.json"), JSON.stringify([{ user: zoe, at: start + day }]));
+  const parts = { data: place.data, box: "box", accounting: place.accounting, log };
+  await repeatErasures(parts);
+  const gone = place.accounting.query({ name: "user", id: zoe });
+  assert.deepEqual(
+    [gone?.name, gone?.login, place.accounting.query({ name: "user-credit", user: zoe })?.balance],
+    ["", "", 0],
+  );
+  const { revision } = place.accounting;
+  await repeatErasures(parts);
+  assert.equal(place.accounting.revision, revision, "once");
+  await place.close();
+});
+
+test("names go by their age: of acts after a year, of money after ten, and a shorter time counts at once", async () => {
+  const place = await withZoe("old");
+  const { accounting, books } = place;
+  await place.keep();
+  const names = (kind: string): string[] =>
+    [...books.rowsAfter(0)].filter((row) => row.kind === kind).map((row) => row.by.name);
+  await place.upkeepAt(start + 360 * day);
+  assert.deepEqual(
+    [new Set(names("audit")), new Set(names("top-up"))],
+    [new Set(["test", "odile"]), new Set(["odile"])],
+  );
+  await place.upkeepAt(start + 370 * day);
+  assert.deepEqual([new Set(names("audit")), new Set(names("top-up"))], [new Set([""]), new Set(["odile"])]);
+  assert.deepEqual(findFilesContaining(join(place.data, "log"), "zoe"), []);
+  const changed = await accounting.execute({ name: "set-retention", by, retention: { money: 300 } });
+  assert.deepEqual(changed, { ...defaultRetention, money: 300 });
+  await place.upkeepAt(start + 370 * day);
+  assert.deepEqual(new Set(names("top-up")), new Set([""]));
+  assert.equal(books.verify().ok, true);
+  await place.close();
+});
+
+test("former data of a restore, and imported lists, are deleted with their time; the box's own data is not", async () => {
+  const place = await withZoe("leftovers");
+  for (const name of ["replaced-1", "quarantine-2", "imports"]) mkdirSync(join(place.data, name));
+  writeFileSync(join(place.data, "imports/1.json"), "{}");
+  const left = (): string[] =>
+    ["replaced-1", "quarantine-2", "imports/1.json", "store", "books.sqlite"].filter((name) =>
+      existsSync(join(place.data, name)),
+    );
+  utimesSync(join(place.data, "imports/1.json"), 0, 0);
+  const made = Date.now();
+  await place.upkeepAt(made + 31 * day);
+  assert.deepEqual(left(), ["replaced-1", "quarantine-2", "store", "books.sqlite"]);
+  await place.upkeepAt(made + 91 * day);
+  assert.deepEqual(left(), ["store", "books.sqlite"]);
+  await place.close();
+});
+
+test("marks say nothing of a name without it", () => {
+  const { hashes } = hashUserIdentifiers("salt", {
+    user: zoe,
+    logins: [],
+    names: ["Zoé Quartz", undefined, "", "zoe quartz"],
+  });
+  assert.equal(new Set(hashes).size, 1, "accents and capitals do not matter");
+  assert.ok(!hashes.some((each) => /zo/i.test(each) && each.length < 10));
+});
+
+test("an erasure takes no words from others who have, or had, the same name", () => {
+  const [first, second] = [
+    "0197a000-0000-7000-8000-000000000001",
+    "0197b000-0000-7000-8000-000000000002",
+  ] as UserId[];
+  assert.ok(first !== undefined && second !== undefined);
+  const later = uuidTimeOf(second);
+  const marks = hashUserIdentifiers("box", { user: second, logins: ["amelie"], names: ["odile"] });
+  const erased = new ErasedPeople([{ user: second, at: later + 10 * day, marks }]);
+  const due = (row: object, at: number): readonly string[] =>
+    findFieldsDueForDeletion({ at, by: { kind: "operator", name: "paul" }, ...row } as unknown as Row, {
+      retention: defaultRetention,
+      erased,
+      now: later,
+    });
+  const added = { kind: "audit", subject: "amelie", detail: "" };
+  assert.deepEqual(due(added, later + day), ["subject", "detail", "reason"]);
+  assert.deepEqual(due(added, later - day), [], "of whoever had the login before");
+  assert.deepEqual(
+    due({ ...added, subject: "hall", by: { kind: "operator", name: "odile" } }, later + day),
+    [],
+    "a name is no login",
+  );
+  assert.deepEqual(
+    due({ ...added, subject: "12 to amelie", by: { kind: "user", name: "amelie at 10.0.0.5" } }, later + day)
+      .length,
+    4,
+  );
+  const payment = {
+    kind: "top-up",
+    user: first,
+    login: "amelie",
+    reason: "cash",
+    by: { kind: "user", name: "amelie" },
+  };
+  assert.deepEqual(due(payment, later + day), [], "the id says that it is another");
+});
+
+test("nothing is deleted while the clock is wrong", async () => {
+  const place = await withZoe("skewed");
+  await place.keep();
+  await place.upkeepAt(start + 4000 * day, false);
+  assert.ok([...place.books.rowsAfter(0)].every((row) => row.by.name !== ""));
+  await place.close();
+});
+
+test("an erased person leaves the records of imports at once, and their marks stay until every box has deleted its words", async () => {
+  const place = await withZoe("confirmed");
+  const { accounting, data } = place;
+  const imports = join(data, "imports");
+  mkdirSync(imports);
+  const change = (user: string, name: string) => ({ user, before: { name }, after: { name: "Other" } });
+  const record = {
+    added: [zoe],
+    changed: [change(zoe, "Zoé Quartz"), change("u-2", "Ines")],
+    cards: [],
+    ended: true,
+  };
+  writeFileSync(join(imports, "1.json"), JSON.stringify(record));
+  const other = {
+    name: "init-box",
+    by,
+    box: "other" as BoxId,
+    boxName: "other",
+    incarnation: "i-1",
+    currency: "EUR",
+  } as const;
+  await accounting.execute(other);
+  const user = accounting.query({ name: "user", id: zoe });
+  assert.ok(user);
+  await eraseUser(accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
+  await place.keep();
+  await place.upkeepAt(start + 60_000);
+  const left = JSON.parse(readFileSync(join(imports, "1.json"), "utf8")) as typeof record;
+  assert.deepEqual(
+    [left.added, left.changed.map(({ before }) => before.name), left.ended],
+    [[], ["Ines"], true],
+  );
+  const marks = (): number => accounting.query({ name: "erasures" }).length;
+  await place.upkeepAt(start + 400 * day);
+  assert.equal(marks(), 1, "the other box was off all the time");
+  const erasedUpTo = accounting.query({ name: "box", id: "box" as BoxId })?.erasedUpTo;
+  assert.ok(erasedUpTo);
+  await accounting.execute({ name: "report-box", by, box: "other" as BoxId, erasedUpTo });
+  await place.upkeepAt(start + 401 * day);
+  assert.equal(marks(), 0);
+  await place.close();
+});
+
+test("somebody who came back after an erasure and was erased again is erased after a restore, too", async () => {
+  const place = await withZoe("again");
+  const { data } = place;
+  await saveErasedList(data, [{ user: zoe, at: start }]);
+  await saveErasedList(data, [{ user: zoe, at: start + 2 * day }]);
+  await saveErasedList(data, [{ user: zoe, at: start + day }]);
+  assert.deepEqual(await readErasedList(data), [{ user: zoe, at: start + 2 * day }]);
+  await place.close();
+});

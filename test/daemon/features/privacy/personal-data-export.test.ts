@@ -1,0 +1,51 @@
+// Tests that a user's data export includes their copies and scans.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JobRow } from "../../../../daemon/domain/ledger.ts";
+import type { User } from "../../../../daemon/domain/user.ts";
+import {
+  type PersonData,
+  renderPersonalDataPage,
+} from "../../../../daemon/features/privacy/personal-data-export.ts";
+import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+
+const at = Date.UTC(2026, 0, 5, 8);
+const user = { id: "u-1", login: "amelie", name: "Amélie", password: "a hash" } as unknown as User;
+const row = {
+  kind: "job",
+  at,
+  by: { kind: "box", name: "b" },
+  title: "Copies",
+  printer: "library",
+  charged: 2800,
+  impressions: 7,
+};
+const copies = { ...row, ended: "completed", service: "copy" } as unknown as JobRow;
+const scan = {
+  id: "s-1",
+  at,
+  scanner: "copier",
+  name: "Contract <1>.pdf",
+  pages: 3,
+  owner: "u-1",
+} as unknown as Scan;
+
+test("copies and scans stand in the tables and in the data for programs, without a secret", () => {
+  const none = {
+    cards: [],
+    devices: [],
+    browsers: [],
+    clouds: [],
+    messages: [],
+    waiting: [],
+    refunds: [],
+    payments: [],
+  };
+  const data: PersonData = { ...none, user, scans: [scan], rows: [copies] };
+  const file = renderPersonalDataPage(data, { language: "en", currency: "EUR", zone: "UTC", now: at });
+  assert.match(file, /<td>copied<\/td><td>Copies<\/td><td>library<\/td><td>7<\/td><td>€0\.28<\/td>/);
+  assert.match(file, /<td>Contract &lt;1&gt;\.pdf<\/td><td>copier<\/td><td>3<\/td>/);
+  assert.doesNotMatch(file, /a hash/);
+  const json = /<script type="application\/json" id="data">(.*)<\/script>/.exec(file)?.[1] ?? "";
+  assert.deepEqual(JSON.parse(json).scans[0].name, "Contract <1>.pdf");
+});

@@ -1,0 +1,76 @@
+// Tests that a scan is charged once: through the copier's counters if those count scans, and otherwise when
+// the scan arrives at the box.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Copier } from "../../../../daemon/domain/copier.ts";
+import { ScanBookings, type ScanBookingsParts } from "../../../../daemon/features/scans/scan-charging.ts";
+import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+/** Returns the commands that one scan from this copier's scanner causes. */
+async function commandsForScan(
+  copier: Partial<Copier>,
+  scan: Partial<Scan> = {},
+): Promise<readonly Command<"book-copies">[]> {
+  const proposed: Command<"book-copies">[] = [];
+  const done: string[] = [];
+  const clock = new ManualClock();
+  const bookings = new ScanBookings({
+    clock,
+    log: createLog({ level: "error" }),
+    box: "box",
+    nextNumber: async () => 1,
+    title: () => "Scan",
+    store: {
+      unbooked: () => [{ id: "scan", scanner: "library", owner: "u-ann", pages: 5, ...scan }],
+      booked: async (id: string) => void done.push(id),
+    },
+    scans: { follow: () => () => undefined },
+    accounting: {
+      query: () => [{ name: "library", address: "192.0.2.30", ...copier }],
+      execute: async (command: Command<"book-copies">) => {
+        proposed.push(command);
+        return { impressions: 5, charged: 0 };
+      },
+    },
+  } as unknown as ScanBookingsParts);
+  clock.advance(30_000);
+  await bookings.close();
+  assert.deepEqual(done, ["scan"]);
+  return proposed;
+}
+
+test("a scan that the copier's counters or codes count is not booked a second time", async () => {
+  assert.deepEqual(await commandsForScan({ interface: "counters", profile: "kyocera" }), []);
+  assert.deepEqual(await commandsForScan({ interface: "codes", profile: "ricoh" }), []);
+});
+
+test("a scan that a terminal started at a copier with codes is booked: the copier knows no code for it", async () => {
+  assert.equal(
+    (await commandsForScan({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length,
+    1,
+  );
+  assert.deepEqual(
+    await commandsForScan({ interface: "counters", profile: "kyocera" }, { isFromTerminal: true }),
+    [],
+  );
+});
+
+test("where the copier counts no scans, their pages are booked when they are taken in", async () => {
+  for (const copier of [
+    { interface: "counters", profile: "standard" },
+    { interface: "coin-box" },
+    { interface: "none" },
+  ] as const)
+    assert.deepEqual(
+      (await commandsForScan(copier)).map(({ service, sides, review }) => [service, sides[0]?.count, review]),
+      [["scan", 5, undefined]],
+    );
+});
+
+test("a scan that may go nowhere is booked and listed", async () => {
+  const [booked] = await commandsForScan({ interface: "none" }, { problem: "right-missing" });
+  assert.equal(booked?.review, "copied-without-right");
+});

@@ -1,0 +1,39 @@
+// Tests identifying a user by IP address. The user is whoever has the portal open at that address; if several
+// users do, nobody is identified.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { SignedInPeople } from "../../../../daemon/features/sign-in/signed-in-addresses.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+const [ann, ben] = ["ann", "ben"] as UserId[] as [UserId, UserId];
+
+const sessionOf = (user: UserId) => ({ user, id: `session of ${user}` });
+
+test("an address is a person's while their page is open there, alone, and for five minutes after", () => {
+  const clock = new ManualClock();
+  const signedInPeople = new SignedInPeople(clock);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined);
+  signedInPeople.seen("10.0.0.1", sessionOf(ann));
+  assert.deepEqual(
+    [signedInPeople.at("10.0.0.1")?.user, signedInPeople.at("10.0.0.2")?.user],
+    [ann, undefined],
+  );
+  signedInPeople.seen("10.0.0.1", sessionOf(ben));
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined, "two behind one address");
+  signedInPeople.left("10.0.0.1", ben);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, ann);
+  clock.advance(4 * 60_000);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, ann);
+  clock.advance(60_000);
+  assert.equal(signedInPeople.at("10.0.0.1")?.user, undefined);
+});
+
+test("ten thousand addresses are remembered, and the longest quiet one is forgotten first", () => {
+  const signedInPeople = new SignedInPeople(new ManualClock());
+  signedInPeople.seen("first", sessionOf(ann));
+  signedInPeople.seen("second", sessionOf(ann));
+  signedInPeople.seen("first", sessionOf(ann));
+  for (let i = 0; i < 9_999; i++) signedInPeople.seen(`address ${i}`, sessionOf(ben));
+  assert.deepEqual([signedInPeople.at("first")?.user, signedInPeople.at("second")?.user], [ann, undefined]);
+});

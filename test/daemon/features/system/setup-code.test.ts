@@ -1,0 +1,103 @@
+// Tests the setup code for the first administrator: readable only at the box, valid once, and with wrong
+// guesses counted.
+import assert from "node:assert/strict";
+import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { openSetup } from "../../../../daemon/features/system/setup-code.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { box } from "../../state/world.ts";
+
+async function setUp(t: TestContext) {
+  const data = await mkdtemp(join(tmpdir(), "quoin-setup-"));
+  t.after(() => rm(data, { recursive: true, force: true }));
+  const { deps, world } = fakeBox();
+  const open = () =>
+    openSetup({ data, box, accounting: deps.accounting, clock: systemClock, random: systemRandom });
+  const claim = (login: string) =>
+    world.execute({
+      name: "claim-box",
+      by: { kind: "operator", name: login },
+      user: `u-${login}` as UserId,
+      login,
+      displayName: login,
+      password: "hash",
+    });
+  return { file: join(data, "secrets/setup-code"), open, claim, world };
+}
+
+test("a new box has a code, the same after a restart, in a file of the owner's", async (t) => {
+  const { file, open } = await setUp(t);
+  const first = (await open()).code();
+  assert.match(first ?? "", /^[A-Z0-9]{5}-[A-Z0-9]{5}$/);
+  assert.equal((await open()).code(), first);
+  assert.equal((await stat(file)).mode & 0o077, 0);
+  assert.ok((await readFile(file, "utf8")).trim() === first?.replace("-", ""));
+  await writeFile(file, "torn");
+  assert.notEqual((await open()).code(), first, "a damaged file is made anew");
+});
+
+test("the code is taken as people type it; a wrong one is told, and the twenty-first must wait", async (t) => {
+  const { open } = await setUp(t);
+  const setup = await open();
+  const code = setup.code() ?? "";
+  assert.equal(await setup.check(` ${code.toLowerCase().replace("-", " ")} `, "192.0.2.9"), undefined);
+  for (let i = 0; i < 20; i++)
+    assert.deepEqual(await setup.check("AAAAA-AAAAA", "192.0.2.9"), { refused: "setup-code-wrong" });
+  assert.equal(
+    (await setup.check(code, "192.0.2.9"))?.refused,
+    "locked",
+    "even the right one, even after a restart",
+  );
+  assert.equal((await (await open()).check(code, "192.0.2.10"))?.refused, "locked", "from anywhere");
+});
+
+test("an administrator made by command is one, too: the code opens the box to nobody else", async (t) => {
+  const { open, claim, world } = await setUp(t);
+  const setup = await open();
+  const code = setup.code() ?? "";
+  const by = { kind: "operator", name: "cli" } as const;
+  world.must({
+    name: "add-user",
+    by,
+    user: "u-ann" as UserId,
+    login: "ann",
+    displayName: "Ann",
+    limited: true,
+  });
+  world.must({ name: "change-user", by, user: "u-ann" as UserId, change: { roles: ["administrator"] } });
+  assert.equal(setup.isOpen(), false);
+  assert.equal((await setup.check(code, "192.0.2.9"))?.refused, "setup-code-wrong");
+  assert.deepEqual(claim("mallory"), { refused: "already-claimed" });
+});
+
+test("claimed once: the second is refused, the code is gone, and stays gone", async (t) => {
+  const { file, open, claim, world } = await setUp(t);
+  const setup = await open();
+  const code = setup.code() ?? "";
+  const user = claim("bernard");
+  assert.ok(!isRefusal(user) && user.roles?.includes("administrator"));
+  await setup.done();
+  assert.deepEqual(claim("mallory"), { refused: "already-claimed" });
+  assert.equal(setup.isOpen(), false);
+  assert.equal(setup.code(), undefined);
+  assert.equal((await setup.check(code, "192.0.2.9"))?.refused, "setup-code-wrong");
+  await assert.rejects(stat(file), { code: "ENOENT" });
+  world.must({
+    name: "close-user",
+    by: { kind: "operator", name: "cli" },
+    user: "u-bernard" as UserId,
+    jobs: [],
+    reason: "left",
+  });
+  assert.equal(
+    (await open()).code(),
+    undefined,
+    "an administrator who leaves does not open the box to the next passer-by",
+  );
+});

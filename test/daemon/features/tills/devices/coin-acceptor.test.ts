@@ -1,0 +1,40 @@
+// Tests paying out change from a failing coin hopper. The user's credit must reflect the coins that really
+// came out, and coins inserted later must still be accepted.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { money } from "../../../../../daemon/domain/money.ts";
+import { CashPoint } from "../../../../../daemon/features/tills/devices/coin-acceptor.ts";
+import type { Hopper } from "../../../../../devices/index.ts";
+import { PaymentTerminal, user } from "./payment-terminal.ts";
+
+test("a hopper that falls silent amid a payout is no longer offered, and what it kept is credited when it is back", async () => {
+  const hall = new PaymentTerminal();
+  const point = new CashPoint({ ...hall.restart(), box: hall.box.deps.box });
+  let given = 0;
+  const hopper: Hopper = {
+    name: "hopper 3",
+    cents: 50,
+    canGive: true,
+    countDispensed: async () => given,
+    give: async () => {
+      given = 1;
+      controls.hoppers = [];
+      throw new Error("silent");
+    },
+  };
+  const controls = { admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers: [hopper] };
+  point.reports.ready(controls);
+  const visit = point.visit({ user, onCoin: () => undefined, backAsked: () => undefined });
+  const insert = async (cents: number): Promise<void> => {
+    await hall.pass(50);
+    await point.reports.taken({ position: {}, amounts: [cents] });
+    await hall.pass(50);
+  };
+  await insert(200);
+  await assert.rejects(visit.giveBack(money(20_000)), /silent/);
+  await insert(20);
+  assert.deepEqual([hall.credit, visit.givesBack], [20, false]);
+  controls.hoppers = [{ ...hopper, canGive: false }];
+  await hall.pass(6_000);
+  assert.deepEqual([hall.credit, visit.givesBack, hall.disk.waiting], [170, false, []]);
+});

@@ -1,0 +1,84 @@
+// Tests that a document in a format that the printer cannot read is sent as a PDF, and only if that PDF has
+// the pages that were priced.
+import assert from "node:assert/strict";
+import { createReadStream } from "node:fs";
+import { after, test } from "node:test";
+import { packFacts, plainTicket } from "../../../../../daemon/domain/document.ts";
+import type { Evidence } from "../../../../../daemon/domain/page-count-evidence.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import type { Deliver } from "../../../../../daemon/printing/jobs/release.ts";
+import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { isFault } from "../../../../../daemon/runtime/faults.ts";
+import { fixture } from "../../../../fixtures/make.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { inspectFixture, quietLog } from "../inspect/inspection-fixture.ts";
+
+const inspection = createInspection({ clock: systemClock, log: quietLog });
+after(() => inspection.close());
+
+const completed: Evidence = { source: "quote", final: "completed", sent: true, reasons: [] };
+type Arguments = Parameters<Deliver>;
+
+/** Delivers a document that was priced as `pages`, and returns what the printer gets. */
+async function deliverFixture(
+  name: string,
+  pages: string,
+): Promise<{ format: string; bytes: number; document: Buffer }> {
+  const { path, format } = await fixture(name);
+  const got: { format: string; bytes: number; document: Buffer }[] = [];
+  const printer: Deliver = async (order) => {
+    const parts: Uint8Array[] = [];
+    for await (const part of order.document()) parts.push(part);
+    got.push({ format: order.format, bytes: order.bytes, document: Buffer.concat(parts) });
+    return completed;
+  };
+  const order = {
+    format,
+    bytes: 1,
+    ticket: plainTicket,
+    document: () => createReadStream(path),
+  } as unknown as Arguments[0];
+  const following = {
+    progress: () => undefined,
+    signal: new AbortController().signal,
+    left: new AbortController().signal,
+  };
+  const reservation = { facts: { pages } } as Arguments[2];
+  await deliverAsPdf(printer, inspection.toPdf)(order, {} as Arguments[1], reservation, following);
+  const [first] = got;
+  assert.ok(first);
+  return first;
+}
+
+test("PostScript and TIFF come to the printer as PDF, with the pages that were priced", {
+  skip: needs("gs", "tiff2pdf"),
+}, async () => {
+  for (const name of ["document-a4.ps", "scan-color.tiff"]) {
+    const { facts } = await fixture(name);
+    assert.ok(facts);
+    const sent = await deliverFixture(name, packFacts(facts).pages);
+    assert.equal(sent.format, "application/pdf");
+    assert.equal(sent.bytes, sent.document.length);
+    const again = await inspection.inspect(
+      "application/pdf",
+      async function* () {
+        yield sent.document;
+      },
+      sent.bytes,
+    );
+    assert.ok(!isRefusal(again));
+    assert.equal(packFacts(again).pages, packFacts(facts).pages);
+  }
+});
+
+test("a PDF goes as it came", async () => {
+  const sent = await deliverFixture("onepage-a4.pdf", "a");
+  assert.deepEqual([sent.format, sent.bytes], ["application/pdf", 1]);
+});
+
+test("a program that prints more than was priced is not printed", { skip: needs("gs") }, async () => {
+  await assert.rejects(deliverFixture("document-a4.ps", "a"), (error) => isFault(error, "data-damaged"));
+  assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("onepage-a4.ps"))));
+});

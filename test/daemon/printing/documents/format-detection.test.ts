@@ -1,0 +1,146 @@
+// Tests detecting the format of every generated document from its content alone, for any chunking.
+import assert from "node:assert/strict";
+import { createReadStream } from "node:fs";
+import { buffer } from "node:stream/consumers";
+import { test } from "node:test";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { recognizeDocument, sniffFormat } from "../../../../daemon/printing/documents/format-detection.ts";
+import { fixture, fixtureNames } from "../../../fixtures/make.ts";
+import { type Entries, letterEntries, noise, openLetterEntries } from "../../../fixtures/office-bytes.ts";
+import { zipFile } from "../../../fixtures/zip-bytes.ts";
+
+/** Documents whose content does not match their name, or is empty. */
+const disguised = ["not-a.pdf", "empty.txt"];
+
+test("every made document is known by its beginning", async () => {
+  const names = fixtureNames().filter(
+    (name) => !disguised.includes(name) && !/48mb|bomb\.pdf|100000/.test(name),
+  );
+  assert.ok(names.length > 90);
+  for (const name of names) {
+    const { path, format } = await fixture(name);
+    const found = await recognizeDocument(createReadStream(path));
+    found.close();
+    assert.equal(found.format, format, name);
+  }
+});
+
+async function* inPieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+}
+
+const openxml = "application/vnd.openxmlformats-officedocument";
+const word = `${openxml}.wordprocessingml.document`;
+const opendocument = "application/vnd.oasis.opendocument.text";
+const picture = ["docProps/thumbnail.jpeg", noise(150_000)] as const;
+
+test("an office document is what it is whichever part comes first, however it is cut, and comes through whole", async () => {
+  const [types, relations, body] = letterEntries("Dear Sir") as [Entries[0], Entries[0], Entries[0]];
+  const documents: readonly (readonly [format: string, bytes: Buffer])[] = [
+    [word, zipFile([types, relations, body], { room: 540 })],
+    [word, zipFile([types, picture, relations, body], { streamed: true })],
+    [word, zipFile([picture, relations, body, types])],
+    [opendocument, zipFile(openLetterEntries("Dear Sir"))],
+    [
+      opendocument,
+      zipFile([["Thumbnails/thumbnail.png", noise(50_000)], ...openLetterEntries("Dear Sir").toReversed()]),
+    ],
+  ];
+  for (const [i, [format, bytes]] of documents.entries()) {
+    for (const size of [i === 0 ? 1 : 100, 1_448, bytes.length]) {
+      const found = await recognizeDocument(inPieces(bytes, size));
+      assert.equal(found.format, format, `document ${i} in pieces of ${size}`);
+      assert.ok(bytes.equals(await buffer(found.document)), `document ${i} in pieces of ${size}`);
+    }
+  }
+});
+
+test("tables and slides that hold each other are told apart; other archives are no office documents", () => {
+  const typed = (types: string, ...names: string[]): Buffer =>
+    zipFile([["[Content_Types].xml", types], ...names.map((name) => [name, "x"] as const)]);
+  const slides = "presentationml.presentation.main+xml";
+  assert.equal(
+    sniffFormat(typed(`${openxml}.spreadsheetml.sheet ${openxml}.${slides}`, "ppt/x.xml")),
+    `${openxml}.presentationml.presentation`,
+  );
+  assert.equal(sniffFormat(typed("", "xl\\workbook.xml")), `${openxml}.spreadsheetml.sheet`);
+  const photos = zipFile([
+    ["word.jpg", noise(100)],
+    ["letter.docx", zipFile(letterEntries("Dear Sir"))],
+  ]);
+  assert.equal(sniffFormat(photos), undefined);
+});
+
+test("programs and archives are no plain text", () => {
+  for (const start of ["\x7fELF\x02\x01\x01\0", "PK\x03\x04\x14\0", "GIF89a\x01\0"]) {
+    assert.equal(sniffFormat(Buffer.from(start, "latin1")), undefined, start);
+  }
+});
+
+const mail =
+  "Return-Path: <ann@school.example>\r\nReceived: from a\r\n by b\r\nSubject: Lunch\r\nMIME-Version: 1.0\r\n\r\nPGh0bWw+\r\n";
+const saved =
+  'From: <Saved by Blink>\r\nSubject: Ticket\r\nMIME-Version: 1.0\r\nContent-Type: multipart/related;\r\n\ttype="text/html"\r\n\r\n';
+
+test("what people read in a browser or a mail program is refused with the way to print it", async () => {
+  const shownElsewhere: Readonly<Record<string, string>> = {
+    "<!DOCTYPE html>\n<html><body>Paris - Lyon</body></html>": "browser",
+    "\ufeff\r\n<!-- saved from url=(0021)http://example.test/ -->\n<HTML lang=fr>": "browser",
+    '<?xml version="1.0"?>\n<!DOCTYPE html PUBLIC "-//W3C//DTD XHTML 1.0 Strict//EN">\n<html>': "browser",
+    "[InternetShortcut]\r\nURL=https://docs.example.test/d/1\r\n": "browser",
+    '{"url": "https://docs.google.com/open?id=1", "doc_id": "1"}': "browser",
+    [saved]: "browser",
+    [mail]: "mail",
+    [`From ann@school.example Mon Dec 21 08:00:00 2026\r\n${mail}`]: "mail",
+    "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n": "program",
+    '<?xml version="1.0"?>\n<svg xmlns="http://www.w3.org/2000/svg"/>': "program",
+  };
+  for (const [text, reader] of Object.entries(shownElsewhere)) {
+    for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`, "utf16le")]) {
+      const { format } = await recognizeDocument(inPieces(bytes, 10));
+      assert.deepEqual(format, { refused: `document-for-${reader}` }, text);
+    }
+  }
+});
+
+test("notes that look a little like mails or pages are text, and so is a page's source that was saved as text", async () => {
+  const notes = [
+    "From: Ann\nSubject: Lunch\n\nSee you",
+    "Received: 5 boxes\nOrdered: 6\n",
+    "<3 you all\n",
+    "a < b\n",
+    "[ ] milk\n",
+  ];
+  for (const note of notes) assert.equal(sniffFormat(Buffer.from(note)), "text/plain", note);
+  const source = await recognizeDocument(inPieces(Buffer.from("<!DOCTYPE html>\n"), 5), {
+    isPlainText: true,
+  });
+  assert.equal(source.format, "text/plain");
+  const pdf = await recognizeDocument(inPieces(Buffer.from("%PDF-1.7\n"), 5), { isPlainText: true });
+  assert.equal(pdf.format, "application/pdf");
+});
+
+test("a stray byte that no text has makes no program of it", () => {
+  assert.equal(sniffFormat(Buffer.from(`${"A list from an old program ".repeat(4)}\0\n`)), "text/plain");
+});
+
+test("office documents in one XML file are no text", () => {
+  const flat =
+    '<?xml version="1.0"?>\n<office:document xmlns:office="x" office:mimetype="application/vnd.oasis.opendocument.text">';
+  assert.equal(sniffFormat(Buffer.from(flat)), opendocument);
+  assert.equal(
+    sniffFormat(
+      Buffer.from(flat.replace("office:mimetype", `${'xmlns:a="urn:a" '.repeat(400)}office:mimetype`)),
+    ),
+    opendocument,
+  );
+  assert.equal(
+    sniffFormat(Buffer.from('<?xml version="1.0"?>\r\n<?mso-application progid="Word.Document"?>')),
+    word,
+  );
+});
+
+test("of an empty document nothing is said but that", async () => {
+  const { isEmpty, format } = await recognizeDocument(inPieces(Buffer.alloc(0), 1));
+  assert.deepEqual([isEmpty, isRefusal(format)], [true, false]);
+});

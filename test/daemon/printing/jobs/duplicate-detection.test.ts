@@ -1,0 +1,92 @@
+// Tests telling a document sent twice by mistake from an intended repeat.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { plainTicket } from "../../../../daemon/domain/document.ts";
+import { duplicateWindowMs, isSentTwice } from "../../../../daemon/domain/duplicate-job.ts";
+import type { BoxId, JobId, QueueName, UserId } from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/job.ts";
+import { DuplicateDetector } from "../../../../daemon/printing/jobs/duplicate-detection.ts";
+
+const document = { format: "application/pdf", bytes: 1, hash: "aa" } as const;
+const ann = { strength: "proven", user: "u-ann" as UserId, named: "ann", address: "192.0.2.7" } as const;
+const stranger = { strength: "none", named: "ann", address: "192.0.2.7" } as const;
+const first: Job = {
+  id: "j1" as JobId,
+  number: 1,
+  queue: "main" as QueueName,
+  title: "Essay",
+  ticket: plainTicket,
+  spoolBox: "box" as BoxId,
+  attempt: 0,
+  resolved: [],
+  sender: ann,
+  state: "pending-held",
+  reasons: [],
+  createdAt: 1_000_000,
+  heldByClient: false,
+  document,
+};
+
+/** Tells whether the second job is treated as a duplicate of the first. */
+function isDuplicate(change: Partial<Job>, before: Partial<Job> = {}): boolean {
+  const lately = new DuplicateDetector();
+  assert.equal(
+    isSentTwice(lately.markDuplicate({ ...first, ...before })),
+    false,
+    "the first is never marked",
+  );
+  return isSentTwice(
+    lately.markDuplicate({
+      ...first,
+      id: "j2" as JobId,
+      number: 2,
+      createdAt: first.createdAt + 5_000,
+      ...change,
+    }),
+  );
+}
+
+test("the same person, document, title and options within half a minute is one thing sent twice; anything else is not", () => {
+  assert.equal(isDuplicate({}), true);
+  assert.equal(isDuplicate({ createdAt: first.createdAt + duplicateWindowMs }), true);
+  assert.equal(isDuplicate({ createdAt: first.createdAt + duplicateWindowMs + 1 }), false);
+  assert.equal(
+    isDuplicate({ sender: { ...ann, address: "192.0.2.8" } }),
+    true,
+    "a person is the same at another device",
+  );
+  assert.equal(isDuplicate({ sender: { ...ann, user: "u-ben" as UserId } }), false);
+  assert.equal(isDuplicate({ document: { ...document, hash: "bb" } }), false);
+  assert.equal(isDuplicate({ title: "Essay 2" }), false);
+  assert.equal(isDuplicate({ ticket: { ...plainTicket, copies: 2 } }), false);
+  assert.equal(isDuplicate({ activity: "chess club" }), false);
+  assert.equal(isDuplicate({ ticket: { ...plainTicket, pageRanges: [[1, 2]] } }), false);
+});
+
+test("where nobody is known to own it, the address is who sent it", () => {
+  assert.equal(isDuplicate({ sender: stranger }, { sender: stranger }), true);
+  assert.equal(isDuplicate({ sender: { ...stranger, address: "192.0.2.8" } }, { sender: stranger }), false);
+  assert.equal(isDuplicate({ sender: stranger }), false, "ann's and a stranger's are two people's");
+});
+
+test("one job that is told of again is one job; a third is taken for the second", () => {
+  const lately = new DuplicateDetector();
+  const at = (id: string, ms: number): Job => ({
+    ...first,
+    id: id as JobId,
+    createdAt: first.createdAt + ms,
+  });
+  const results = [at("j1", 0), at("j1", 0), at("j2", 20_000), at("j3", 40_000), at("j4", 80_000)].map(
+    (job) => isSentTwice(lately.markDuplicate(job)),
+  );
+  assert.deepEqual(results, [false, false, true, true, false]);
+});
+
+test("what is remembered has an end: the oldest go first", () => {
+  const lately = new DuplicateDetector();
+  lately.markDuplicate(first);
+  for (let n = 0; n < 2_000; n++)
+    lately.markDuplicate({ ...first, id: `o${n}` as JobId, title: `other ${n}` });
+  assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "j2" as JobId })), false);
+  assert.equal(isSentTwice(lately.markDuplicate({ ...first, id: "o" as JobId, title: "other 1999" })), true);
+});

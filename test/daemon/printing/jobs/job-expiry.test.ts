@@ -1,0 +1,293 @@
+// Tests how long jobs are kept. Old held jobs are canceled. The documents of ended jobs are destroyed within
+// a minute, and documents that are still needed are never destroyed.
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { ClockTrust } from "../../../../daemon/domain/clock-trust.ts";
+import type { JobId } from "../../../../daemon/domain/ids.ts";
+import type { Job } from "../../../../daemon/domain/job.ts";
+import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
+import {
+  createRetention,
+  findOverdueJobs,
+  findUnneededFiles,
+} from "../../../../daemon/printing/jobs/job-expiry.ts";
+import type { Clock } from "../../../../daemon/runtime/clock.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { buildSubmission, createIntakeFixture, createPausedStream, pdf } from "../intake-fixture.ts";
+import {
+  assertAccepted,
+  buildSpoolJob,
+  createTempDirectory,
+  discardingLog,
+  openSpool,
+  putDocument,
+  randomDocument,
+} from "../spool-fixture.ts";
+
+const hour = 3_600_000;
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/**
+ * Opens the record of how long each job has been held, on a manual clock. `wall` can supply a different wall
+ * clock.
+ */
+async function holdTimes(
+  t: TestContext,
+  clock: Clock,
+  { data = "", boot = "run 1", trusted = true, wall = clock as Pick<Clock, "now"> } = {},
+) {
+  const anchor = { now: 0, up: 0, by: "network" } as const;
+  const trust = (): ClockTrust => (trusted ? { trusted, by: "network", anchor } : { trusted, why: "unset" });
+  return HoldTimes.open({
+    data: data || (await createTempDirectory(t)),
+    clock: wall,
+    log: discardingLog,
+    time: { boot, up: () => clock.monotonic(), trust },
+  });
+}
+
+test("only held jobs grow too old, the one that waited longest goes first", () => {
+  const hours = new Map<JobId, number>();
+  const aged = (waited: number, more: Partial<Job> = {}): Job => {
+    const job = buildSpoolJob(more);
+    hours.set(job.id, waited);
+    return job;
+  };
+  const waited = (id: JobId): number => (hours.get(id) ?? 0) * hour;
+  const young = aged(23);
+  const old = aged(25);
+  const older = aged(30);
+  const printing = aged(40, { state: "processing", reservation: "r" as never });
+  const waitingForRecovery = aged(40, { reservation: "r" as never });
+  assert.deepEqual(findOverdueJobs([young, old, printing, older, waitingForRecovery], 24 * hour, waited), [
+    older,
+    old,
+  ]);
+  assert.deepEqual(findOverdueJobs([aged(24)], 24 * hour, waited), []);
+});
+
+test("a file is destroyed at the second look that finds it unneeded", () => {
+  const [a, b, c] = ["a", "b", "c"] as JobId[] as [JobId, JobId, JobId];
+  const first = findUnneededFiles([a, b, c], (id) => id === a, new Set());
+  assert.deepEqual(first, { destroy: [], watch: new Set([b, c]) });
+  const second = findUnneededFiles([a, b, c], (id) => id !== c, first.watch);
+  assert.deepEqual(second, { destroy: [c], watch: new Set() });
+});
+
+test("the bytes of a job that ended are gone within a minute, those of a held one stay, a cancel that fails is tried again", async (t) => {
+  const spool = await openSpool(t, await createTempDirectory(t));
+  const clock = new ManualClock();
+  const held = buildSpoolJob();
+  const ended = buildSpoolJob();
+  const forgotten = buildSpoolJob();
+  for (const job of [held, ended, forgotten]) await putDocument(spool, job, randomDocument(1000));
+  const live = new Map([held, forgotten].map((job) => [job.id, job]));
+  let cancels = 0;
+  const holds = await holdTimes(t, clock);
+  holds.count([forgotten.id]);
+  clock.advance(73 * hour);
+  const retention = createRetention({
+    spool,
+    holds,
+    clock,
+    log: discardingLog,
+    holdMs: () => 72 * hour,
+    keepPrintedMs: () => 0,
+    jobs: () => [...live.values()],
+    needed: (id) => live.has(id),
+    cancel: async (job, reason) => {
+      assert.deepEqual([job, reason], [forgotten.id, "retention"]);
+      if (++cancels === 1) throw new Error("the store is away");
+      live.delete(job);
+    },
+    warn: async () => undefined,
+  });
+  retention.start();
+  const left = async (): Promise<JobId[]> => (await spool.ids()).sort();
+  const passes = async (ms: number, until: () => Promise<boolean>): Promise<void> => {
+    clock.advance(ms);
+    // Wait in real time, because the files are really destroyed and the disk may be busy.
+    const endAt = performance.now() + 10_000;
+    while (performance.now() < endAt && !((await until()) && clock.waiting > 0)) await flushPromises();
+  };
+  await passes(20_000, async () => cancels === 1);
+  assert.deepEqual(await left(), [held.id, ended.id, forgotten.id].sort());
+  await passes(20_000, async () => (await left()).length === 2);
+  assert.equal(cancels, 2);
+  assert.deepEqual(await left(), [held.id, forgotten.id].sort(), "gone 40 s after its end");
+  await passes(20_000, async () => (await left()).length === 1);
+  assert.deepEqual(await left(), [held.id]);
+  await retention.stop();
+  assert.equal(clock.waiting, 0);
+  await retention.ended(held.id, true);
+  assert.deepEqual(await left(), []);
+});
+
+test("a printed document stays as long as it may, one that was canceled does not", async (t) => {
+  const spool = await openSpool(t, await createTempDirectory(t));
+  const clock = new ManualClock();
+  const printed = buildSpoolJob();
+  const canceled = buildSpoolJob();
+  for (const job of [printed, canceled]) await putDocument(spool, job, randomDocument(1000));
+  const retention = createRetention({
+    spool,
+    holds: await holdTimes(t, clock),
+    clock,
+    log: discardingLog,
+    holdMs: () => hour,
+    keepPrintedMs: () => hour,
+    jobs: () => [],
+    needed: () => false,
+    cancel: async () => undefined,
+    warn: async () => undefined,
+  });
+  await retention.ended(printed.id, true);
+  await retention.ended(canceled.id, false);
+  await retention.sweep();
+  await retention.sweep();
+  assert.deepEqual(
+    [await spool.ids(), retention.keeps(printed.id), retention.keeps(canceled.id)],
+    [[printed.id], true, false],
+  );
+  clock.advance(hour);
+  await retention.sweep();
+  await retention.sweep();
+  assert.deepEqual([await spool.ids(), retention.keeps(printed.id)], [[], false]);
+});
+
+test("a document that arrives for longer than two looks is left alone", async (t) => {
+  const { spool, intake, accepted, clock } = await createIntakeFixture(t);
+  const line = createPausedStream(randomDocument(1000));
+  const answer = intake.submit(buildSubmission(), pdf, line.stream);
+  while ((await spool.ids()).length === 0) await flushPromises();
+  const retention = createRetention({
+    spool,
+    holds: await holdTimes(t, clock),
+    clock,
+    log: discardingLog,
+    holdMs: () => 72 * hour,
+    keepPrintedMs: () => 0,
+    jobs: () => [],
+    needed: (id) => intake.fresh(id) !== undefined,
+    cancel: async () => undefined,
+    warn: async () => undefined,
+  });
+  for (let looks = 0; looks < 3; looks++) await retention.sweep();
+  line.go(randomDocument(1000));
+  const job = assertAccepted(await answer);
+  assert.deepEqual([accepted.length, await spool.ids()], [1, [job.id]]);
+});
+
+test("a clock set by months, ahead or back, makes no job old; the time that passes does", async (t) => {
+  const spool = await openSpool(t, await createTempDirectory(t));
+  const month = 30 * 24 * hour;
+  for (const [atFirst, later] of [
+    [-9 * month, 0],
+    [9 * month, 0],
+    [0, 9 * month],
+    [0, -9 * month],
+  ] as const) {
+    const clock = new ManualClock();
+    let ahead: number = atFirst;
+    const set: Clock = Object.assign(Object.create(clock) as Clock, { now: () => clock.now() + ahead });
+    const before = buildSpoolJob({ createdAt: set.now() });
+    const after = buildSpoolJob({ createdAt: clock.now() + later });
+    const jobs = [before];
+    const canceled: JobId[] = [];
+    const retention = createRetention({
+      spool,
+      clock: set,
+      log: discardingLog,
+      holdMs: () => 24 * hour,
+      keepPrintedMs: () => 0,
+      holds: await holdTimes(t, clock, { wall: set }),
+      jobs: () => jobs,
+      needed: () => true,
+      cancel: async (id) => void canceled.push(id),
+      warn: async () => undefined,
+    });
+    await retention.sweep();
+    ahead = later;
+    clock.advance(hour);
+    jobs.push(after);
+    await retention.sweep();
+    clock.advance(23 * hour);
+    await retention.sweep();
+    assert.deepEqual(canceled, [], `${atFirst} ${later}`);
+    clock.advance(1);
+    await retention.sweep();
+    assert.deepEqual(canceled, [before.id]);
+    clock.advance(hour);
+    await retention.sweep();
+    assert.deepEqual(canceled.slice(1), [before.id, after.id]);
+  }
+});
+
+test("how long a document has waited outlasts restarts; the hours that the machine was off count where its clock can be trusted", async (t) => {
+  const job = "j" as JobId;
+  for (const [trusted, waitedMs] of [
+    [true, 10 * hour],
+    [false, 4 * hour],
+  ] as const) {
+    const data = await createTempDirectory(t);
+    const clock = new ManualClock();
+    const first = await holdTimes(t, clock, { data, trusted });
+    first.count([job]);
+    clock.advance(hour);
+    first.count([job]);
+    await first.keep(true);
+    // The box was stopped for two hours while the machine kept running.
+    clock.advance(2 * hour);
+    const second = await holdTimes(t, clock, { data, trusted });
+    second.count([job]);
+    assert.equal(second.of(job), 3 * hour);
+    await second.keep(true);
+    // This time the machine itself was off, for six hours.
+    clock.advance(6 * hour);
+    const third = await holdTimes(t, clock, { data, trusted, boot: "run 2" });
+    clock.advance(hour);
+    third.count([job, "new" as JobId]);
+    assert.deepEqual([third.of(job), third.of("new" as JobId)], [waitedMs, 0]);
+  }
+});
+
+test("a damaged record of hold times destroys nothing", async (t) => {
+  const data = await createTempDirectory(t);
+  const clock = new ManualClock();
+  await writeFile(join(data, "hold-times.json"), '{"boot":"run 1","up":0,"waited":{"j":"long"}}');
+  const holds = await holdTimes(t, clock, { data });
+  clock.advance(100 * hour);
+  holds.count(["j" as JobId]);
+  assert.equal(holds.of("j" as JobId), 0);
+});
+
+test("the owner of a document that waits a day is warned after twenty hours, once, and it goes at the end of the day", async (t) => {
+  const spool = await openSpool(t, await createTempDirectory(t));
+  const clock = new ManualClock();
+  const job = buildSpoolJob();
+  const notified: [string, number][] = [];
+  const retention = createRetention({
+    spool,
+    clock,
+    log: discardingLog,
+    holdMs: () => 24 * hour,
+    keepPrintedMs: () => 0,
+    holds: await holdTimes(t, clock),
+    jobs: () => [{ ...job, ...(notified.length > 0 ? { warned: true } : {}) }],
+    needed: () => true,
+    cancel: async () => void notified.push(["canceled", 0]),
+    warn: async (_job, leftMs) => void notified.push(["warned", leftMs / hour]),
+  });
+  await retention.sweep();
+  for (let hours = 1; hours <= 24; hours++) {
+    clock.advance(hour);
+    await retention.sweep();
+    if (hours === 19) assert.deepEqual(notified, []);
+  }
+  assert.deepEqual(notified, [["warned", 4]]);
+  clock.advance(1);
+  await retention.sweep();
+  assert.deepEqual(notified.slice(1), [["canceled", 0]]);
+});

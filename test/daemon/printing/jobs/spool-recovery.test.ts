@@ -1,0 +1,70 @@
+// Tests spool files found at start-up while the state of their jobs is unknown.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxId, JobId } from "../../../../daemon/domain/ids.ts";
+import { createIntake, type LeftoverState } from "../../../../daemon/printing/jobs/intake.ts";
+import type { RemoteDocuments } from "../../../../daemon/printing/jobs/remote-documents.ts";
+import { findHighestJobNumber, recoverSpool } from "../../../../daemon/printing/jobs/spool-recovery.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { until } from "../../../cluster/until.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import {
+  buildSpoolJob,
+  createTempDirectory,
+  discardingLog,
+  openSpool,
+  putDocument,
+  randomDocument,
+} from "../spool-fixture.ts";
+
+test("a document that only boxes out of reach could tell of is nobody's to destroy until one answers, and then it is taken up", async (t) => {
+  const data = await createTempDirectory(t);
+  const clock = new ManualClock();
+  const box = "box-1" as BoxId;
+  const spool = await openSpool(t, data);
+  const job = buildSpoolJob();
+  await putDocument(spool, job, randomDocument(1_000));
+  const accepted: JobId[] = [];
+  const intake = createIntake({
+    spool,
+    clock,
+    random: systemRandom,
+    box,
+    log: discardingLog,
+    accepted: ({ id }) => void accepted.push(id),
+  });
+  let leftoverState: LeftoverState = "unsure";
+  const parts = {
+    data,
+    box,
+    clock,
+    log: discardingLog,
+    voters: () => ["box-2"],
+    accounting: {
+      query: ({ name }: { name: string }) => (name === "reservations" ? [] : undefined),
+      rows: () => [],
+    } as never,
+    books: { findJob: () => undefined, highestNumber: () => 0 },
+    shutdown: { add: (_: string, stop: () => void) => t.after(stop) } as never,
+  };
+  const documents = { fateAt: async () => leftoverState } as unknown as RemoteDocuments;
+  const isUnsure = await recoverSpool(parts, { spool, intake, documents });
+  assert.deepEqual([isUnsure(job.id), accepted], [true, []]);
+  leftoverState = "unknown";
+  clock.advance(10_000);
+  await until("it is taken up", () => accepted.includes(job.id));
+  assert.equal(isUnsure(job.id), false);
+});
+
+test("a job number in the outbox counts for the box that gave it, whichever box ended the job", () => {
+  const rows = [
+    { row: { kind: "job", number: 7, spoolBox: "box-1", box: "box-2" } },
+    { row: { kind: "job", number: 90, spoolBox: "box-2", box: "box-1" } },
+  ];
+  const parts = {
+    box: "box-1",
+    accounting: { query: () => [], rows: () => rows },
+    books: { highestNumber: () => 3 },
+  };
+  assert.equal(findHighestJobNumber(parts as never), 7);
+});

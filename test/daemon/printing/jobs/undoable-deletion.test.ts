@@ -1,0 +1,92 @@
+// Tests delayed deletions: they happen after a few seconds or when the box stops, unless an authorised user
+// undoes them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Actor } from "../../../../daemon/domain/actor.ts";
+import type { JobId } from "../../../../daemon/domain/ids.ts";
+import { PendingJobDeletions } from "../../../../daemon/printing/jobs/undoable-deletion.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+const [firstJob, secondJob] = ["one", "two"] as JobId[] as [JobId, JobId];
+const owner: Actor = { kind: "user", name: "ann" };
+const operator: Actor = { kind: "operator", name: "desk" };
+
+function setUp() {
+  const clock = new ManualClock();
+  const deletions = new PendingJobDeletions(clock);
+  const done: string[] = [];
+  const begin = (job: JobId, by = owner, outcomes: boolean[] = []): void =>
+    deletions.begin(job, {
+      by,
+      ms: 10_000,
+      act: async () => {
+        done.push(`${job} by ${by.name}`);
+        return outcomes.shift() ?? true;
+      },
+    });
+  return { clock, deletions, done, begin };
+}
+
+const flushPromises = () => new Promise((resolve) => setImmediate(resolve));
+
+test("a deletion is done once its time is over, and not at all when it is undone", async () => {
+  const { clock, deletions, done, begin } = setUp();
+  for (const job of [firstJob, secondJob, firstJob]) begin(job);
+  assert.deepEqual(
+    [deletions.has(firstJob), deletions.undo(secondJob, owner), deletions.undo(secondJob, owner)],
+    [true, true, false],
+  );
+  clock.advance(9_999);
+  assert.deepEqual(done, []);
+  clock.advance(1);
+  assert.deepEqual(
+    [done, deletions.has(firstJob), deletions.undo(firstJob, operator)],
+    [["one by ann"], true, false],
+    "it is being done",
+  );
+  await flushPromises();
+  assert.deepEqual([deletions.has(firstJob), deletions.undo(firstJob, operator)], [false, false]);
+});
+
+test("an operator's deletion replaces the owner's, who cannot undo it; an owner's replaces none", async () => {
+  const { clock, deletions, done, begin } = setUp();
+  begin(firstJob);
+  clock.advance(5_000);
+  begin(firstJob, operator);
+  begin(firstJob);
+  assert.deepEqual(
+    [deletions.canUndo(firstJob, owner), deletions.undo(firstJob, owner), deletions.has(firstJob)],
+    [false, false, true],
+  );
+  clock.advance(9_999);
+  assert.deepEqual(done, [], "the operator has ten seconds, too");
+  clock.advance(1);
+  assert.deepEqual(done, ["one by desk"]);
+  await flushPromises();
+  begin(secondJob);
+  assert.equal(deletions.undo(secondJob, { kind: "user", name: "ben" }), false);
+  assert.equal(deletions.undo(secondJob, operator), true);
+});
+
+test("a deletion that no box could decide is tried again, and can be undone between two tries", async () => {
+  const { clock, deletions, done, begin } = setUp();
+  begin(firstJob, operator, [false, true]);
+  begin(secondJob, operator, [false]);
+  clock.advance(10_000);
+  await flushPromises();
+  assert.deepEqual(
+    [done.length, deletions.has(firstJob), deletions.undo(secondJob, operator)],
+    [2, true, true],
+  );
+  clock.advance(10_000);
+  await flushPromises();
+  assert.deepEqual([done.slice(2), deletions.has(firstJob), clock.waiting], [["one by desk"], false, 0]);
+});
+
+test("a box that goes does at once what was said", async () => {
+  const { clock, deletions, done, begin } = setUp();
+  begin(firstJob, owner, [false]);
+  await deletions.finish();
+  clock.advance(20_000);
+  assert.deepEqual([done, clock.waiting], [["one by ann"], 0]);
+});

@@ -1,0 +1,73 @@
+// Tests converting a job's print options (its ticket) into the attributes sent to a printer.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
+import type { Capabilities } from "../../../../../daemon/domain/printer-capabilities.ts";
+import { ticketAttributes } from "../../../../../daemon/printing/printers/drivers/ipp-job-attributes.ts";
+
+const everything: Capabilities = {
+  makeModel: "",
+  formats: ["application/pdf", "image/urf"],
+  color: true,
+  duplex: true,
+  copies: 99,
+  media: ["iso_a4_210x297mm"],
+  colorModes: ["auto", "color", "monochrome"],
+  numberUp: [1, 2, 4],
+  pageRanges: true,
+  qualities: [3, 4],
+  askedAt: 0,
+};
+const old: Capabilities = {
+  makeModel: "",
+  formats: ["application/pdf"],
+  color: true,
+  duplex: false,
+  copies: 1,
+  media: [],
+  askedAt: 0,
+};
+
+test("a printer that staples is told so in its own numbers, and told to leave sheets loose where nobody asks", () => {
+  const numbers = (finishing: Ticket["finishing"], finishings: NonNullable<Capabilities["finishings"]>) =>
+    ticketAttributes({ ...plainTicket, ...(finishing ? { finishing } : {}) }, { ...everything, finishings })
+      .filter(({ name }) => name === "finishings")
+      .flatMap(({ values }) => values.map(({ value }) => value));
+  assert.deepEqual(numbers("staple-punch", { staple: 4, punch: 5 }), [4, 5]);
+  assert.deepEqual(numbers("staple", { staple: 28 }), [28], "it knows staples at certain places only");
+  assert.deepEqual([numbers("none", { staple: 4 }), numbers(undefined, { punch: 5 })], [[3], [3]]);
+});
+
+test("all of a ticket is said, defaults too, to a printer that announces it; nothing to one that does not", () => {
+  const names = (ticket: Partial<Ticket>, to: Capabilities) =>
+    ticketAttributes({ ...plainTicket, ...ticket }, to).map(({ name }) => name);
+  assert.deepEqual(names({}, everything), ["copies", "sides", "print-color-mode", "number-up"]);
+  assert.deepEqual(
+    names(
+      {
+        pageRanges: [
+          [1, 1],
+          [3, 5],
+        ],
+        media: "iso_a4_210x297mm",
+        quality: 3,
+      },
+      everything,
+    ),
+    ["copies", "sides", "print-color-mode", "number-up", "page-ranges", "media", "print-quality"],
+  );
+  assert.deepEqual(
+    names(
+      {
+        copies: 3,
+        sides: "two-sided-long-edge",
+        color: "monochrome",
+        numberUp: 4,
+        pageRanges: [[1, 1]],
+        media: "iso_a4_210x297mm",
+      },
+      old,
+    ),
+    [],
+  );
+});

@@ -1,0 +1,102 @@
+// Tests tracking a printer's page counter between jobs, also across a restart.
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { defined } from "../../../../daemon/domain/defined.ts";
+import { PageCounts } from "../../../../daemon/printing/printers/hourly-counter-log.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { createTempDirectory, discardingLog } from "../spool-fixture.ts";
+
+const hour = 60 * 60_000;
+
+async function setUpCounter(t: TestContext) {
+  const file = join(await createTempDirectory(t), "page-counts.json");
+  const clock = new ManualClock(1_000 * hour);
+  const state = { busy: false };
+  const open = () => PageCounts.open(file, { clock, log: discardingLog, isBusy: () => state.busy });
+  const pages = await open();
+  const note = (count: number, color?: number): void =>
+    pages.note("hall", { unit: "impressions", count, ...defined({ color }) });
+  return {
+    file,
+    clock,
+    state,
+    open,
+    pages,
+    note,
+    seen: () => pages.of("hall")?.stretches.map(({ pages, color }) => [pages, color]),
+  };
+}
+
+test("pages are told by the hour they came in, colours beside them, and last over a restart", async (t) => {
+  const { clock, open, pages, note, seen } = await setUpCounter(t);
+  assert.equal(pages.of("hall"), undefined);
+  note(500, 100);
+  assert.deepEqual(seen(), [], "where it stood says nothing of what came");
+  clock.advance(60_000);
+  note(510, 104);
+  note(512, 104);
+  clock.advance(hour);
+  note(520, 104);
+  assert.deepEqual(seen(), [
+    [12, 4],
+    [8, 0],
+  ]);
+  await pages.close();
+  assert.deepEqual((await open()).of("hall"), pages.of("hall"));
+});
+
+test("what comes while a job is there is told once it is over, and what the box printed for itself is not", async (t) => {
+  const { state, pages, note, seen } = await setUpCounter(t);
+  note(500);
+  state.busy = true;
+  note(505);
+  assert.deepEqual(seen(), []);
+  state.busy = false;
+  note(510);
+  pages.printedOwn("hall", { min: 4, max: 8 });
+  note(516);
+  note(517);
+  assert.deepEqual(seen(), [[11, 0]]);
+  await pages.close();
+});
+
+test("one sheet of the box's own among the pages of jobs hides none of them: their rows explain as many", async (t) => {
+  const { pages, note, seen } = await setUpCounter(t);
+  note(500);
+  pages.printedOwn("hall", { min: 1, max: 1 });
+  pages.printedOwn("hall", { min: 1, max: 1 });
+  note(512);
+  assert.deepEqual(seen(), [[10, 0]]);
+  await pages.close();
+});
+
+test("a count that goes back begins anew, as does a damaged file", async (t) => {
+  const { file, open, pages, note, seen } = await setUpCounter(t);
+  note(500);
+  note(3);
+  note(4);
+  assert.deepEqual(seen(), [[1, 0]]);
+  await pages.close();
+  await writeFile(file, '{"hall":{"at":"yesterday"}}');
+  assert.equal((await open()).of("hall"), undefined);
+});
+
+test("a test page that the counter shows late, even after a restart, is still the box's own; one that never shows hides nothing", async (t) => {
+  const { clock, open, pages, note } = await setUpCounter(t);
+  note(500);
+  pages.printedOwn("hall", { min: 1, max: 1 });
+  note(500);
+  await pages.close();
+  const again = await open();
+  const look = (count: number): void => again.note("hall", { unit: "impressions", count });
+  look(501);
+  assert.deepEqual(again.of("hall")?.stretches, []);
+  again.printedOwn("hall", { min: 1, max: 1 });
+  clock.advance(hour);
+  look(501);
+  look(521);
+  assert.equal(again.of("hall")?.stretches[0]?.pages, 20);
+  await again.close();
+});

@@ -1,0 +1,160 @@
+// Tests that each printer gets one job at a time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  createPrinterQueues,
+  maxPrinterWaitMs,
+  maxWaitingPerPrinter,
+} from "../../../../daemon/printing/printers/per-printer-scheduler.ts";
+import { isFault } from "../../../../daemon/runtime/faults.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+
+/** Lets pending promise callbacks run. */
+const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+const never = new AbortController().signal;
+
+function gate(): { open: () => void; passed: Promise<void> } {
+  let open = (): void => undefined;
+  const passed = new Promise<void>((resolve) => (open = resolve));
+  return { open, passed };
+}
+
+test("in the order they came, each told how many are before it", async () => {
+  const lanes = createPrinterQueues<string>(new ManualClock());
+  const gates: ReturnType<typeof gate>[] = [gate(), gate(), gate()];
+  const notices: string[] = [];
+  const ran: number[] = [];
+  const run = (i: number, passed: Promise<void>): Promise<void> => {
+    ran.push(i);
+    return passed;
+  };
+  const running = gates.map(({ passed }, i) =>
+    lanes.runExclusive(
+      "p",
+      never,
+      (ahead) => notices.push(`${i}:${ahead}`),
+      () => run(i, passed),
+    ),
+  );
+  await flushPromises();
+  assert.deepEqual([ran, lanes.length("p")], [[0], 3]);
+  await lanes.runExclusive(
+    "other",
+    never,
+    () => assert.fail(),
+    async () => undefined,
+  );
+  for (const [i, { open }] of gates.entries()) {
+    open();
+    await running[i];
+    await flushPromises();
+  }
+  assert.deepEqual([ran, notices, lanes.length("p")], [[0, 1, 2], ["1:1", "2:2", "2:1"], 0]);
+});
+
+test("one that fails, or gives up waiting, frees its place", async () => {
+  const lanes = createPrinterQueues<string>(new ManualClock());
+  const first = gate();
+  const stop = new AbortController();
+  const failing = lanes.runExclusive(
+    "p",
+    never,
+    () => undefined,
+    async () => {
+      await first.passed;
+      throw new Error("broken");
+    },
+  );
+  const waiting = lanes.runExclusive(
+    "p",
+    stop.signal,
+    () => undefined,
+    async () => assert.fail(),
+  );
+  const third = lanes.runExclusive(
+    "p",
+    never,
+    () => undefined,
+    async () => "done",
+  );
+  stop.abort();
+  await assert.rejects(waiting, (error) => isFault(error, "printer-failed"));
+  first.open();
+  await assert.rejects(failing, /broken/);
+  assert.equal(await third, "done");
+  await assert.rejects(
+    lanes.runExclusive(
+      "p",
+      stop.signal,
+      () => undefined,
+      async () => assert.fail(),
+    ),
+    (error) => isFault(error, "printer-failed"),
+  );
+});
+
+test("bounded in number and in time", async () => {
+  const clock = new ManualClock();
+  const lanes = createPrinterQueues<string>(clock);
+  const first = gate();
+  const running = lanes.runExclusive(
+    "p",
+    never,
+    () => undefined,
+    () => first.passed,
+  );
+  const waiting = Array.from({ length: maxWaitingPerPrinter }, () =>
+    lanes.runExclusive(
+      "p",
+      never,
+      () => undefined,
+      async () => assert.fail(),
+    ),
+  );
+  const outcomes = Promise.allSettled(waiting);
+  await assert.rejects(
+    lanes.runExclusive(
+      "p",
+      never,
+      () => undefined,
+      async () => assert.fail(),
+    ),
+    (error) => isFault(error, "overloaded"),
+  );
+  clock.advance(maxPrinterWaitMs);
+  assert.ok(
+    (await outcomes).every((each) => each.status === "rejected" && isFault(each.reason, "overloaded")),
+  );
+  assert.equal(lanes.length("p"), 1);
+  first.open();
+  await running;
+});
+
+test("one who waits comes next, or after somebody else; whoever runs stays", async () => {
+  const lanes = createPrinterQueues<string>(new ManualClock());
+  const first = gate();
+  const ran: string[] = [];
+  const notices: string[] = [];
+  const running = ["a", "b", "c", "d"].map((who) =>
+    lanes.runExclusive(
+      "p",
+      never,
+      (ahead) => notices.push(`${who}:${ahead}`),
+      async () => {
+        ran.push(who);
+        await first.passed;
+      },
+      who,
+    ),
+  );
+  await flushPromises();
+  assert.deepEqual(
+    [lanes.next("p", "d"), lanes.next("p", "b", "c"), lanes.next("p", "a"), lanes.next("p", "b", "x")],
+    [true, true, false, false],
+  );
+  assert.deepEqual(notices.slice(3), ["d:1", "b:2", "c:3", "c:2", "b:3"]);
+  first.open();
+  await Promise.all(running);
+  assert.deepEqual(ran, ["a", "d", "c", "b"]);
+});

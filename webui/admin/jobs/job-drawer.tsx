@@ -1,0 +1,268 @@
+// Drawer with one job's details (owner, origin, time, price, printers) and the actions available while it
+// waits.
+import { Accordion, Anchor, Button, Divider, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { IconPlayerStop } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
+import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { formatBytes } from "../../../daemon/words/format.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { PriceLines } from "../../shared/price-lines.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { Aside } from "../parts/drawer.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { accountUrl } from "../parts/urls.ts";
+import { usePrinterStateLabel } from "../printers/printer-words.ts";
+import { useJobAction } from "./job-actions.tsx";
+import { ApproveChargeButton } from "./job-approval.tsx";
+import { AssignJobForm, MoveJobForm } from "./job-assign.tsx";
+import { DeleteJobsForm, undoWithinS } from "./job-delete.tsx";
+import { formatRefund, JobRefund } from "./job-refund.tsx";
+import { ReleaseJobForm } from "./job-release.tsx";
+import { explainJobState, formatJobNumber, jobStateLabelOf } from "./job-words.ts";
+
+type JobDetailsView = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
+
+/** Drawer that loads and shows the job with this number. It is closed when `number` is undefined. */
+export function JobAside({
+  number,
+  close,
+}: {
+  readonly number: string | undefined;
+  readonly close: () => void;
+}) {
+  const { say } = useWords();
+  const { data: job, error } = useQuery({
+    queryKey: ["job", number],
+    queryFn: () => callApi("GET /api/v1/jobs/{job}", { params: { job: number ?? "" } }),
+    enabled: number !== undefined,
+  });
+  return (
+    <Aside
+      title={say("admin.job", { number: job ? formatJobNumber(job) : (number ?? "") })}
+      opened={number !== undefined}
+      close={close}
+    >
+      {error && !job ? (
+        <ProblemNotice error={error} />
+      ) : !job ? (
+        <Skeleton h={240} />
+      ) : (
+        <JobDetails job={job} close={close} />
+      )}
+    </Aside>
+  );
+}
+
+function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly close: () => void }) {
+  const words = useWords();
+  const { say, money, when, count, language, printerName } = words;
+  const { tone, word } = jobStateLabelOf(words, job);
+  const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
+  const reason = job.sentence ?? explainJobState(words, job);
+  return (
+    <Stack>
+      <Group>
+        <StatusBadge tone={tone}>{word}</StatusBadge>
+      </Group>
+      {reason !== undefined && <Text>{reason}</Text>}
+      <Allowed to="jobs.change">
+        <ApproveChargeButton key={`${job.id} approve`} job={job} />
+      </Allowed>
+      <Facts
+        facts={[
+          [
+            say("admin.job.user"),
+            job.login === undefined ? undefined : <Owner key="owner" login={job.login} />,
+          ],
+          [say("admin.job.sent-as"), job.login === job.named ? undefined : job.named],
+          [say("acts.job.from"), job.address],
+          [say("acts.job.requested"), createdAt === undefined ? undefined : when(createdAt)],
+          [say("admin.job.ended"), endedAt === undefined ? undefined : when(endedAt)],
+          [say("admin.job.price"), price === undefined ? undefined : money(price)],
+          [
+            say("admin.job.charged"),
+            charged === undefined ? undefined : <ChargeBreakdown key="charged" amount={charged} job={job} />,
+          ],
+          [say("admin.job.by"), job.by],
+          [
+            say("admin.job.given-back"),
+            givenBack === undefined ? undefined : formatRefund({ say, money }, givenBack, job.pagesGivenBack),
+          ],
+          [
+            say("acts.job.places"),
+            job.login === undefined
+              ? undefined
+              : job.places && <PrinterPrices key="places" places={job.places} />,
+          ],
+          [say("admin.job.printer"), job.printer && printerName(job.printer)],
+          [say("admin.job.activity"), job.activity],
+          [say("admin.job.named-activity"), job.namedActivity],
+          [say("acts.job.file"), job.title || undefined],
+          [say("admin.job.queue"), job.queue],
+          [say("admin.job.pages"), formatPages(words, job)],
+          [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
+          [say("admin.job.size"), bytes === undefined ? undefined : formatBytes(language, bytes)],
+          [say("admin.job.sure"), say(`least.${job.strength}`)],
+        ]}
+      />
+      <Allowed to="money.refund">
+        <JobRefund key={`${job.id} refund`} job={job} />
+      </Allowed>
+      <Allowed to="jobs.change">
+        <SingleJobActions job={job} close={close} />
+      </Allowed>
+    </Stack>
+  );
+}
+
+/** Actions available on a job that is waiting or printing. */
+function SingleJobActions({ job, close }: { readonly job: JobDetailsView; readonly close: () => void }) {
+  const { say } = useWords();
+  if (job.endedAt !== undefined) return null;
+  if (!job.held) return <StopJobButton key={`${job.id} stop`} job={job} />;
+  return (
+    <>
+      <Divider />
+      {job.login === undefined ? (
+        <AssignJobForm key={`${job.id} assign`} job={job} />
+      ) : (
+        <>
+          <ReleaseJobForm key={`${job.id} release`} job={job} />
+          <Accordion variant="separated" chevronPosition="left">
+            <Accordion.Item value="user">
+              <Accordion.Control>{say("acts.job.other-user")}</Accordion.Control>
+              <Accordion.Panel>
+                <AssignJobForm key={`${job.id} assign`} job={job} />
+              </Accordion.Panel>
+            </Accordion.Item>
+            <Accordion.Item value="queue">
+              <Accordion.Control>{say("acts.job.other-printer")}</Accordion.Control>
+              <Accordion.Panel>
+                <MoveJobForm key={`${job.id} ${job.queue}`} job={job} />
+              </Accordion.Panel>
+            </Accordion.Item>
+          </Accordion>
+          <Divider />
+          <DeleteJobForm key={`${job.id} delete`} job={job} close={close} />
+        </>
+      )}
+    </>
+  );
+}
+
+function formatPages(
+  { say, count }: Words,
+  { impressions, expected, impressionsColor = 0 }: JobView,
+): string | undefined {
+  if (impressions === undefined) return undefined;
+  const inColor = impressionsColor > 0 ? ` · ${say("admin.job.in-color", { n: impressionsColor })}` : "";
+  return `${count(impressions)}${expected === undefined ? "" : ` / ${count(expected)}`}${inColor}`;
+}
+
+/**
+ * Shows the charge broken down as its owner sees it in the portal, so that staff can answer questions about
+ * it.
+ */
+function ChargeBreakdown({ amount, job }: { readonly amount: number; readonly job: JobDetailsView }) {
+  const { say, money } = useWords();
+  return (
+    <>
+      {money(amount)}
+      {job.unproven && ` · ${say("admin.job.unproven")}`}
+      <PriceLines lines={job.lines ?? []} refunded={undefined} />
+    </>
+  );
+}
+
+/** Shows a job's owner with their credit, to compare with the price beside it. */
+function Owner({ login }: { readonly login: string }) {
+  const { say, money } = useWords();
+  const maySee = usePermissions()("people.see");
+  const { data: user } = useQuery({
+    queryKey: ["user", login],
+    queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
+    enabled: maySee,
+  });
+  if (!maySee) return login;
+  return (
+    <Stack gap={0} component="span">
+      <span>
+        <Anchor component={Link} href={accountUrl(login)}>
+          {user?.name ?? login}
+        </Anchor>
+      </span>
+      {user && (
+        <Text size="sm" c="dimmed" component="span">
+          {`${login} · ${user.limited ? money(user.spendable) : say("portal.unlimited")}`}
+        </Text>
+      )}
+    </Stack>
+  );
+}
+
+function PrinterPrices({ places }: { readonly places: readonly JobPlace[] }) {
+  const { money, printerName } = useWords();
+  const describePrinterState = usePrinterStateLabel();
+  return (
+    <Stack gap={4} component="span">
+      {places.map(({ printer, state, price, sentence }) => (
+        <Text key={printer} component="span" {...(price === undefined ? { c: "dimmed", size: "sm" } : {})}>
+          {price === undefined
+            ? `${printerName(printer)} · ${sentence}`
+            : `${printerName(printer)} · ${money(price)} · ${describePrinterState(state)}`}
+        </Text>
+      ))}
+    </Stack>
+  );
+}
+
+/** Button that stops a job at its printer, whichever box drives that printer. */
+function StopJobButton({ job }: { readonly job: JobView }) {
+  const { say } = useWords();
+  const showToast = useToast();
+  const { mutate, error, isPending } = useAction(
+    () => callApi("POST /api/v1/jobs/{job}/stop", { params: { job: job.id } }),
+    ({ sentence = "" }) => showToast({ sentence }),
+  );
+  return (
+    <Stack gap="xs" align="flex-start">
+      <Text size="sm" c="dimmed">
+        {say("job.stop.hint")}
+      </Text>
+      <ProblemNotice error={error} />
+      <Button
+        variant="default"
+        leftSection={<IconPlayerStop size={18} aria-hidden />}
+        loading={isPending}
+        onClick={() => mutate()}
+      >
+        {say("job.stop")}
+      </Button>
+    </Stack>
+  );
+}
+
+interface DeleteProps {
+  readonly job: JobView;
+  readonly close: () => void;
+  readonly focus?: boolean;
+}
+
+/** Form that deletes one job, with a reason and an undo. */
+export function DeleteJobForm({ job, close, focus = false }: DeleteProps) {
+  const act = useJobAction([job], close);
+  return (
+    <DeleteJobsForm
+      jobs={[job]}
+      focus={focus}
+      remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })}
+      {...act}
+    />
+  );
+}

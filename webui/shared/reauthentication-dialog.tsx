@@ -1,0 +1,80 @@
+// Dialog that asks for the user's password again, before a large amount is moved or their second factor is
+// changed.
+import { Button, Group, Modal, PasswordInput, Stack, Text } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
+import { callApi } from "./api.ts";
+import { setProver } from "./reauthentication.ts";
+import { ProblemNotice } from "./states.tsx";
+import { useWords } from "./words.tsx";
+
+const zIndexAboveDrawers = 300;
+
+export function ProofDialog() {
+  const { say } = useWords();
+  const [resolveProof, setResolveProof] = useState<(isProven: boolean) => void>();
+  useEffect(() => {
+    setProver(() => new Promise((resolve) => setResolveProof(() => resolve)));
+    return () => setProver(undefined);
+  }, []);
+  const finish = (isProven: boolean): void => {
+    resolveProof?.(isProven);
+    setResolveProof(undefined);
+  };
+  return (
+    <Modal.Root
+      opened={resolveProof !== undefined}
+      onClose={() => finish(false)}
+      size={400}
+      zIndex={zIndexAboveDrawers}
+    >
+      <Modal.Overlay />
+      <Modal.Content bg="var(--quoin-card)">
+        <Group justify="space-between" wrap="nowrap" px="md" py="sm">
+          <Modal.Title fw={650} fz="lg">
+            {say("proof.title")}
+          </Modal.Title>
+          <Modal.CloseButton aria-label={say("page.close")} />
+        </Group>
+        <Modal.Body>{resolveProof && <PasswordForm proven={() => finish(true)} />}</Modal.Body>
+      </Modal.Content>
+    </Modal.Root>
+  );
+}
+
+function PasswordForm({ proven }: { readonly proven: () => void }) {
+  const { say } = useWords();
+  const [secret, setSecret] = useState("");
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: () => callApi("POST /api/v1/session/proof", { body: { secret } }),
+    onSuccess: proven,
+    onError: () => setSecret(""),
+  });
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate();
+      }}
+    >
+      <Stack>
+        <Text>{say("proof.hint")}</Text>
+        <PasswordInput
+          label={say("proof.secret")}
+          value={secret}
+          onChange={(event) => setSecret(event.currentTarget.value)}
+          autoComplete="current-password"
+          required
+          withAsterisk={false}
+          data-autofocus
+        />
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" loading={isPending}>
+            {say("factor.confirm")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
