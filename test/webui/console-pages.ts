@@ -28,5 +28,6 @@ export async function loadConsolePages(): Promise<ConsolePages> {
     root,
     plugins: [withoutStyles],
   });
-  return module;
+  const { consolePages: pages, recordPages: records, findHelp, findFix } = module;
+  return { pages, records, findHelp, findFix };
 }

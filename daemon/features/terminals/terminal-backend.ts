@@ -188,7 +188,7 @@ export function createTerminalService({
     unlock: (job, secret, by, lasts) => locks.unlock(job, secret, by, lasts),
     deleteJob: (job, by) =>
       accounting.execute({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
-    takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, heard: coin, backAsked }),
+    takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, onCoin: coin, backAsked }),
     openCopier: (user, place, copied) =>
       copiers.visit(place, { user, copied: ({ pages, amount }) => copied(pages, amount) }),
     asksCopies: (user, place) => copiers.asksActivity(place, user),

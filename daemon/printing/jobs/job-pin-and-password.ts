@@ -105,7 +105,7 @@ export class Locks {
     isSessionActive: IsSessionActive,
   ): Promise<UnlockDone | Refusal> {
     const { verify, clock } = this.#deps;
-    // hashed the same way as in ipp/server/password.ts
+    // hashed the same way as in ipp/server/job-password.ts
     const hash = createHash("sha256").update(secret).digest("hex");
     const verified = await this.#withAttemptLimit(job, async () =>
       (await verify(hash, job.pin)) ? done : undefined,

@@ -99,7 +99,7 @@ type OfflineRuleFor<N> = N extends PlainAct
     : VoterOnlyRule;
 
 /**
- * Commands that a box's offline journal stores exactly as they were sent. `booking.ts` says how each is
+ * Commands that a box's offline journal stores exactly as they were sent. `offline-entry-booking.ts` says how each is
  * replayed.
  */
 export type PlainAct =

@@ -28,7 +28,7 @@ import { box, type World } from "./world.ts";
 type MoneyAct = Command<"top-up"> | Command<"adjust">;
 
 /**
- * Generates no A3 pages. How a printer counts them is a matter of interpreting its page count (evidence.ts),
+ * Generates no A3 pages. How a printer counts them is a matter of interpreting its page count (page-count-evidence.ts),
  * not of pricing.
  */
 const page: fc.Arbitrary<Page> = fc.record({

@@ -78,7 +78,7 @@ const pagePrescribe = /^(?:PAGE|STAT|FLST|FDIR|CCPY|CALL|AMCR|[CR]?TEXT|[CR]TXT|
 
 /**
  * Returns why a command must be removed, or undefined if it stays. Copies and `HOLD` depend on the whole
- * header and are handled in `original.ts`.
+ * header and are handled in `passthrough-stream.ts`.
  */
 export function removalReasonOf({ verb, name, value }: HeaderCommand): RemovedCommand | undefined {
   if (verb === prescribeVerb) {
