@@ -53,7 +53,10 @@ function removeField(row: Record<string, unknown>, field: PersonalField): void {
   } else delete row[field];
 }
 
-/** Whether the chain covers hashes of the row's personal fields instead of their values. */
+/**
+ * True if the ledger row's personal fields enter the hash chain as salted hashes, so that they can be erased
+ * later. Such a row has salts, or fields that are already erased (`deleted`) or encrypted (`sealed`).
+ */
 export const isSalted = ({ salt, salts, deleted, sealed }: KeptRow): boolean =>
   salt !== undefined || salts !== undefined || deleted !== undefined || sealed !== undefined;
 

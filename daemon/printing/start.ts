@@ -21,7 +21,7 @@ import { type Conversion, createConversion } from "./documents/convert/conversio
 import { deliverAsPdf } from "./documents/convert/convert-at-release.ts";
 import { withConversion } from "./documents/convert/convert-before-delivery.ts";
 import { withPdfSupport } from "./documents/convert/test-page-conversion.ts";
-import { createInspection, type Inspection, pauseForUpload } from "./documents/inspect/inspection.ts";
+import { createInspection, type Inspection, pauseForUpload } from "./documents/inspect/inspector-pool.ts";
 import { runDocumentSelfTest } from "./documents/self-test.ts";
 import { countUnreadable } from "./documents/unreadable.ts";
 import { Arrivals } from "./jobs/accepted-jobs.ts";

@@ -11,7 +11,7 @@ import type { ReleaseCommands } from "./decide/reserve.ts";
 import type { SignInCommands } from "./decide/sessions-and-lockout.ts";
 import type { SettlementCommands } from "./decide/settle.ts";
 import type { SignInProviderCommands } from "./decide/sign-in-providers.ts";
-import type { TillCountCommands } from "./decide/till-counts.ts";
+import type { TillCountCommands } from "./decide/till-opening-and-closing.ts";
 import type { TillCommands } from "./decide/tills.ts";
 import type { CreditCommands } from "./decide/top-ups-and-corrections.ts";
 

@@ -299,8 +299,8 @@ export interface Records {
     readonly endsAt?: number;
   };
   /**
-   * Index of codes. `digits`: length, to warn users whose code becomes too short to sign in; absent in old
-   * records.
+   * Finds a user by their sign-in code. `digits` is the code's length: a site that grows requires longer codes,
+   * and users with a shorter one are warned. Old records lack it.
    */
   "/q/code/": { readonly user: UserId; readonly digits?: number };
   "/q/lock/": Lock;

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { setPriority } from "node:os";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
-import { createInspection, type Inspection } from "../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection, type Inspection } from "../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { createLog } from "../../daemon/runtime/log.ts";
 import { findProgram } from "../../daemon/runtime/sandbox.ts";

@@ -24,8 +24,8 @@ export const linkedPaths = () => [...document.querySelectorAll("a[href]")].map((
 export const linkedPages = () =>
   [...document.querySelectorAll("a[href]")].map(({ pathname, search }) => pathname + search);
 /**
- * Lists the truncated labels of buttons, tabs, column headers and selected values. Titles and names may end
- * in an ellipsis.
+ * Lists the truncated labels of buttons, tabs, column headers and selected values. Titles of documents and
+ * names of people are allowed to be cut off, and are not listed.
  */
 export const cutLabels = () =>
   [

@@ -1,7 +1,7 @@
 // Command `copier`: copiers beside terminals, whose copies, scans and faxes are counted.
 import { readFile } from "node:fs/promises";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../cli/context.ts";
-import { formatTable } from "../../cli/table.ts";
+import { formatTable } from "../../cli/text-columns.ts";
 import { codeResets, copierInterfaces, counterFeatures, type TrialPart } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";

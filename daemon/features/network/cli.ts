@@ -2,7 +2,7 @@
 // trust it.
 
 import type { Cli, RunCommand } from "../../cli/context.ts";
-import { formatPairs } from "../../cli/table.ts";
+import { formatPairs } from "../../cli/text-columns.ts";
 import { formatDate } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 

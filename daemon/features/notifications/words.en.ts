@@ -1,5 +1,5 @@
 // All English texts of notifications.
-import { mail } from "./words/mail.en.ts";
-import { messages } from "./words/messages.en.ts";
+import { mail } from "./words/mail-setup.en.ts";
+import { messages } from "./words/user-notices.en.ts";
 
 export const words = { ...mail, ...messages };

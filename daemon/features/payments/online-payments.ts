@@ -30,9 +30,9 @@ import {
   isProviderFailure,
   NotificationHandler,
   type ProviderAccess,
-} from "./notification-booking.ts";
+} from "./notification-verification.ts";
 import { type InboxBacklog, NotificationInbox } from "./notification-inbox.ts";
-import { PaymentNotifications } from "./notification-receiver.ts";
+import { PaymentNotifications } from "./notification-queue.ts";
 import { Bookkeeper } from "./payment-booking.ts";
 import { PaymentRecords, type RecordParts } from "./payment-records.ts";
 import {

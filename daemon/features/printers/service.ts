@@ -1,7 +1,7 @@
 // The dependencies that the printer, queue and price handlers need in addition to `Core`.
 
 import type { Core } from "../../core.ts";
-import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
+import type { Inspection } from "../../printing/documents/inspect/inspector-pool.ts";
 import type { NetworkService, ZoneFinding } from "../network/index.ts";
 import type { Discovery, Printers } from "./printer-api-adapter.ts";
 

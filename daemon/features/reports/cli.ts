@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { extname } from "node:path";
 import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
 import { splitList } from "../../cli/input.ts";
-import { formatTable } from "../../cli/table.ts";
+import { formatTable } from "../../cli/text-columns.ts";
 import {
   mailedReports,
   type ReportFormat,

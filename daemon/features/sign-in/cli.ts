@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { withLogin } from "../../cli/arguments.ts";
 import type { Cli, RunCommand } from "../../cli/context.ts";
 import { promptLine } from "../../cli/input.ts";
-import { formatTable } from "../../cli/table.ts";
+import { formatTable } from "../../cli/text-columns.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Language, say } from "../../words/index.ts";
 

@@ -7,7 +7,7 @@ import type { Accounting } from "../../accounting.ts";
 
 import type { PrinterName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { Inspection } from "../../printing/documents/inspect/inspection.ts";
+import type { Inspection } from "../../printing/documents/inspect/inspector-pool.ts";
 import type {
   PrintedSide,
   SimulatedPrinter,

@@ -2,7 +2,7 @@
 import type { Argv } from "yargs";
 import { parseAmountArgument } from "../../cli/amounts.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../cli/context.ts";
-import { formatTable } from "../../cli/table.ts";
+import { formatTable } from "../../cli/text-columns.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TillName } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";

@@ -3,7 +3,7 @@
 import { parseAmountArgument } from "../../cli/amounts.ts";
 import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
 import { formatSkippedInput, readFileArgument } from "../../cli/list-files.ts";
-import { formatTable } from "../../cli/table.ts";
+import { formatTable } from "../../cli/text-columns.ts";
 import { parseUntil } from "../../cli/until.ts";
 import { defined } from "../../domain/defined.ts";
 import { money } from "../../domain/money.ts";

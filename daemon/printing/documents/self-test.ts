@@ -4,7 +4,7 @@ import type { ConversionSpec } from "../../domain/conversion-plan.ts";
 import type { DocumentFormat } from "../../domain/document.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Conversion } from "./convert/conversion.ts";
-import type { Inspection } from "./inspect/inspection.ts";
+import type { Inspection } from "./inspect/inspector-pool.ts";
 import { writeSimplePdf } from "./plain-pdf.ts";
 
 /** The text is red, so finding colour on the page proves that fonts were found and rendered. */

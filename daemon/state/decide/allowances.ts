@@ -16,7 +16,7 @@ import { keys } from "../keys.ts";
 import { quotaAccountAt } from "../remaining-quota.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
 
 export interface AllowanceCommands {

@@ -45,7 +45,7 @@ import { type SettlementCommands, settlementCommands } from "./settle.ts";
 import { type SignInProviderCommands, signInProviderCommands } from "./sign-in-providers.ts";
 import { type SystemCommands, systemCommands } from "./system.ts";
 import { type TerminalCommands, terminalCommands } from "./terminals.ts";
-import { type TillCountCommands, tillCountCommands } from "./till-counts.ts";
+import { type TillCountCommands, tillCountCommands } from "./till-opening-and-closing.ts";
 import { type TillCommands, tillCommands } from "./tills.ts";
 import { type CreditCommands, creditCommands } from "./top-ups-and-corrections.ts";
 import { type UnitCommands, unitCommands } from "./units.ts";

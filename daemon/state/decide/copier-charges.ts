@@ -36,7 +36,7 @@ import { keys } from "../keys.ts";
 import type { View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { type CopyVerdict, judgeCopies } from "./copier-rules.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { hasJobEnded, jobEndActionId } from "./job-ending.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { defaultPrice } from "./price-profiles.ts";

@@ -7,7 +7,7 @@ import { keys } from "../keys.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 
 export interface GrantPlanCommands {
   /** Books the regular grants and grant expiries that are due for these users. */

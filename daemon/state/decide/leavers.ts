@@ -13,7 +13,7 @@ import type { User } from "../../domain/user.ts";
 import { type Key, keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import type { EarlierRows } from "./repeated-commands.ts";
 
 export interface LeaverCommands {

@@ -19,7 +19,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import type { CommandHeader } from "./command-table.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { clearLowCreditMessages } from "./notifications.ts";
 import { countObserverTakings } from "./observers.ts";

@@ -35,7 +35,7 @@ import { countWrongTry, endSession, forgiveTries, openSession, seeSession } from
 import { bookSettlement, cancelReservation } from "./settle.ts";
 import { spendSecondFactor } from "./sign-in-providers.ts";
 import { bookToSuspense } from "./suspense.ts";
-import { bookJournalledTillCommand, type DrawerCommand } from "./till-counts.ts";
+import { bookJournalledTillCommand, type DrawerCommand } from "./till-opening-and-closing.ts";
 import { handOutReceipt, recordOfflinePayment, rememberReceipt } from "./tills.ts";
 import type { PayingTill } from "./top-ups-and-corrections.ts";
 import { taxPayment } from "./vat.ts";

@@ -25,7 +25,7 @@ import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { withoutEmpty } from "./empty-fields.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { clearLowCreditMessages } from "./notifications.ts";
 import { isStale, nextVersion } from "./optimistic-locking.ts";

@@ -21,7 +21,7 @@ import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable, PermissionRule } from "./command-table.ts";
 import { withoutEmpty } from "./empty-fields.ts";
-import { endGrantsOf } from "./grant-renewal-and-expiry.ts";
+import { endGrantsOf } from "./grant-booking.ts";
 import { endJob } from "./job-ending.ts";
 import { isStale, nextVersion } from "./optimistic-locking.ts";
 

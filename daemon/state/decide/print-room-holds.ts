@@ -20,7 +20,7 @@ import { type CountedUse, noUse, type QuotaUse, quotaUseOf } from "../../domain/
 import { activityOf } from "../activities.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../transaction-view.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { notifyUserAlways } from "./notifications.ts";
 import {

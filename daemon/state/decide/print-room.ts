@@ -22,7 +22,7 @@ import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { endJob } from "./job-ending.ts";
 import { validateTicket } from "./jobs.ts";
 import { isStale, nextVersion } from "./optimistic-locking.ts";

@@ -28,7 +28,7 @@ import type { Stamp, View } from "../transaction-view.ts";
 import { epochOf } from "./allowances.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { checkLockedPrintKept } from "./driver-passthrough.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { findJobEndRow } from "./job-ending.ts";
 import { mayRelease, type PricedJob, priceAtOtherPrinter, priceRelease } from "./payer-and-print-checks.ts";
 import { buildAttribution } from "./quota-counts.ts";

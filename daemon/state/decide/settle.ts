@@ -34,7 +34,7 @@ import type { Stamp, View } from "../transaction-view.ts";
 import { bookAllowanceUse } from "./allowances.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { recordOverrun } from "./driver-passthrough.ts";
-import { bookDueGrants } from "./grant-renewal-and-expiry.ts";
+import { bookDueGrants } from "./grant-booking.ts";
 import { endJob, unitsOfJob } from "./job-ending.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { notifyUser } from "./notifications.ts";

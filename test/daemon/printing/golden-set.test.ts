@@ -8,7 +8,7 @@ import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { type PriceProfile, quoteDocument } from "../../../daemon/domain/price.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { createInspection } from "../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { fixture } from "../../fixtures/make.ts";
 import { needs } from "../../setup/tools.ts";

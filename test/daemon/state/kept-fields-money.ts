@@ -22,7 +22,7 @@ import type { PaymentFindingCommands } from "../../../daemon/state/decide/paymen
 import type { PaymentCommands } from "../../../daemon/state/decide/payments.ts";
 import type { RefundCommands } from "../../../daemon/state/decide/refund.ts";
 import type { RefundRequestCommands } from "../../../daemon/state/decide/refund-requests.ts";
-import type { TillCountCommands } from "../../../daemon/state/decide/till-counts.ts";
+import type { TillCountCommands } from "../../../daemon/state/decide/till-opening-and-closing.ts";
 import type { TillCommands } from "../../../daemon/state/decide/tills.ts";
 import type { CreditCommands } from "../../../daemon/state/decide/top-ups-and-corrections.ts";
 import type { VatCommands } from "../../../daemon/state/decide/vat-setting.ts";

@@ -2,7 +2,7 @@
 // names and places.
 import { readFile } from "node:fs/promises";
 import { type Cli, type RunCommand, UsageError } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 export const addInvitationVerbs = (cluster: Cli, run: RunCommand, language: Language): Cli =>

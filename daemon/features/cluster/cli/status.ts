@@ -1,7 +1,7 @@
 // Output of `quoin cluster status`, which is also printed after a command that restarts the box.
 
 import type { Context, Output } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import type { ClusterBoxView, ClusterView } from "../../../domain/cluster-view.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { formatBytes } from "../../../words/format.ts";

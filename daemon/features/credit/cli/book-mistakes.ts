@@ -1,7 +1,7 @@
 // Commands `ledger mistakes` and `ledger correct`.
 
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { MistakeView } from "../routes/book-mistakes.ts";

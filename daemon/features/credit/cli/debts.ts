@@ -2,7 +2,7 @@
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 export const debtCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { rowLabel } from "../../printers/cli.ts";

@@ -1,7 +1,7 @@
 // Command `payout`: lists the credit of people who left, and records that it was paid back.
 
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 export const payOutCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>

@@ -2,7 +2,7 @@
 
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { formatSkippedInput, readFileArgument } from "../../../cli/list-files.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { type Span, spans } from "../../../domain/calendar.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";

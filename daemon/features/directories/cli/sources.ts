@@ -2,7 +2,7 @@
 // synchronised.
 import { readFile } from "node:fs/promises";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { SourceView } from "../routes/sources.ts";

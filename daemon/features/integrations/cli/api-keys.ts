@@ -1,7 +1,7 @@
 // Command `api-key`: keys that open the API to other programs.
 
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { parseUntil } from "../../../cli/until.ts";
 import { keyScopes } from "../../../domain/api-key.ts";
 import { type Language, say } from "../../../words/index.ts";

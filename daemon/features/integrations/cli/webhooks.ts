@@ -1,7 +1,7 @@
 // Command `webhook`: receivers of events about jobs and money.
 
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { webhookTopics } from "../../../domain/webhook.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { WebhookView } from "../routes/webhooks.ts";

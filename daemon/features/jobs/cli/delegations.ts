@@ -2,7 +2,7 @@
 
 import { withLogin } from "../../../cli/arguments.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { DelegationsView } from "../routes/delegations.ts";
 

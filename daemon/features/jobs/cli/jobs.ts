@@ -4,7 +4,7 @@ import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { BoxUnreachable } from "../../../cli/client.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { toPrinterAndDayQuery, withPrinterAndDay } from "../../../cli/filter-options.ts";
-import { type Align, formatPairs, formatTable } from "../../../cli/table.ts";
+import { type Align, formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { jobEnds } from "../../../domain/ledger.ts";
 import type { Key } from "../../../words/en.ts";

@@ -2,7 +2,7 @@
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { money } from "../../../domain/money.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -1,7 +1,7 @@
 // Command `right`: what the people of a group may do at printers.
 
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { printerFunctions } from "../../../domain/access-right.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";

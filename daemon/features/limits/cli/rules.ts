@@ -3,7 +3,7 @@
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { RulesView } from "../routes/rules.ts";
 

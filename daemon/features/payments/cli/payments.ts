@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { formatSkippedInput } from "../../../cli/list-files.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { StatementComparison } from "../routes/payments.ts";

@@ -2,7 +2,7 @@
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { formatPairs, formatTable } from "../../../cli/table.ts";
+import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { parseUntil } from "../../../cli/until.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -2,7 +2,7 @@
 
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { withWords } from "../../../cli/parsing.ts";
-import { formatPairs, formatTable } from "../../../cli/table.ts";
+import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UnitKind } from "../../../domain/organisational-unit.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -6,7 +6,7 @@ import { withLogin } from "../../../cli/arguments.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { toPrinterAndDayQuery, withPrinterAndDay } from "../../../cli/filter-options.ts";
 import { splitList } from "../../../cli/input.ts";
-import { formatPairs, formatTable } from "../../../cli/table.ts";
+import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { parseUntil } from "../../../cli/until.ts";
 import { defined } from "../../../domain/defined.ts";
 import { timelineStates } from "../../../domain/ledger.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { ProblemAnswer } from "../../../cli/client.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { withWords } from "../../../cli/parsing.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { splitList } from "../../../cli/input.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { formatPercent } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -2,7 +2,7 @@
 
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
 import { promptLines } from "../../../cli/input.ts";
-import { formatPairs, formatTable } from "../../../cli/table.ts";
+import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { type CodeMake, codeMakes } from "../../../domain/accounting-code.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SnmpAuthentication } from "../../../domain/printing.ts";

@@ -2,7 +2,7 @@
 // overruns (jobs that printed more than was reserved).
 
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { QueueDriver } from "../../../domain/queue-driver.ts";
 import { type Language, say } from "../../../words/index.ts";

@@ -3,7 +3,7 @@
 
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { splitList } from "../../../cli/input.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { QueueView } from "../routes/queues.ts";

@@ -1,7 +1,7 @@
 // Command `status`.
 
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
-import { formatPairs, formatTable } from "../../../cli/table.ts";
+import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { formatBytes } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { deviceLabel, printerLabel } from "../../printers/cli.ts";

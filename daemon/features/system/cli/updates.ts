@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { type Cli, type RunCommand, UsageError } from "../../../cli/context.ts";
-import { formatPairs } from "../../../cli/table.ts";
+import { formatPairs } from "../../../cli/text-columns.ts";
 import { type Language, say } from "../../../words/index.ts";
 
 export const updateCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>

@@ -1,5 +1,6 @@
-// The updater, which runs as root because the daemon may not write the system. systemd starts it with
-// `install` on the daemon's request, `trial` when booting a system on trial, and `settle` on any other boot.
+// The updater. It runs as root, because the daemon may not write to the system partitions. systemd starts it
+// in three modes: `install` writes an update when the daemon asks for it; `trial` checks the first boot of a
+// new system; `settle`, on any other boot, records that an interrupted or rolled-back update has failed.
 import { execFile } from "node:child_process";
 import { constants, existsSync } from "node:fs";
 import { open, readFile, rm } from "node:fs/promises";

@@ -2,7 +2,7 @@
 // readers to terminals.
 
 import type { Cli, RunCommand } from "../../../cli/context.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { PluggedInView } from "../routes/readers.ts";

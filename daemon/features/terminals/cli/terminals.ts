@@ -3,7 +3,7 @@
 import { createInterface } from "node:readline";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { splitList } from "../../../cli/input.ts";
-import { formatTable } from "../../../cli/table.ts";
+import { formatTable } from "../../../cli/text-columns.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { ScreenView } from "../routes/terminals.ts";
 import { KeyboardTerminal, renderScreenLines } from "./terminal-keyboard.ts";

@@ -7,7 +7,7 @@ import type { Reservation } from "../../../domain/reservation.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Deliver } from "../../jobs/release.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
-import type { Inspection } from "../inspect/inspection.ts";
+import type { Inspection } from "../inspect/inspector-pool.ts";
 
 type Order = Parameters<Deliver>[0];
 type ReservedFacts = Pick<Reservation, "facts">;

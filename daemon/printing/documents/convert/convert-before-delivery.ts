@@ -17,7 +17,7 @@ import type { Log } from "../../../runtime/log.ts";
 import type { Delivery } from "../../jobs/delivery.ts";
 import type { Deliver } from "../../jobs/release.ts";
 import type { PrintOrder } from "../../printers/drivers/driver-interface.ts";
-import type { Inspection } from "../inspect/inspection.ts";
+import type { Inspection } from "../inspect/inspector-pool.ts";
 import type { Conversion } from "./conversion.ts";
 import { withPdf } from "./convert-at-release.ts";
 

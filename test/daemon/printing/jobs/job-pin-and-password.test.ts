@@ -9,7 +9,7 @@ import type { Job } from "../../../../daemon/domain/job.ts";
 import type { Actor } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { createHeldDocument } from "../../../../daemon/printing/documents/inspect/held-document.ts";
-import type { Inspection } from "../../../../daemon/printing/documents/inspect/inspection.ts";
+import type { Inspection } from "../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { Locks } from "../../../../daemon/printing/jobs/job-pin-and-password.ts";
 import type { DocumentPeers } from "../../../../daemon/printing/jobs/remote-documents.ts";
 import { SignInAttempts } from "../../../../daemon/sign-in-rate-limit.ts";

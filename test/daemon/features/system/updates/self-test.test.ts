@@ -8,7 +8,7 @@ import { findConversionTools } from "../../../../../daemon/printing/documents/co
 import {
   createInspection,
   type Inspection,
-} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+} from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { runDocumentSelfTest } from "../../../../../daemon/printing/documents/self-test.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import type { DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { blocks, grayBlocks, type Pixels, readBlocks } from "../../../../fixtures/blocks.ts";
 import { toolPath } from "../../../../setup/tools.ts";
 

@@ -9,7 +9,7 @@ import { test } from "node:test";
 import type { ConversionSpec } from "../../../../../daemon/domain/conversion-plan.ts";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { needs } from "../../../../setup/tools.ts";

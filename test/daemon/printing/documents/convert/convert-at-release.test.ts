@@ -7,7 +7,7 @@ import { packFacts, plainTicket } from "../../../../../daemon/domain/document.ts
 import type { Evidence } from "../../../../../daemon/domain/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import type { Deliver } from "../../../../../daemon/printing/jobs/release.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";

@@ -11,7 +11,7 @@ import type { Evidence } from "../../../../../daemon/domain/page-count-evidence.
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import type { Conversion } from "../../../../../daemon/printing/documents/convert/conversion.ts";
 import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { Releases } from "../../../../../daemon/printing/jobs/release.ts";
 import type { PrintOrder } from "../../../../../daemon/printing/printers/drivers/driver-interface.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

@@ -18,7 +18,7 @@ import type { Capabilities } from "../../../../../daemon/domain/printer-capabili
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { withConversion } from "../../../../../daemon/printing/documents/convert/convert-before-delivery.ts";
 import { readCommentSettings } from "../../../../../daemon/printing/documents/driver-files/postscript-settings.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { fixture } from "../../../../fixtures/make.ts";

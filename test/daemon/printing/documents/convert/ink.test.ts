@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import type { TargetFormat } from "../../../../../daemon/domain/conversion-plan.ts";
 import type { DocumentFormat, officeFormats } from "../../../../../daemon/domain/document.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import {
   blockAt,

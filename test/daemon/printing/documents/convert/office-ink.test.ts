@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import type { officeFormats } from "../../../../../daemon/domain/document.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { blocks, colourOf } from "../../../../fixtures/blocks.ts";
 import { flatSlide, flatTable } from "../../../../fixtures/office-bytes.ts";

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { inflateSync } from "node:zlib";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { convertRasterToPdf } from "../../../../../daemon/printing/documents/convert/raster-pdf.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../../../../../daemon/printing/documents/inspect/pwg.ts";
 import { createUrfDecoder } from "../../../../../daemon/printing/documents/inspect/urf.ts";

@@ -14,7 +14,7 @@ import {
 } from "../../../../../daemon/printing/documents/driver-files/passthrough-stream.ts";
 import { stripDriverCommands } from "../../../../../daemon/printing/documents/driver-files/strip-job-commands.ts";
 import { recognizeDocument } from "../../../../../daemon/printing/documents/format-detection.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { NestedJobs } from "../../../../../daemon/printing/printers/drivers/nested-jobs.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { needs } from "../../../../setup/tools.ts";

@@ -15,7 +15,7 @@ import { withConversion } from "../../../../../daemon/printing/documents/convert
 import {
   createInspection,
   type Inspection,
-} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+} from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { createPpmReader } from "../../../../../daemon/printing/documents/inspect/ppm.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";

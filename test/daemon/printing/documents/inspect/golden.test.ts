@@ -6,7 +6,7 @@ import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import {
   createInspection,
   type Inspection,
-} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+} from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { findProgram } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture, fixtureNames } from "../../../../fixtures/make.ts";

@@ -3,7 +3,7 @@
 import { createReadStream, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import type { DocumentFacts } from "../../../../../daemon/domain/document.ts";
 import type { Refusal } from "../../../../../daemon/domain/refusal.ts";
-import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import type { Fixture } from "../../../../fixtures/make.ts";

@@ -7,7 +7,7 @@ import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import {
   createInspection,
   type Inspection,
-} from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+} from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import type { InspectSettings } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";

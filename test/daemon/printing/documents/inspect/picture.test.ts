@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { fixture } from "../../../../fixtures/make.ts";

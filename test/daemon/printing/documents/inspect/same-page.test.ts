@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { pdfBytes, stream } from "../../../../fixtures/pdf-bytes.ts";
 import { needs } from "../../../../setup/tools.ts";

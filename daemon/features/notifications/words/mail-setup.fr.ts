@@ -1,7 +1,7 @@
 // French texts for the mails that the box sends, and self-registration.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { mail as english } from "./mail.en.ts";
+import type { mail as english } from "./mail-setup.en.ts";
 
 export const mail: Translation<typeof english> = {
   "mail.register.subject": "Votre compte d'impression",

@@ -1,4 +1,4 @@
-// English texts for the mails that the box sends, and for self-registration.
+// English texts for the mail server's setup, for mails about the site, and for self-registration.
 
 export const mail = {
   "mail.register.subject": "Your printing account",

@@ -13,7 +13,7 @@ import {
   isProviderFailure,
   type NotificationHandler,
   type ProviderAccess,
-} from "./notification-booking.ts";
+} from "./notification-verification.ts";
 import type { NotificationInbox, StoredNotification } from "./notification-inbox.ts";
 import { paymentIdFor } from "./payment-booking.ts";
 import type { PaymentRecords } from "./payment-records.ts";

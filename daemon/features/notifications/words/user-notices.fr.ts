@@ -1,7 +1,7 @@
 // French texts for the box's messages to a user, in the portal and at a terminal.
 
 import type { Translation } from "../../../words/shape.ts";
-import type { messages as english } from "./messages.en.ts";
+import type { messages as english } from "./user-notices.en.ts";
 
 export const messages: Translation<typeof english> = {
   "message.printed": {

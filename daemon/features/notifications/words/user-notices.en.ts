@@ -1,4 +1,4 @@
-// English texts for the box's messages to a user, in the portal and at a terminal.
+// English texts for notices to a user, such as low credit: in the portal, at a terminal and by mail.
 export const messages = {
   "message.printed": {
     one: "“{title}” was printed: {n} page, {amount}.",
