@@ -20,8 +20,8 @@ const product = isCheckout ? root : join(root, "built");
 const nodePackage = `node-linux-${process.arch}`;
 const pinnedNode = findNode();
 /**
- * Folder of Node's compile cache; `daemon/main.ts` names the same one. Setting it before Node starts saves
- * loading the type stripper, which takes 13 MB.
+ * The folder of Node's compile cache; `daemon/main.ts` uses the same folder. If the cache is set before Node
+ * starts, Node need not load its TypeScript type stripper, which takes 13 MB.
  */
 const compileCache = join(product, "node_modules", ".cache", "node");
 
@@ -120,8 +120,9 @@ function install(folder, tools) {
   ];
   const npm = process.env.npm_execpath; // set when an npm script called us
   const [program, npmArgs] = npm?.endsWith("npm-cli.js") ? [process.execPath, [npm]] : ["npm", []];
-  // Not `npm ci`: it refuses a lock file whose platform packages a registry lacks. Standard output stays free
-  // for the script.
+  // Do not use `npm ci`: it refuses a lock file that lists platform-specific packages which the registry
+  // lacks. npm's output goes to standard error, so that standard output stays free for the script that runs
+  // afterwards.
   const npmRun = spawnSync(program, [...npmArgs, ...flags], {
     cwd: folder,
     stdio: ["ignore", 2, 2],

@@ -29,8 +29,9 @@ const dayMs = 24 * 60 * 60_000;
 /** Validity of the certificate authority's own certificate: longer than the life of any box. */
 const caValidityMs = 30 * 365 * dayMs;
 /**
- * Validity of a node's certificate. Long enough that a box switched off for a school's summer, just before
- * its renewal, can still rejoin. A lost box is removed explicitly, not left to expire.
+ * Validity of a node's certificate. It is long enough that a box can still rejoin if it was switched off for
+ * a school's summer holidays just before its renewal was due. If a box is lost, it is removed from the
+ * cluster explicitly, instead of waiting for its certificate to expire.
  */
 const nodeValidityMs = 365 * dayMs;
 /**
@@ -55,7 +56,8 @@ async function loadX509() {
 }
 
 /**
- * The time to sign with. If the clock was never set, the first release's time or `notBefore` is used instead.
+ * Returns the time to use when signing. It is the clock's time, but never earlier than Quoin's first release
+ * or `notBefore`, because the clock may never have been set.
  */
 const signingTime = ({ now }: SigningTools, notBefore = 0): number =>
   Math.max(now(), firstReleaseAt, notBefore);
@@ -102,9 +104,10 @@ export interface CertificateSubject {
 }
 
 /**
- * Signs a certificate request. Only the request's key is used; the names are set here, because a wildcard,
- * the voters' name or another box's name would give the sender access to etcd. Throws TypeError unless the
- * request is validly signed with a P-256 key.
+ * Signs a certificate request. Only the public key is taken from the request. The certificate's host names
+ * are set here, because a sender that could choose them could gain access to etcd: by asking for a wildcard,
+ * the DNS name reserved for voters, or another box's name. Throws TypeError unless the request is validly
+ * signed with a P-256 key.
  */
 export async function signCertificate(
   ca: KeyAndCertificate,
@@ -192,8 +195,8 @@ export async function buildRevocationList(
   const authority = new x509.X509Certificate(ca.certificate);
   const list = await x509.X509CrlGenerator.create({
     issuer: authority.subject,
-    // Valid for the authority's whole lifetime, so that wrong clocks do not matter. The list is rewritten
-    // whenever it changes.
+    // The revocation list is valid for the certificate authority's whole lifetime, so that wrong clocks do
+    // not matter. It is rewritten whenever its content changes.
     thisUpdate: authority.notBefore,
     nextUpdate: authority.notAfter,
     signingAlgorithm: algorithm,

@@ -19,9 +19,9 @@ const remedy = "Restore a backup with: quoin restore FILE";
 
 /**
  * Returns the revision and key count of an intact data file, or undefined if there is no file yet. Moves a
- * damaged file into `quarantine-<n>` and throws {@link StoreDamaged}. Every later start throws it too, until
- * `restoring` creates a new file: starting with an empty store would hide the loss. Throws
- * {@link StoreUnavailable} and moves nothing if the check did not finish.
+ * damaged file into `quarantine-<n>` and throws {@link StoreDamaged}. Every later start throws the same
+ * error, because starting with an empty store would hide the loss. That ends when a restore (`restoring` is
+ * true) creates a new file. Throws {@link StoreUnavailable} and moves nothing if the check did not finish.
  */
 export async function inspectDataFile(
   directory: string,

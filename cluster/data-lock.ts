@@ -1,5 +1,6 @@
-// Locks a data directory for one daemon. Node has no flock, so this uses SQLite's lock. The kernel drops it
-// when its holder dies, even by kill -9, so a stale lock can never keep a box from starting.
+// Locks a data directory so that only one daemon uses it. Node has no flock, so this uses SQLite's file lock.
+// The kernel releases that lock when the process holding it dies, even by kill -9, so a stale lock can never
+// keep a box from starting.
 import { truncateSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -21,8 +22,8 @@ export function lockDirectory(directory: string): DataLock {
   } catch (error) {
     const errorCode = (error as { errcode?: number }).errcode;
     if (errorCode !== undefined && (errorCode & 0xff) === sqliteNotADatabase) {
-      // The content does not matter. Truncate instead of replacing the file, so that an existing holder is
-      // still detected.
+      // The lock file's content does not matter, so empty the file. Do not replace it with a new file, or a
+      // process that holds the lock on the old one would go undetected.
       truncateSync(file);
       return acquireLock(file);
     }

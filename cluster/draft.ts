@@ -1,6 +1,6 @@
-// Evaluates transactions against the current store before anything is written. Several transactions go into
-// one draft; each gets its own revision and sees those before it. The engine then writes the draft in one
-// flush.
+// Evaluates transactions against the current store before anything is written. Several transactions are
+// collected in one draft. Each gets its own revision and sees the writes of the transactions before it. The
+// whole draft is then written to disk in one flush.
 import { type Entry, encodeEntry, encodeVersion, type KeyChange, type Summary } from "./records.ts";
 import { type CommitResult, type KeyValue, type Revision, storeLimits, type Transaction } from "./store.ts";
 

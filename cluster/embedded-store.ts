@@ -1,5 +1,6 @@
-// The StateStore of a single box, on LMDB. Reads are answered at once from the last durable state; concurrent
-// commits share one flush. LMDB's overlapping sync is off, so a commit is on disk when it resolves.
+// The StateStore of a single box, on LMDB. Reads are answered at once from the last state written to disk.
+// Concurrent commits share one disk flush. LMDB's `overlappingSync` option is off, so a commit is on disk
+// when its promise resolves.
 import { mkdirSync } from "node:fs";
 import { DataFile } from "./data-file.ts";
 import { inspectDataFile } from "./data-file-check.ts";
@@ -44,23 +45,24 @@ export interface EmbeddedStore extends StateStore {
 }
 
 /**
- * A follower that falls further behind must re-read everything. A quiet office takes days to write 10 000
- * revisions.
+ * Number of past revisions kept in the history by default. A watcher of the store that falls further behind
+ * must re-read all keys. A quiet office takes days to write 10 000 revisions.
  */
 const defaultKeptRevisions = 10_000;
 /**
- * Limits the history's size when revisions are large. 64 MB is small next to the spool and can be read in a
- * second.
+ * Limits the size of the store's history when revisions are large. 64 MB is small next to the stored print
+ * jobs, and can be read in a second.
  */
 const maxHistoryBytes = 64 * 1024 * 1024;
 /**
- * Each flush may delete as many old revisions as it adds, plus this many. The limit keeps a large clean-up
- * from delaying a flush.
+ * Limits how much history one disk flush deletes: at most as many old revisions as the flush adds, plus this
+ * many. The limit keeps a large clean-up from delaying the flush.
  */
 const maxCompactedPerFlush = 64;
 /**
- * Limit of the transaction queue: about 0.1 s of work at 500 flushes a second with hundreds in each. Beyond
- * it, commits fail at once as an overload.
+ * Maximum number of queued transactions. That is about 0.1 s of work, at 500 disk flushes a second with
+ * hundreds of transactions in each. When the queue is full, further commits fail at once with an overload
+ * error.
  */
 const maxQueuedCommits = 20_000;
 /** Limit of transactions in one flush, so that a flush does not block the thread for long. */

@@ -1,6 +1,6 @@
-// Finds or fetches an etcd binary for this machine. npm has none and Debian bookworm's loses changes, so a
-// later Debian's package is fetched from the machine's own mirror and unpacked beside the project. That
-// registers no service and needs no root.
+// Finds or fetches an etcd binary for this machine. npm offers no etcd, and the version in Debian bookworm
+// loses changes. So the package of a later Debian release is fetched from the machine's own mirror and
+// unpacked beside the project. Unpacking registers no service and needs no root.
 import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";

@@ -40,8 +40,8 @@ export interface EtcdAddress {
     readonly certificate: Buffer;
     readonly key: Buffer;
     /**
-     * Name that the server's certificate must have. Checking the address is not enough: every voter's
-     * certificate is also valid for 127.0.0.1.
+     * The DNS name that the server's certificate must contain. Checking the IP address would not identify the
+     * server, because the certificate of every box that runs etcd is also valid for 127.0.0.1.
      */
     readonly serverName: string;
   };

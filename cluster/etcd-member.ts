@@ -51,9 +51,9 @@ export interface EtcdMember {
  */
 export const defaultStoreBytes = 2 * 1024 ** 3;
 /**
- * Raft entries kept in memory for lagging members (up to twice as many between snapshots); a member that lags
- * further is sent the whole store. On a busy day 10 000 entries would take some hundred MB, far above etcd's
- * heap limit.
+ * Number of Raft log entries that etcd keeps in memory so that lagging members can catch up. Between
+ * snapshots it keeps up to twice as many. A member that lags further is sent the whole store. The number is
+ * low because on a busy day 10 000 entries would take some hundred MB, far above etcd's heap limit.
  */
 const catchUpEntries = 500;
 const defaultPace = { heartbeat: 100, election: 1_000 };
@@ -103,10 +103,10 @@ export function buildEtcdFlags(member: EtcdMember, version: string): string[] {
 }
 
 /**
- * Flags whose names depend on the etcd version. A peer's source address is not checked against its
- * certificate, because NAT, a second interface or a new DHCP lease changes the address. Instead, its
- * certificate must be signed by the cluster's authority, contain the DNS name that only voters get, and not
- * be revoked.
+ * Returns the etcd flags whose names depend on its version. One of them stops etcd from checking a peer's
+ * source address against the peer's certificate, because NAT, a second interface or a new DHCP lease changes
+ * the address. Instead, the certificate must be signed by the cluster's authority, contain the DNS name that
+ * only voters get, and not be revoked.
  */
 const versionSpecificFlags = (version: string): Record<string, unknown> =>
   isVersionAtLeast(version, "3.6.0")

@@ -37,14 +37,15 @@ export interface EtcdProcess {
 
 const defaultMemoryBytes = 192 * 1024 * 1024;
 /**
- * GOGC: the percentage by which etcd's heap grows before it is collected. After 1 500 batches this used 70
- * MB; Go's default of 100 used 85 MB and was no faster.
+ * The GOGC setting for etcd: the percentage by which its heap may grow before garbage is collected. With this
+ * value, etcd used 70 MB after 1 500 batches of commands. With Go's default of 100 it used 85 MB and was no
+ * faster.
  */
 const heapGrowth = 50;
 /**
- * An etcd file of this size counts as large and gets a lower GOGC, because its key index fills most of the
- * heap. With 100 000 people that saves 20 MB, and the heap still has as much room to grow as with a small
- * store.
+ * From this file size on, etcd runs with a lower GOGC (the percentage by which its heap may grow between
+ * garbage collections), because the index of its keys then fills most of the heap. With 100 000 users that
+ * saves 20 MB. A lower percentage of the larger heap still leaves as much room to grow as a small store has.
  */
 const largeBytes = 32 * 1024 * 1024;
 const heapGrowthOfLarge = 15;

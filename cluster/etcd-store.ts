@@ -1,5 +1,6 @@
-// Implements StateStore on etcd, for boxes that vote. An empty etcd is at revision 1, but an empty StateStore
-// is at 0, so etcd's revision numbers are always one higher than the ones reported here.
+// Implements StateStore on etcd, for the boxes that are etcd members (voters). An empty etcd is at revision
+// 1, but an empty StateStore is at 0, so etcd's revision numbers are always one higher than the ones reported
+// here.
 
 import { checkTransaction } from "./draft.ts";
 import { isSupportedEtcdVersion, supportedVersions } from "./etcd-binary.ts";
@@ -56,8 +57,9 @@ async function checkVersion(client: EtcdClient): Promise<void> {
 }
 
 /**
- * Tries one compare that must hold and one that must fail, on a key that is never written. If the encoder
- * dropped a field, both would give the same result.
+ * Checks that etcd evaluates transaction conditions (compares) correctly. Sends one that must hold and one
+ * that must fail, on a key that is never written. If our message encoder dropped a field of the condition,
+ * both would give the same result.
  */
 async function checkCompares(client: EtcdClient): Promise<void> {
   const holds = async (mod_revision: number): Promise<boolean> => {
@@ -172,8 +174,8 @@ class EtcdStore implements StateStore {
   }
 
   /**
-   * Watches a prefix. Throws {@link StoreUnavailable} when the connection is lost, so that the follower
-   * checks that it is still the same store before it resumes.
+   * Watches the keys under a prefix. When the connection is lost, it throws {@link StoreUnavailable} instead
+   * of reconnecting. The caller can then check that the store was not replaced before it watches again.
    */
   watch(prefix: string, from: Revision, signal: AbortSignal): AsyncIterable<RevisionChanges> {
     const stop = AbortSignal.any([signal, this.#closed.signal]);

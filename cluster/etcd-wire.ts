@@ -1,5 +1,5 @@
-// Types of the messages in `cluster/etcd.proto`, and the mapping of etcd's errors to the store's. Enums are
-// numbers, because an unknown name would silently become 0.
+// Types of the messages in `cluster/etcd.proto`, and the mapping of etcd's errors to StateStore errors. Enum
+// values are given as numbers instead of names, because an unknown name would silently be encoded as 0.
 import { type ServiceError, status } from "@grpc/grpc-js";
 import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
 

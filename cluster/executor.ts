@@ -1,6 +1,7 @@
 // Runs commands in order and commits them in batches. The `decide` callback computes each command's writes,
-// so this file knows no particular command. A batch is one transaction, which succeeds only if no key that
-// its commands read has changed. Two executors running at once are therefore safe, and only cost throughput.
+// so this file knows no particular command. A batch is one transaction, which succeeds only if none of the
+// store keys that its commands read has changed. It is therefore safe for two executors to run at once; that
+// only lowers throughput.
 import { Batch } from "./batch.ts";
 import {
   AmbiguousOutcome,
@@ -14,7 +15,8 @@ import {
 import { findAppliedRevision } from "./transaction-fate.ts";
 
 /**
- * Reads a key for the command being decided. Revision −1: written by a command before it in the same batch.
+ * Reads a store key for the command being decided. The returned revision is −1 if an earlier command in the
+ * same batch wrote the key.
  */
 export type ReadKey = (key: string) => { readonly value: string; readonly revision: Revision } | undefined;
 
@@ -61,8 +63,8 @@ export interface DecidedOutcome<Outcome> {
 }
 
 /**
- * Limit of the command queue: seconds of work on the slowest disk. Beyond it, commands fail at once as an
- * overload.
+ * Maximum number of queued commands. That many take seconds to commit on the slowest disk. When the queue is
+ * full, further commands fail at once with an overload error.
  */
 export const maxQueuedCommands = 10_000;
 /** After this many conflicts in a row with other writers, the store is too contended and the batch fails. */
@@ -97,8 +99,8 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
   #running = false;
   #conflicts = 0;
   /**
-   * Values of keys that may be newer than those in this box's local copy. They come from our own commits and
-   * from the store's answers to failed compares.
+   * Values of store keys that this box's local copy of the store may not have caught up with. They come from
+   * our own commits, and from the current values that the store returns when it rejects a transaction.
    */
   readonly #newerValues = new Map<
     string,
@@ -216,9 +218,10 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
 type CommitOptions = Pick<ExecutorOptions<never, never, never>, "store" | "pause">;
 
 /**
- * Commits, and retries with the same compares if the outcome is unknown. A retry cannot write twice: if the
- * first attempt was applied, it changed a compared key, so the retry fails. That holds only if some written
- * key is also compared; otherwise the AmbiguousOutcome is rethrown.
+ * Commits a transaction, and sends it again unchanged if the outcome is unknown. This is safe when the
+ * transaction writes a key whose revision it also checks. If the first attempt was applied, that revision has
+ * changed, so the retry fails instead of writing twice. For any other transaction, the AmbiguousOutcome is
+ * rethrown.
  */
 async function commitWithRetry(
   { store, pause }: CommitOptions,

@@ -5,8 +5,9 @@ import type { Revision, RevisionChanges } from "./store.ts";
 export const feedPaths = { feed: "feed", snapshot: "snapshot", head: "head" } as const;
 
 /**
- * A change line has `r` (revision) and `c` (key and value of each change; no value if deleted). A heartbeat
- * has `b` (nothing changed up to this revision) and `e` (the box that executes commands).
+ * One line of the change feed, which is either a change or a heartbeat. In a change, `r` is the revision and
+ * `c` lists each changed key with its value (no value if the key was deleted). In a heartbeat, `b` is the
+ * revision up to which nothing changed and `e` is the box that executes commands.
  */
 export type FeedLine =
   | { readonly r: Revision; readonly c: readonly (readonly [string, string?])[] }

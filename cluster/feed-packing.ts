@@ -1,5 +1,5 @@
-// Compresses a relayed feed. The records of one job are repetitive, and every observer receives them over its
-// site's link, which may be slow.
+// Compresses the stream of store changes that is sent to non-voting boxes (observers). The records of one
+// print job are repetitive, and each observer receives them over its site's network link, which may be slow.
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { constants, createDeflate, createInflate } from "node:zlib";

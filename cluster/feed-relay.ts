@@ -1,5 +1,6 @@
-// Relays a voter's changes to observers. Each revision is encoded once and buffered for all listeners. A slow
-// listener costs no memory: revisions that have left the buffer are read from the store for it.
+// Relays the store's changes from a voting box to the non-voting boxes (observers). Each revision is encoded
+// once and kept in one buffer for all listeners. A slow listener needs no extra memory: it is served from the
+// store once the revisions it needs have left the buffer.
 import { type Feed, type Heartbeat, StoreReplaced, storeFeed } from "./feed.ts";
 import { encodeFeedLine, executorField, feedPaths } from "./feed-lines.ts";
 import { compressFeed } from "./feed-packing.ts";
@@ -64,8 +65,9 @@ export class Relay {
     const { store, shows, isVoter } = this.#options;
     const shared = storeFeed(store, shows);
     const all = storeFeed(store);
-    // Only voters may receive all keys. If a box asks for all keys but is not yet known to be a voter, refuse
-    // it. Sending it only the observers' keys would be wrong, because it would take them for the whole store.
+    // Only voting boxes may receive all store keys; the other boxes get a subset. Refuse a box that asks for
+    // all keys but is not yet known to be a voter. Do not send it the subset instead, because it would take
+    // that for the whole store.
     const withFeed =
       (answer: (call: PeerCall, feed: Feed) => Promise<PeerAnswer>) =>
       async (call: PeerCall): Promise<PeerAnswer> => {

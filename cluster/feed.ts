@@ -1,5 +1,5 @@
-// The change feed, from which a box builds its local copy of the store's keys. A voter reads the feed
-// directly from the store. Any other box receives it from a voter's daemon.
+// The change feed, from which a box builds its local copy of the store's keys. A voter (a box that runs etcd)
+// reads the feed directly from the store. Any other box receives the feed from a voter's daemon.
 
 import type { Position, Scope } from "./local-replica-file.ts";
 import {
@@ -37,8 +37,9 @@ export interface Feed {
 }
 
 /**
- * The given feed position is no longer valid, because the store has since been restored, recovered or
- * recreated, and so has a new incarnation id.
+ * Thrown when a reader asks to continue the change feed from a position in a store that has since been
+ * restored, recovered or recreated. Such a store has a new id (its incarnation), and the old positions are
+ * not valid in it.
  */
 export class StoreReplaced extends Error {
   override readonly name = "OtherLife";
@@ -47,8 +48,8 @@ export class StoreReplaced extends Error {
 const snapshotPageSize = 500;
 
 /**
- * Creates a feed that reads a store directly. `shared` selects the keys for boxes that do not vote; without
- * it the feed has all keys.
+ * Creates a change feed that reads directly from a store. `shared` selects the store keys that non-voting
+ * boxes may receive. Without `shared`, the feed carries all keys.
  */
 export function storeFeed(
   store: Pick<StateStore, "range" | "watch">,
@@ -99,8 +100,9 @@ async function* readItemsAt(
 }
 
 /**
- * Reads the incarnation from a store's meta record. Throws {@link StoreUnavailable} if there is none, because
- * a store that is still being created must not be read.
+ * Reads the store's incarnation (an id that changes when the store is restored or recreated) from its meta
+ * record. Throws {@link StoreUnavailable} if the id is missing: the store is then still being created and
+ * must not be read.
  */
 export function incarnationOf(meta: string | undefined): string {
   const { incarnation } = meta === undefined ? {} : (JSON.parse(meta) as { incarnation?: string });

@@ -1,6 +1,6 @@
-// Forwards a command to the executor (the box whose etcd is the leader), or to any other voter if that box
-// does not answer. Asking the wrong box is safe and only costs time, because a transaction commits only if
-// the keys that it read are unchanged.
+// Forwards a command to the box that executes commands, which is the one whose etcd is the leader. If that
+// box does not answer, any other voting box is asked. Asking the wrong box is safe and only costs time,
+// because a transaction commits only if the store keys that it read are unchanged.
 
 import { errorMessage } from "./error-message.ts";
 import type { DecidedOutcome } from "./executor.ts";

@@ -28,8 +28,8 @@ const maxLagWhenTightMs = 60_000;
  */
 export class HistoryHorizon {
   /**
-   * The head revision at each call, oldest first. Keeps one entry that is older than `maxLagMs`, once there
-   * is one.
+   * The store's newest revision at each call of `next`, oldest first. Of the entries older than `maxLagMs`,
+   * only the most recent is kept.
    */
   #marks: { readonly at: number; readonly head: Revision }[] = [];
 

@@ -54,8 +54,8 @@ export class LmdbFile {
   #database: RootDatabase<Buffer, string>;
   readonly #path: string;
   /**
-   * The LMDB transaction that all reads use. It keeps readers from seeing a commit before the code that wrote
-   * it knows that it succeeded.
+   * The LMDB read transaction that all reads use. It shows the file as of the last `show()`, so readers do
+   * not see a commit before the writing code knows that the commit succeeded.
    */
   #readTransaction: Transaction;
   #isClosed = false;
@@ -205,10 +205,10 @@ export class LmdbFile {
   }
 
   /**
-   * Classifies a failed write. LMDB writes the head page last, and marks its environment as broken if that
-   * fails. So if the environment is not marked, the transaction was certainly not applied. After a full disk,
-   * writing may be tried again. After a disk failure it may not, because the disk may have lost pages that it
-   * acknowledged.
+   * Classifies a failed write. LMDB completes a transaction by writing the file's head page, and marks the
+   * database as broken if that write fails. So if the database is not marked as broken, the transaction was
+   * certainly not applied. Writing may be retried after a full disk. It must not be retried after a disk
+   * failure, because the disk may have lost pages that it reported as written.
    */
   async #classifyWriteError(error: unknown): Promise<Error> {
     const cause = await causeOf(error);

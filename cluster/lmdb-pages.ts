@@ -1,8 +1,8 @@
-// Walks every page of an LMDB data file without using LMDB, to check what LMDB trusts: a damaged page number
-// makes it crash with SIGSEGV, and a damaged free list makes it overwrite a page in use. The format is that
-// of lmdb-js 3.5 (LMDB data version 2, little-endian, no overlapping sync): MDB_page_header, MDB_meta,
-// MDB_db, MDB_node and MDB_ovpage in its mdb.c. package.json pins that version, and tests compare both
-// readers.
+// Checks every page of an LMDB data file without using LMDB, which trusts the file's structure. A damaged
+// page number makes LMDB crash with SIGSEGV, and a damaged list of free pages makes it overwrite a page in
+// use. The format is that of lmdb-js 3.5 (LMDB data version 2, little-endian, no overlapping sync). See
+// MDB_page_header, MDB_meta, MDB_db, MDB_node and MDB_ovpage in that package's mdb.c. package.json pins the
+// version, and tests compare this reader with LMDB's own.
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 
 /** Damage found in an LMDB file; the message names the page. */
@@ -99,8 +99,9 @@ class PageWalker {
   }
 
   /**
-   * Checks one record of the free list: a count, then page numbers, where a negative number is the length of
-   * a run and 0 is a hole.
+   * Checks one record of LMDB's list of free pages. The record holds a count, followed by that many numbers.
+   * A positive number is a free page, and 0 is an unused slot. A negative number −n stands for n consecutive
+   * free pages, and the next number is the first of them.
    */
   checkFreeList(list: Buffer): void {
     check(list.length >= 8 && list.length % 8 === 0, "a record of the free list has an odd size");

@@ -1,6 +1,6 @@
 // The LMDB file that holds a box's local copy of the store's keys (the projection), with checksums. It also
-// records the store's revision and incarnation id. The file is only a cache, so if it is damaged it is
-// deleted and filled again from the store.
+// records the revision that was copied, and an id of the store that changes on a restore (its incarnation).
+// The file is only a cache, so if it is damaged it is deleted and filled again from the store.
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RootDatabase } from "lmdb";
@@ -17,8 +17,8 @@ export interface Position {
 }
 
 /**
- * Which store keys a feed carries: all of them, or only those shared with observers. A local copy made from
- * one kind of feed cannot be updated from the other kind.
+ * Which store keys a change feed carries: all of them, or only those that non-voting boxes may receive. A
+ * local copy of the store that was made from one kind of feed cannot be updated from the other kind.
  */
 export type Scope = "all" | "shared";
 
@@ -39,8 +39,8 @@ const initialPosition: Position = { incarnation: "", revision: 0 };
 
 const headKey = "head";
 /**
- * Name of the record that holds this copy's position in the store. It cannot clash with the record of a key,
- * because those names begin with "k".
+ * Name of the LMDB record that says how far this copy has followed the store. It cannot clash with the
+ * records that hold the store's keys, because their names all begin with "k".
  */
 const headName = "p";
 
@@ -65,8 +65,9 @@ export class ProjectionFile {
     const file = join(directory, "projection.mdb");
     const openingMarker = join(directory, "opening");
     this.#path = file;
-    // A leftover marker means that the last process crashed while opening the file. Delete the file, or every
-    // later start would crash too.
+    // The marker file exists only while the database file is being opened. If it is still there, the last
+    // process crashed while opening the database. Delete the database file, or every later start would crash
+    // too.
     if (existsSync(openingMarker)) {
       removeLmdb(file);
       discarded("the process that opened it last did not live through it");

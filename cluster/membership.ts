@@ -22,9 +22,10 @@ export interface Membership {
   /** Returns the node whose etcd is the leader, or undefined if this box knows of none. */
   leader(): Promise<string | undefined>;
   /**
-   * Adds a member as a learner, and returns all members including the new one. Pass `anew` if the member's
-   * data directory is empty; a former member of that name is then removed first. Otherwise it would vote
-   * without the data that it once acknowledged, and the whole cluster could lose that data.
+   * Adds an etcd member as a learner (a member without a vote), and returns all members including the new
+   * one. Pass `anew` if the member's data directory is empty; a former member of that name is then removed
+   * first. Without that removal, the member would keep its vote although it has lost the data that it once
+   * acknowledged, and the whole cluster could lose that data.
    */
   add(name: string, peer: string, anew?: "anew"): Promise<Members>;
   /** Waits until a learner has caught up, then makes it a voter. */
@@ -35,13 +36,13 @@ export interface Membership {
    */
   remove(name: string, peer?: string): Promise<void>;
   /**
-   * Changes a member's peer address. A learner is removed and added again, and must start with an empty
-   * directory.
+   * Changes an etcd member's peer address. If the member is a learner (it has no vote yet), it is removed and
+   * added again, and must then start with an empty data directory.
    */
   update(name: string, peer: string): Promise<void>;
   /**
-   * Removes every member except `name`. Needed after a forced single-member start, when etcd still lists old
-   * learners and admits no new one.
+   * Removes every etcd member except `name`. This is needed after etcd was forced to start as a one-member
+   * cluster: it then still lists its old learners (members without a vote) and admits no new one.
    */
   keepOnly(name: string): Promise<void>;
   /**
@@ -199,8 +200,9 @@ const findMember = (members: readonly WireMember[], name: string): WireMember | 
   members.find((member) => member.name === name);
 
 /**
- * Maps member names to peer addresses. A member that has no name yet is listed under `name`. There is at most
- * one such member, because etcd allows one learner at a time.
+ * Maps etcd member names to peer addresses. A newly added member has no name yet, and is listed under the
+ * `name` argument. There is at most one such member, because members join as non-voting learners and etcd
+ * allows one learner at a time.
  */
 const toPeerAddresses = (members: readonly WireMember[], name: string): Members =>
   Object.fromEntries(members.map((member) => [member.name || name, member.peerURLs[0] ?? ""]));

@@ -9,8 +9,8 @@ import { type Change, type KeyValue, type Revision, RevisionCompacted, StoreUnav
 import { metaKey } from "./store-migration.ts";
 
 /**
- * Creates a feed that reads from a voter's relay. Each attempt starts with `head()`, which calls `next` to
- * pick another voter.
+ * Creates a feed of store changes that is read from a voting box over the network. Each attempt to follow the
+ * feed starts with `head()`, which calls `next` to pick another voting box.
  */
 export function peerFeed(
   peers: Pick<Peers, "call">,

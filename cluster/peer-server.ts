@@ -1,6 +1,7 @@
-// Serves requests between boxes over HTTPS with mutual TLS, using the cluster's own authority. A connection
-// belongs to a node if its certificate is the one on record for that node; other clients reach only the open
-// routes. There are no session tickets and every request is checked, so a removed box loses access at once.
+// Serves requests between boxes over HTTPS with mutual TLS, using the cluster's own certificate authority. A
+// client counts as a node only if it presents the certificate recorded for that node. Other clients reach
+// only the routes that need no authentication. TLS session tickets are off and every request is checked, so a
+// removed box loses access at once.
 import { constants } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";

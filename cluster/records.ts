@@ -1,7 +1,8 @@
-// Encodes the records of the data file. `k<key>` holds a key's current value. `h<revision>` holds what one
-// revision changed, with the previous values. `s` holds the summary. History records sort first, so
-// compaction frees the left edge of the tree. A box's local copy of a store has only key records and `p`,
-// which holds the revision copied.
+// Encodes the records of the store's data file, which has three kinds. A record named `k<key>` holds a store
+// key's current value. `h<revision>` is a history record: it holds what one revision changed, with the
+// previous values. `s` holds the file's summary. History records sort first, so deleting old history frees
+// pages at one end of LMDB's B-tree. The file of a box's local copy of the store has only `k` records and one
+// named `p`, which holds the revision copied.
 import { headerBytes, storedChecksumOf, writeChecksum } from "./record-checksum.ts";
 import type { Revision } from "./store.ts";
 
@@ -79,8 +80,9 @@ const changeHeaderBytes = 4 + 4 + revisionBytes + 4;
 const sizeOf = (text: string | undefined): number => (text === undefined ? 0 : Buffer.byteLength(text));
 
 /**
- * Encodes a history record. Per change: lengths of key, value and former value, the former revision, then the
- * three texts.
+ * Encodes the history record of one revision. For each changed key it holds, in order: the lengths of the
+ * key, the new value and the former value; the key's former revision; then the key and the two values
+ * themselves.
  */
 export function encodeVersion(revision: Revision, changes: readonly KeyChange[]): Buffer {
   let size = headerBytes;

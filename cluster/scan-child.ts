@@ -1,6 +1,7 @@
-// A child process that checks a data file before it is opened. Its arguments are the data file and the
-// witness file, and it sends its result as one message. A separate process frees its memory when it exits,
-// and a file that crashes the reader does not crash the box.
+// A child process that checks the store's data file before the store opens it. Its arguments are the data
+// file and the witness file, which records the newest committed revision. It sends its result as one message.
+// A separate process frees its memory when it exits, and a file that crashes the reader does not crash the
+// box.
 
 import { BadPage, walkPages } from "./lmdb-pages.ts";
 import { isIntact, storedChecksumOf } from "./record-checksum.ts";

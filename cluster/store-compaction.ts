@@ -106,8 +106,8 @@ export class StoreUpkeep {
   async #defragmentMembers(full: boolean): Promise<readonly StoreSize[]> {
     const { file, others, handOver, log } = this.#parts;
     const mayFreeSpace = full && this.#mayFreeSpace();
-    // A member's size lags behind its last writes, so one that still seems to have room may be as full as the
-    // others.
+    // The size that an etcd member reports does not include its latest writes. So when the store is full, a
+    // member that still seems to have room may be as full as the others.
     const isDue = full ? (size: StoreSize): boolean => mayFreeSpace && isTight(size) : isFragmented;
     const sizes: StoreSize[] = [];
     for (const member of others()) {
@@ -129,9 +129,9 @@ export class StoreUpkeep {
   }
 
   /**
-   * Says whether defragmenting a full store may free space. The reported sizes cannot tell, because a member
-   * counts compacted data as used until its next write. So this is true after each compaction, and again
-   * after a delay in case a member was slow to compact.
+   * Says whether defragmenting a full store could free space. The sizes that etcd members report do not show
+   * this, because a member counts compacted data as used until its next write. So this returns true once
+   * after each compaction. It returns true again after a delay, in case a member was slow to compact.
    */
   #mayFreeSpace(): boolean {
     const at = this.#parts.clock.monotonic();

@@ -49,9 +49,10 @@ type DumpLine = {
 };
 
 /**
- * Loads a dump into an empty store. Lines are checked while loading, so use a store that is not in service
- * yet, and discard it if this throws {@link StoreDamaged}. Revision numbers start again, so the store needs a
- * new incarnation id, which tells the boxes that follow it to reload.
+ * Loads a dump into an empty store. The dump's lines are checked only while loading, so use a store that is
+ * not in service yet, and discard it if this throws {@link StoreDamaged}. Revision numbers start again, so
+ * the caller must give the store a new id (its incarnation). The new id tells the other boxes to reload their
+ * copies of the store.
  */
 export async function loadDump(
   store: StateStore,

@@ -1,13 +1,14 @@
-// Copies keys into a new store: from a single box's store into a new cluster's etcd, from a backup, or from
-// the newest copy left on a surviving box. The meta record, which holds the new store's incarnation id, is
-// written last, after everything else is verified. Until then the new store is not valid.
+// Copies keys into a new store. The source is a single box's store (when a cluster is founded on etcd), a
+// backup, or the newest copy left on a surviving box. The new store becomes valid only with its meta record,
+// which holds the store's new id (its incarnation). That record is written last, after everything else is
+// verified.
 import { createHash, type Hash } from "node:crypto";
 import type { EmbeddedStore } from "./embedded-store.ts";
 import { type KeyValue, type StateStore, StoreDamaged, storeLimits, type Write } from "./store.ts";
 
 /**
- * Key of a store's meta record, whose JSON names the store's `incarnation`. A store without it is still being
- * created, and is not valid.
+ * Key of a store's meta record. Its JSON holds `incarnation`, an id that changes whenever the store is
+ * restored or recreated. A store without this record is still being created, and is not valid.
  */
 export const metaKey = "/q/meta";
 
@@ -29,9 +30,9 @@ const writesPerTransaction = storeLimits.operations / 2;
 const bytesPerTransaction = 512 * 1024;
 
 /**
- * Moves the data of a single box into a fresh etcd. Throws if `from` is written during the move. `from` stays
- * authoritative until the caller has durably switched; after any failure, repeat the move with another fresh
- * etcd. See {@link copyStore} for the effects of restarting the revisions.
+ * Moves the data of a single box into a fresh etcd. Throws if `from` is written to during the move. `from`
+ * remains the valid store until the caller has durably switched to etcd. After any failure, repeat the move
+ * with another fresh etcd. Revision numbers start again in etcd; see {@link copyStore} for the consequences.
  */
 export async function moveToEtcd({
   from,
@@ -51,12 +52,13 @@ export async function moveToEtcd({
 
 /**
  * Fills an empty store with keys in byte order, from another store, a backup ({@link readDump}) or a
- * surviving box's copy. The meta record gets `incarnation` and is written last, after all other keys were
- * read back and verified. Revision numbers start again, so a box that sees the new incarnation must reset. It
- * reloads its local copy, restarts its watches at that copy's revision, and treats earlier acknowledgements
- * as void. An allowance is not used until the counters of the box that holds it are reconciled. Throws
- * {@link StoreDamaged} if the meta record is missing or verification fails, TypeError if the store was not
- * empty or the keys are out of order, and any error of the store. After any error, discard the store.
+ * surviving box's copy. `incarnation`, the new store's id, goes into the meta record. That record is written
+ * last, after all other keys were read back and verified. Revision numbers start again, so a box that sees
+ * the new id must reset. It reloads its local copy, restarts its watches at that copy's revision, and treats
+ * earlier acknowledgements as void. Credit that was set aside for a box (an allowance) is not used until that
+ * box's counters are reconciled. Throws {@link StoreDamaged} if the meta record is missing or verification
+ * fails, TypeError if the store was not empty or the keys are out of order, and any error of the store. After
+ * any error, discard the store.
  */
 export async function copyStore(
   items: AsyncIterable<Item> | Iterable<Item>,

@@ -27,9 +27,10 @@ export function findAppliedRevision(
 }
 
 /**
- * Says whether a transaction provably failed. It did if a key that it would write still has the revision that
- * the transaction expected before the write. A key that was expected to be absent proves nothing, because
- * another transaction may have deleted it again since.
+ * Says whether a transaction was provably not applied. The proof is a key that the transaction would have
+ * overwritten, but that still has the old revision which the transaction expected. A key that was expected to
+ * be absent and still is proves nothing: this transaction may have created it, and another may have deleted
+ * it since.
  */
 export function isSurelyNotApplied(
   { compares, writes }: Pick<Transaction, "compares" | "writes">,

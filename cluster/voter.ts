@@ -1,5 +1,5 @@
-// Starts a voter's etcd process, with the store and the membership client that use it. Imported only on
-// voters, so that other boxes never load gRPC.
+// Starts the etcd process of a box that is an etcd member (a voter), along with the store and the membership
+// client that connect to it. Only such boxes import this file, so that the others never load gRPC.
 import { readFileSync } from "node:fs";
 import { nodeDnsName } from "./certificate-authority.ts";
 import { EtcdClient } from "./etcd-client.ts";

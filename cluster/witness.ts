@@ -1,6 +1,7 @@
-// The witness file records the newest acknowledged revision beside the data file. If LMDB's newer head page
-// is damaged, LMDB may fall back to the older one and silently lose the last commits; a data file that is
-// older than its witness reveals this.
+// The witness file is a small file beside the store's data file that records the newest acknowledged
+// revision. It detects lost commits. LMDB keeps two head pages, and if the newer one is damaged, it can
+// silently fall back to the older one. The data file's revision is then lower than the one in the witness
+// file.
 import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { crc32 } from "node:zlib";
 

@@ -16,7 +16,8 @@ export interface ConfigProblem {
 }
 
 /**
- * `value`: the value is invalid. `unknown`: there is no setting of that name. The other codes concern several
+ * The kind of problem found in the settings. The code `value` means that a value is invalid, and `unknown`
+ * means that there is no setting of that name. The other codes are for problems that involve several
  * settings.
  */
 export interface ProblemReason {

@@ -122,8 +122,8 @@ interface ParsedFile {
 }
 
 /**
- * Replaces non-breaking spaces, which word processors and web pages put around names, and the line ends of
- * old Macs.
+ * Replaces non-breaking spaces with ordinary ones, because text pasted from a word processor or web page can
+ * have them around setting names. Also converts old Mac line endings (CR) to LF.
  */
 const normalizeWhitespace = (text: string): string =>
   text

@@ -1,6 +1,6 @@
-// Migrations of the settings file's format, as data. An older file is migrated in memory, value by value, so
-// that error messages still refer to its own lines; the file itself is never rewritten. A file without a
-// version counts as version 1.
+// Migrations of the settings file's format, described as data. A file in an older format is migrated in
+// memory and never rewritten. Values are migrated one by one, so that error messages can still give line
+// numbers in the original file. A file without a version counts as version 1.
 import { type Document, isMap, isSeq } from "yaml";
 import type { Path } from "./walk.ts";
 

@@ -48,9 +48,9 @@ export type Fact =
 
 export interface Accounting {
   /**
-   * Commits a command and returns its outcome. Even a refusal is returned only after checking that the store
-   * keys it was based on are unchanged. `browserToken` is the token of the requesting browser and is never
-   * stored. Throws a store-unavailable or store-ambiguous Fault.
+   * Commits a command and returns its outcome. If the command is refused, the refusal is returned only after
+   * checking that the stored data it was based on has not changed. `browserToken` is the token of the
+   * requesting browser and is never stored. Throws a store-unavailable or store-ambiguous Fault.
    */
   execute<N extends CommandName>(command: Command<N>, browserToken?: string): Promise<Outcome<N>>;
   /** Answers a query synchronously from this box's copy of the state. */
@@ -61,8 +61,9 @@ export interface Accounting {
    */
   follow(listener: (fact: Fact) => void): () => void;
   /**
-   * Returns the ledger rows that still wait in the store's outbox, oldest first, each with the store revision
-   * that committed it. Reads the whole outbox.
+   * Returns the ledger rows that wait in the outbox, the part of the store from which they are copied to the
+   * ledger file. They come oldest first, each with the store revision that committed it. Reads the whole
+   * outbox.
    */
   rows(limit: number): readonly WaitingRow[];
   readonly revision: number;
@@ -209,9 +210,10 @@ export class BoxAccounting implements Accounting {
   }
 
   /**
-   * Yields the ledger rows in the outbox that were committed after revision `after`, oldest first. A batch
-   * has `batchSize` rows, or more if that keeps the rows of one revision together. Scans the outbox once,
-   * yielding to the event loop; rows added meanwhile are left for the next call.
+   * Yields, in batches and oldest first, the ledger rows committed after revision `after` that wait in the
+   * store to be copied to the ledger (the outbox). A batch has `batchSize` rows, or more if that keeps the
+   * rows of one revision together. The outbox is scanned once, with pauses for the event loop. Rows added
+   * meanwhile are left for the next call.
    */
   async *outbox(
     batchSize: number,
@@ -341,8 +343,9 @@ export class BoxAccounting implements Accounting {
       .filter((change) => change.key.startsWith("/k/row/") && change.value !== undefined)
       .map((change) => JSON.parse(change.value as string) as Row);
     for (const { key, value } of changes) {
-      // A ledger row's id is derived from its command, and its outbox key is never overwritten. So every
-      // write here adds one row.
+      // Count the ledger rows that wait in the store under `/k/row/`. Such a key is never overwritten,
+      // because the row's id is derived from its command. So every write adds one row, and every deletion
+      // removes one.
       if (key.startsWith("/k/row/")) this.#rowsWaiting += value === undefined ? -1 : 1;
       else if (key.startsWith("/q/job/"))
         this.#applyJobChange(revision, key.slice("/q/job/".length) as JobId, value, rows);

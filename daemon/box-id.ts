@@ -31,7 +31,8 @@ interface IdentifyParts extends Omit<IdentityParts, "known"> {
 
 /** Returns the box's id after checking that the store is its own. */
 /**
- * Tells whether any money has moved, after which the currency cannot change. True until the ledger is open.
+ * Tells whether any money transaction has been recorded, after which the currency cannot change. Until the
+ * ledger has been opened, the answer is always true.
  */
 export interface MoneyMovement {
   moved: () => boolean;

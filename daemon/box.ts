@@ -157,8 +157,8 @@ function lockDataDirectory(data: string): { release(): void } {
 }
 
 /**
- * Result of applying a restore or new settings. `undone` says why the box could not start with the new
- * settings.
+ * Result of applying a restore or new settings. `undone` is set if the new settings were reverted, and says
+ * why the box could not start with them.
  */
 interface Outcome {
   readonly restored: RestoreState;
@@ -370,8 +370,8 @@ function recordSettingChanges(
 }
 
 /**
- * Returns the peers from which this box fetches documents, and the voters that it asks about jobs missing
- * from its own ledger.
+ * Returns the other boxes that printing needs in a cluster. Documents are fetched from `others`. A non-voting
+ * box also gets `voters`, which it asks about jobs that are missing from its own ledger.
  */
 const peersOf = ({ clustered }: Engine): Pick<Parameters<typeof startPrinting>[0], "others" | "voters"> =>
   clustered ? { others: clustered, ...(clustered.voter ? {} : { voters: clustered.voters }) } : {};
@@ -512,8 +512,8 @@ async function openAccounting(
     domains: config.people.domains.length > 0 ? config.people.domains : "any",
   });
   shutdown.add("accounting", () => accounting.close());
-  // Only a standalone box records its settings. A cluster member is already known to the ledger, and must not
-  // overwrite the records that it shares with the other boxes.
+  // Only a standalone box writes its settings to the store. A cluster member is already registered there, and
+  // must not overwrite the records that it shares with the other boxes.
   if (engine.role === "alone") await recordSettings({ ...parts, accounting, newId });
   return { accounting, access };
 }

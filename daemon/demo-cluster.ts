@@ -1,6 +1,6 @@
-// `npm run demo:cluster`: joins three boxes into a cluster, releases a job at a different box than it was
-// sent to, disconnects one box and spends the same credit on both sides, then shows that all ledgers agree.
-// It needs no root and installs etcd itself.
+// `npm run demo:cluster`: joins three boxes into a cluster, and prints a job at a different box than it was
+// sent to. It then disconnects one box, and spends the same credit both there and in the rest of the cluster.
+// Finally it shows that all ledgers agree. It needs no root and installs etcd itself.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

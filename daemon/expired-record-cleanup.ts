@@ -21,8 +21,8 @@ import type { Command } from "./state/commands.ts";
 import type { IdempotencyRecord } from "./state/keys.ts";
 
 /**
- * How long idempotency records are kept. A client that lost its response retries within minutes, and is
- * answered without a ledger lookup.
+ * How long a command's result is stored so that a retry can be answered from it (an idempotency record). A
+ * client that lost its response retries within minutes, and is then answered without a ledger lookup.
  */
 export const idempotencyRetentionMs = 24 * hourMs;
 /**
@@ -31,8 +31,8 @@ export const idempotencyRetentionMs = 24 * hourMs;
  */
 const quotaRetentionMs = 14 * 24 * hourMs;
 /**
- * How long failed attempts are kept. No lockout window exceeds an hour, but setting the clock forward a day
- * and back must not clear them.
+ * How long failed sign-in attempts are kept. A lockout looks back an hour at most. The attempts are kept
+ * longer so that setting the clock forward a day and then back does not clear them.
  */
 export const failedAttemptRetentionMs = 48 * hourMs;
 
@@ -40,7 +40,8 @@ export const failedAttemptRetentionMs = 48 * hourMs;
 const delegationRetentionMs = 48 * hourMs;
 
 /**
- * Time for which the store keeps a credited payment after its last change. Later it is read from the ledger.
+ * How long the store keeps the record of a credited payment after the record's last change. After that, the
+ * payment is looked up in the ledger.
  */
 const paidRetentionMs = 60 * 24 * hourMs;
 /**
@@ -57,10 +58,11 @@ export interface TrimmingParts {
 }
 
 /**
- * Deletes obsolete records and returns how many were deleted. A command's stored result (its idempotency
- * record) is deleted only once a repeat of the command can be detected without it: the ledger has the
- * command's row or, for a release, the job is gone. A wrong clock is therefore harmless. The stored results
- * of other commands that wrote no ledger row are kept.
+ * Deletes obsolete records from the store and returns how many were deleted. A command's stored result (its
+ * idempotency record) prevents the command from running twice. It is deleted only once a repeat can be
+ * detected in another way: the ledger has the command's row or, for a command that releases a job, the job is
+ * gone. So a wrong clock cannot make a command run twice. The stored results of other commands that wrote no
+ * ledger row are kept.
  */
 export async function trimStore({
   accounting,
@@ -88,8 +90,8 @@ export async function trimStore({
     ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
     breathe,
   );
-  // Keep an old quota account while it still has pages reserved or set aside for a box, because those pages
-  // count in the quota period of that account.
+  // Keep the quota account of a past period while some of its pages are still reserved for a job or set aside
+  // for a box. Those pages count against that past period.
   const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
   const isFormer = (account: Account): boolean =>
     isQuotaAccount(account.id) &&
@@ -139,8 +141,8 @@ async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
 async function trimPayments({ accounting, books, clock, allHave }: Required<TrimmingParts>): Promise<void> {
   const isOld = isOldAt(clock.now());
   const breathe = (): Promise<void> => clock.sleep(0);
-  // Keep open payments much longer. Their provider has not confirmed the outcome (for example after an old
-  // backup was restored), and must be asked before they are deleted.
+  // Keep open and pending payments much longer. The provider has not confirmed how they ended (for example
+  // after an old backup was restored), and must be asked before they are deleted.
   const retentionMs = (state: PaymentState): number =>
     state === "open" || state === "pending"
       ? reversalWindowMs

@@ -68,8 +68,8 @@ export interface SettingsChange {
   /** The new text of each setting, or null to reset it to its default. */
   readonly values: Readonly<Record<string, string | null>>;
   /**
-   * The revision that the editor saw. Settings changed since then are refused. If absent, no such check is
-   * made.
+   * The revision of the settings that the person making this change last saw. The change is refused if it
+   * touches a setting that has changed since that revision. If absent, no such check is made.
    */
   readonly since?: number;
   readonly by: string;
@@ -121,8 +121,8 @@ export async function readSettings(sources: SettingsSources): Promise<BoxSetting
 }
 
 /**
- * Restores the settings that the box last ran with, keeping the failed ones in a separate file. Returns false
- * if nothing had changed.
+ * Restores the settings that the box last ran with. The newer settings, which failed, are kept in a separate
+ * file. Returns false if the settings had not changed.
  */
 export async function undoSettings(data: string, before: string | undefined): Promise<boolean> {
   const file = join(data, ownSettingsFileName);

@@ -19,8 +19,8 @@ export interface ListenAddresses {
 }
 
 /**
- * Chooses each listener's address, preferring a flag to the settings. Port 0 is replaced with the listener's
- * previous port, if it had one.
+ * Chooses each listener's address. A command-line flag takes precedence over the settings. Port 0, which lets
+ * the system choose a port, is replaced with the listener's previous port if it had one.
  */
 export function chooseListenAddresses(
   flags: ListenFlags,
@@ -38,8 +38,8 @@ export function chooseListenAddresses(
 }
 
 /**
- * Says whether other machines can reach any listener of this box. An unreachable box also sends nothing
- * beyond its own machine.
+ * Says whether other machines can reach any listener of this box. If they cannot, the box also sends nothing
+ * to other machines.
  */
 export const isReachable = (addresses: ListenAddresses, { listen }: Config): boolean =>
   [...Object.values<Listen | undefined>({ ...addresses }), listen.lpd, listen.raw].some(

@@ -20,9 +20,9 @@ const usage =
 /** Longer than any normal shutdown, since every shutdown step has its own timeout. */
 const stopTimeoutMs = 60_000;
 
-// Cache compiled code so that types are not stripped at every start, saving 35 MB and 115 ms. The cache is in
-// our own folder because its contents are executed. Setting NODE_COMPILE_CACHE, as setup.mjs does, caches
-// this file too.
+// Cache compiled code, so that Node need not strip the TypeScript types at every start. That saves 35 MB and
+// 115 ms. Node executes what is in the cache, so it is kept in Quoin's own folder. This file itself is cached
+// only if NODE_COMPILE_CACHE is set, as setup.mjs does.
 enableCompileCache(join(import.meta.dirname, "../node_modules/.cache/node"));
 // A closed pipe (as with `| head`) is not a failure.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 3));
@@ -32,8 +32,8 @@ process.on("uncaughtException", (error) => {
   process.exit(3);
 });
 
-// Store and ledger contain names and titles, which other accounts of the machine must not read, whichever
-// account made the data directory.
+// Create files that only this Unix account can read, no matter which account created the data directory. The
+// store and the ledger contain users' names and job titles.
 process.umask(0o077);
 
 const argv = process.argv.slice(2);

@@ -1,5 +1,5 @@
-// Periodic maintenance: copies new ledger rows from the store's outbox to the ledger, verifies the ledger,
-// and deletes expired records from the store.
+// Periodic maintenance. New ledger rows first wait in an outbox in the state store, and are copied from there
+// to the ledger. Maintenance also verifies the ledger, and deletes expired records from the state store.
 import type { BoxAccounting } from "./accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "./books/index.ts";
 import { trimStore } from "./expired-record-cleanup.ts";

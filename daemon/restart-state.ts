@@ -26,7 +26,8 @@ interface RestartControl {
 const restartDelayMs = 200;
 
 /**
- * Creates the actions that restart the box, with or without a restore, after a short delay for the response.
+ * Creates the actions that restart the box, with or without restoring a backup. The restart is delayed
+ * briefly, so that the response to the restart request can be sent first.
  */
 export function createRestartControl(clock: Pick<Clock, "after">): RestartControl {
   const requested = Promise.withResolvers<void>();

@@ -21,8 +21,8 @@ export class SignInAttempts {
   readonly #by: Actor;
   readonly #inProgress = new Map<string, number>();
   /**
-   * Failures that could not be written to the store. They count locally until a restart, or guessing would be
-   * unlimited while the store is down.
+   * Failed sign-ins that could not be written to the replicated store. They are counted in memory until a
+   * restart. Otherwise guessing would be unlimited while the store is down.
    */
   readonly #uncounted = new Map<string, number[]>();
   #waiting: (() => void)[] = [];
@@ -73,8 +73,8 @@ export class SignInAttempts {
   }
 
   /**
-   * Waits as long as the sign-in attempts in progress would, if they all failed, lock out one of the
-   * rate-limited subjects (such as the user).
+   * Delays a sign-in attempt until enough of the other attempts in progress have finished. It waits while
+   * those attempts, if they all failed, would lock out the user or anything else whose attempts are limited.
    */
   async #enter(subjects: readonly RateLimitSubject[]): Promise<Refusal | undefined> {
     for (;;) {

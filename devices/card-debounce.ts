@@ -14,13 +14,13 @@ export type CardField = ReadonlyMap<string, number | undefined>;
 export const emptyField: CardField = new Map();
 
 /**
- * How long a card must be missing before it counts again. A card at the edge of the field flickers faster
- * than this; a deliberate second tap takes longer.
+ * How long a card must be out of the reader's range before it counts as a new tap. A card at the edge of that
+ * range disappears for less than this time; a deliberate second tap takes longer.
  */
 export const defaultAwayMs = 750;
 /**
- * Limit of tracked cards. More identifiers than this come from one card that changes its identifier at every
- * poll.
+ * Maximum number of cards tracked at one reader. If more identifiers than this appear, they come from a
+ * single card that changes its identifier at every poll.
  */
 const maxCards = 4;
 
@@ -52,8 +52,9 @@ export function updateCardField(
 }
 
 /**
- * Converts the UID of an ISO 14443 A card to a sighting. A four-byte UID that begins with 08 is random at
- * each tap (NXP AN10927), as on phones, and is dropped.
+ * Converts the UID of an ISO 14443 A card to a `Sighting`, the result of reading one card. A four-byte UID
+ * that begins with 08 is dropped, because it is a new random number at each tap (NXP AN10927). Phones use
+ * such UIDs.
  */
 export const sightingOfUid = (uid: string): Sighting =>
   /^08.{6}$/.test(uid) ? { dropped: "random-number" } : { id: uid };

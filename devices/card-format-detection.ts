@@ -25,8 +25,8 @@ const plainRules: CardRules = {
 };
 
 /**
- * Minimum digits of a card number after characters were cut or bits dropped. A shorter number could match a
- * known card by chance.
+ * When a candidate format cuts characters or drops bits, the resulting card number must still have this many
+ * digits. A shorter number could match a registered card by chance.
  */
 const minDigitsAfterCut = 6;
 const maxCut = 8;

@@ -1,6 +1,6 @@
-// Converts a reader's text to the card number that the box compares. Readers format the same chip's number in
-// many ways (hexadecimal or decimal, either byte order, with or without parity bits), so each reader has
-// rules that normalise it. Pure.
+// Converts the text that a card reader sends to the card number by which the box identifies a card. Readers
+// format the same chip's number in many ways (hexadecimal or decimal, either byte order, with or without
+// parity bits), so each reader has rules that normalise it. Pure.
 
 /** Rules for a reader's text, in the order in which they are applied. */
 export interface CardRules {
@@ -55,8 +55,8 @@ const patterns = {
 } as const;
 
 /**
- * Turns a reader's text into a card's number by its rules, or says why it is dropped: unreadable, or a
- * payment card.
+ * Turns the text that a card reader sent into a card number, following that reader's `rules`. If the text is
+ * unreadable or comes from a bank card, returns that reason instead.
  */
 export function parseCardNumber(text: string, rules: CardRules): CardNumberResult {
   if (rules.magnetic && looksLikePaymentCard(text)) return { dropped: "payment-card" };
@@ -126,8 +126,8 @@ const isFacility = (bare: string): boolean =>
   Number(bare.slice(0, -numberDigits)) <= 0xff && Number(bare.slice(-numberDigits)) <= 0xffff;
 
 /**
- * Parses the number and its width. Unless `rules.bits` sets it, hexadecimal has four bits a digit, and
- * decimal the fewest whole bytes that fit.
+ * Parses a card number and determines its width in bits. The width is `rules.bits` if that is set. Otherwise
+ * it is four bits for each hexadecimal digit, or, for a decimal number, the fewest whole bytes that hold it.
  */
 function parseBits(bare: string, rules: CardRules): Bits {
   if (rules.written === "facility") {

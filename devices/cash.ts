@@ -17,8 +17,8 @@ export interface CashTaken {
   /** The value of each coin or note that was inserted. */
   readonly amounts: readonly number[];
   /**
-   * Number of coins that the device counted without reporting their value; "some" if it cannot tell whether
-   * there were any.
+   * The number of coins that the device counted without reporting their value. "some" means that such coins
+   * might have been inserted, but the device cannot tell.
    */
   readonly unseen?: number | "some";
 }

@@ -10,7 +10,8 @@ export interface CardPayReports {
 
 /**
  * Controls a bank card reader. The methods throw DeviceFault if the connection to the reader's adapter is
- * lost. After reconnecting, the new controls show what became of the sale.
+ * lost. After reconnecting, the driver supplies a new `CardPayControls` object, which shows what became of
+ * the interrupted sale.
  */
 export interface CardPayControls {
   /** The adapter answers. */
@@ -18,13 +19,13 @@ export interface CardPayControls {
   /** Why cards cannot pay at the moment, if they cannot. */
   readonly trouble: DeviceFault | undefined;
   /**
-   * The state of the reader's open sale, which may date from before the box started. It stays open until
-   * `finish`.
+   * The state of the sale that is open at the card reader, if any. That sale might have begun before the box
+   * started. It stays open until `finish` is called.
    */
   readonly openSale: "requested" | "approved" | undefined;
   /**
-   * Requests authorisation of the full amount, until `signal` aborts. "unknown" means that the reader was
-   * reset and may have debited the card.
+   * Asks the card reader to authorise the full amount, and waits until it answers or `signal` aborts.
+   * "unknown" means that the reader was reset and might have debited the card.
    */
   authorise(cents: number, signal: AbortSignal): Promise<"approved" | "declined" | "unknown">;
   /**

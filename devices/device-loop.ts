@@ -16,8 +16,9 @@ export interface SupervisedParts {
 }
 
 /**
- * Retry delays. The first is short, for a plug that was only loose; the longest finds a replugged device
- * before its user tries again.
+ * Shortest and longest delay between attempts to open a device. The first retry comes quickly, in case a plug
+ * was only loose. Even the longest delay is short enough that a replugged device is found before its user
+ * tries again.
  */
 export const firstRetryMs = 250;
 export const maxRetryMs = 2_000;

@@ -1,5 +1,5 @@
-// Finds the plugged-in device that the settings refer to, by stable properties (ids, serial number, USB
-// socket) and never by the number that the system assigned this time. Pure.
+// Finds the plugged-in device that the settings refer to. It matches stable properties (USB ids, serial
+// number, USB socket), never a name such as ttyUSB0, which can change on replugging. Pure.
 import type { DeviceLocation, Driver, Fingerprint } from "./driver-interface.ts";
 import { DeviceFault } from "./faults.ts";
 import type { PlannedDevice } from "./plan.ts";
@@ -64,8 +64,8 @@ export interface UnusedDevice {
   readonly driver: Driver;
   readonly found: FoundPort;
   /**
-   * True if the driver was identified by the device's ids; false if it is a guess from the device's name or
-   * reports.
+   * True if the driver was identified by the device's USB ids. False if the driver is only a guess, based on
+   * the device's name or on the kind of HID reports it sends.
    */
   readonly known: boolean;
   /** The drivers that might fit, if the device is not `known`. */
@@ -120,8 +120,9 @@ export function findUnusedDevices(
 }
 
 /**
- * Lists the PC/SC readers that match the settings; a port may name a single slot. Known models are preferred
- * over others, such as a server's signing token.
+ * Lists the PC/SC readers that match the settings. The `port` setting can name a single card slot of a
+ * reader. Known reader models are preferred over other PC/SC devices, such as a signing token plugged into
+ * the server.
  */
 export function findMatchingPcscReaders(
   found: readonly FoundPcscReader[],

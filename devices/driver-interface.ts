@@ -12,8 +12,9 @@ import type { IoModule } from "./transport/io-module.ts";
 import type { FoundPort } from "./transport/port.ts";
 
 /**
- * `cash` takes coins or notes and may give change; `card-terminal` takes card payments; `vending` is a
- * machine that the box pays; `dispenser` hands out cards.
+ * The kinds of device. `cash` takes coins or notes, and some such devices give change. `card-terminal` takes
+ * bank card payments. `vending` is a vending machine that the box pays from a user's credit. `dispenser`
+ * hands out cards.
  */
 export type DeviceKind = "reader" | "keypad" | "display" | "cash" | "card-terminal" | "vending" | "dispenser";
 
@@ -142,8 +143,8 @@ export interface Ports {
 export type Transport = keyof Ports;
 
 /**
- * What a driver reports, by its kind. Each call resolves when the box has handled it; the driver need not
- * wait for that.
+ * The callbacks through which a driver reports to the box, for each kind of device. Each call resolves when
+ * the box has handled the report, but the driver need not wait for that.
  */
 export interface DriverReports {
   readonly reader: {
@@ -172,8 +173,8 @@ export interface DriverDeclaration<K extends DeviceKind, T extends Transport, O 
   /** The kind of connection through which the driver reaches its hardware. */
   readonly over: T;
   /**
-   * USB ids of supported hardware, used if the settings name neither a port nor ids. If empty, the settings
-   * must name the device.
+   * USB ids of the hardware that the driver supports. They are used to find the device if the settings name
+   * neither a port nor USB ids. If this list is empty, the settings must name the device.
    */
   readonly fits: readonly Fingerprint[];
   readonly options: O;

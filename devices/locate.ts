@@ -13,8 +13,8 @@ import { resolveDevicePath } from "./transport/port-path.ts";
 import type { Serial } from "./transport/serial.ts";
 
 /**
- * The transports. Each loads its library on first use, and throws DeviceFault "library-missing" if that
- * fails.
+ * The ways of connecting to devices (serial, USB HID and so on). Each loads the library that it needs on
+ * first use, and throws DeviceFault "library-missing" if that fails.
  */
 export interface Transports {
   serial(): Promise<Serial>;
@@ -123,16 +123,16 @@ const guardHandler =
  */
 export const settleMs = 200;
 /**
- * After `settleMs`, input is still dropped until a pause this long, because half a card number would count as
- * another number.
+ * After `settleMs`, input is still dropped until the device pauses for this long. Otherwise the second half
+ * of a card number could get through and be taken for a different card.
  */
 export const quietMs = 100;
 /** After this long, input is accepted even if the device never pauses. */
 export const maxSettleMs = 2_000;
 
 /**
- * Returns a function to call for each HID report. It says whether the time after opening in which input is
- * dropped is over.
+ * Input from a HID device is dropped for a short time after the device is opened. Returns a function to call
+ * for each HID report, which returns true once that time is over.
  */
 export function createSettlingCheck(timers: Timers): () => boolean {
   const openedAt = timers.monotonic();

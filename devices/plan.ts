@@ -27,8 +27,8 @@ export interface Plan {
 }
 
 /**
- * Checks each device against its driver and against the devices before it. Returns the usable devices and the
- * problems.
+ * Checks each configured device's settings against what its driver accepts, and for conflicts with the
+ * devices listed before it. Returns the usable devices and the problems.
  */
 export function planDevices(
   configured: readonly NamedDevice[],

@@ -35,7 +35,7 @@ import { loadSerial, type Serial } from "./transport/serial.ts";
 export interface DeviceEvents {
   /**
    * Offers a card reader's raw text before it is converted to a card number. Return true to consume the text,
-   * as the box does while it is learning the reader's profile.
+   * as the box does while it is learning how that reader formats card numbers.
    */
   text?(device: string, text: string): boolean;
   /** Reports a card. Resolves when the terminal has handled it. */

@@ -22,8 +22,9 @@ interface Bundler {
 }
 
 /**
- * Packages that every start loads; they are bundled with their dependencies. Other packages stay external,
- * because some look for files beside their own.
+ * Matches the npm packages that the daemon loads at every start. They are bundled together with their
+ * dependencies. Other packages stay outside the bundle, because some of them look for files next to their own
+ * source files.
  */
 const bundledPackages = /^(fastify|pino|ws|yaml|yargs|zod)(\/|$)/;
 
@@ -118,8 +119,8 @@ const sourcePathsPlugin = (root: string, folder: string): Plugin => ({
 });
 
 /**
- * A plugin that imports node:http without its getters. An ES import evaluates them all, and one loads a
- * second HTTP client, which costs 40 ms at each start.
+ * A bundler plugin that imports node:http without evaluating the getters among its exports. A normal ES
+ * import evaluates every getter, and one of them loads a second HTTP client, which costs 40 ms at each start.
  */
 const httpWithoutGettersPlugin: Plugin = {
   name: "http-alone",

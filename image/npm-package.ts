@@ -33,8 +33,9 @@ async function writeStripped(source: string): Promise<void> {
 }
 
 /**
- * Changes a path's .ts to .js. Every string that ends in .ts must name a file relative to its source: an
- * import, a thread or a process.
+ * Returns the path with the extension .js instead of .ts. Throws if the .ts file does not exist: every string
+ * in the code that ends in .ts must be a path, relative to the file that contains it, of an imported module,
+ * a worker thread or a child process.
  */
 function toJsPath(path: string, source: string): string {
   if (!existsSync(join(root, dirname(source), `${path}.ts`)))

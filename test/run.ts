@@ -16,8 +16,8 @@ import { installDebianPackages } from "./setup/debian.ts";
 import { installEtcd } from "./setup/etcd.ts";
 
 /**
- * Number of simulator seeds in `npm test` (`whole`) and in `npm run seeds` (`alone`), which runs enough to
- * crash at every kind of step.
+ * Number of simulator runs, each with its own random seed: `whole` in `npm test`, and `alone` in `npm run
+ * seeds`. The latter is large enough that a simulated crash hits every kind of step.
  */
 const seeds = { whole: 200, alone: 2000 };
 /** Maximum number of files per process, because each file leaks some memory. */

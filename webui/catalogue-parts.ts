@@ -27,9 +27,9 @@ export function catalogueParts(): Plugin {
 }
 
 /**
- * Returns the translation keys of one app (admin, portal or kiosk). `first` holds the keys named in the app's
- * statically imported source files. `rest` holds all other keys under the top-level key prefixes that the app
- * uses.
+ * Returns the translation keys of one app (admin, portal or kiosk), in two parts. `first` holds the
+ * translation keys named in the source files that the app imports statically. `rest` holds all other
+ * translation keys whose first segment (such as `admin` in `admin.name`) the app uses.
  */
 export function splitCatalogueKeys(app: string): {
   readonly first: readonly string[];

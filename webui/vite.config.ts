@@ -18,14 +18,15 @@ export const pages = [
 /** Chunk with everything that a page's first view imports. */
 const firstViewChunk = { name: "first", tags: ["$initial" as const], priority: 1 };
 /**
- * Chunk for code shared by several console sections. The portal has none, so that a phone downloads only what
- * one section needs.
+ * Bundle chunk for the code that several sections of the admin console share. The portal has no such chunk,
+ * so that a phone downloads only what one section needs.
  */
 const commonChunk = { name: "common", minShareCount: 2 };
 
 /**
- * Returns the build config of one page. Pages are built separately, because a joint build creates a chunk for
- * each combination of modules that import shared code, about ninety chunks per page.
+ * Returns the build config of one web app, such as the portal. The apps are built separately, because a joint
+ * build creates a chunk for each combination of modules that import shared code. That would be about ninety
+ * chunks per app.
  */
 export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   configFile: false,

@@ -71,7 +71,8 @@ function measureWeight(face: string, entry: Chunk, chunks: ReadonlyMap<string, C
 }
 
 /**
- * Returns the name under which a module is counted: its package, its Mantine component, or its source file.
+ * Returns the name under which a module's size is reported: its npm package, its Mantine component, or its
+ * source file.
  */
 function partNameOf(id: string): string {
   const inPackage = /.*node_modules\/(@mantine\/core\/esm\/\w+\/\w+|(?:@[^/]+\/)?[^/]+)/.exec(id)?.[1];

@@ -97,8 +97,8 @@ function readCoverage(books: BooksFile, { upTo = Number.MAX_SAFE_INTEGER }: Aler
   const selectOne = (sql: string): Record<string, unknown> | undefined =>
     books.guard(() => books.database.prepare(sql).get(upTo));
   const last = selectOne("SELECT seq, at FROM row WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
-  // Alerts and per-job report data were introduced together. So the earliest of either shows since when
-  // alerts have been recorded.
+  // Find out since when alerts have been recorded. The ledger began to record alerts and per-job report data
+  // at the same time, so take the earliest entry of either kind.
   const times = [
     selectOne("SELECT at FROM job_report WHERE seq <= ? ORDER BY seq LIMIT 1")?.["at"],
     selectOne("SELECT since AS at FROM alert WHERE began <= ? ORDER BY began LIMIT 1")?.["at"],

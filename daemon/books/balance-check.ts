@@ -24,8 +24,8 @@ export interface ComparedAccounting {
 }
 
 /**
- * Verifies the ledger's chain in slices, yielding to other work, then compares it with the accounts in one
- * synchronous step.
+ * Verifies the ledger's hash chain a slice of rows at a time, pausing for other work in between. Then
+ * compares the ledger's balances with the accounts in one synchronous step.
  */
 export async function verifyLedgerAgainstAccounts(
   books: VerifiableBooks,
@@ -53,9 +53,9 @@ function* rowsSinceVerification(
 }
 
 /**
- * Describes the first account that differs from the ledger, or returns undefined if all match. `ends` holds
- * each account's row counter and balance according to the ledger. `newerRows` are added to these, except for
- * rows that `ends` already includes.
+ * Describes the first account that differs from the ledger, or returns undefined if all match. `ends` holds,
+ * for each account, the number of ledger rows posted to it and the resulting balance. `newerRows` are applied
+ * on top of that before comparing, except for rows that `ends` already includes.
  */
 export function findAccountMismatch(
   accounts: Iterable<Account>,

@@ -23,16 +23,18 @@ export function toCanonicalJson(value: unknown): string {
 export const initialChainHash: Uint8Array = new Uint8Array(32);
 
 /**
- * Computes a ledger row's chain hash: the SHA-256 of the previous row's hash and this row's text (see
+ * Computes a ledger row's hash: the SHA-256 of the previous row's hash and this row's text (see
  * `toHashedText`). Changing, removing or inserting a row therefore breaks all later hashes. `json` is the
- * row's full text, which is hashed if the row has no salt.
+ * row's full text. It is hashed as it is, unless the row has a salt for hashing its personal fields
+ * separately.
  */
 export const computeChainHash = (previousHash: Uint8Array, row: KeptRow, json: string): Uint8Array =>
   hash("sha256", Buffer.concat([previousHash, Buffer.from(toHashedText(row, json))]), "buffer");
 
 /**
- * Returns the text that is hashed for a row: with hashes in place of personal fields if it is salted, else
- * its JSON as stored.
+ * Returns the text from which a ledger row's hash is computed. If the row has a salt, its personal fields are
+ * replaced by their salted hashes, so that they can be erased later without changing the row's hash.
+ * Otherwise the text is the row's JSON as stored.
  */
 export const toHashedText = (row: KeptRow, json: string): string =>
   isSalted(row) ? toCanonicalJson(toHashedForm(row)) : json;

@@ -68,8 +68,8 @@ export interface Books {
   /** Like `verify`, but awaits `pause` between slices so that other work can run. */
   verifyGently(pause: PauseBetweenSlices): Promise<VerifiedBooks>;
   /**
-   * Returns the chain hash at row `seq` in hex, or undefined if there is no such row. It covers all earlier
-   * rows too.
+   * Returns the hash of ledger row `seq` in hex, or undefined if there is no such row. Each row's hash
+   * includes the previous one, so this hash covers all earlier rows too.
    */
   hashOf(seq: number): string | undefined;
   /** Rows after row `seq`, oldest first. */
@@ -113,7 +113,8 @@ export interface Books {
 
 /**
  * Opens the ledger; throws the Fault data-damaged if it is damaged. `readOnly` is for inspecting a stopped
- * box. With `salts`, rows that arrive without a salt are given one.
+ * box. With `salts`, ledger rows that arrive without a salt are given one, which allows their personal fields
+ * to be erased later.
  */
 export function openBooks(
   path: string,

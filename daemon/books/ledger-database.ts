@@ -20,8 +20,9 @@ import { beginAlertSql, endAlertSql, insertReportSql, prepareReports, prepareSch
 import { parseSealedRow, serializeSealedRow, unsealRowTitle } from "./sealed-rows.ts";
 
 /**
- * How far the store's outbox has been copied into the ledger. Revision numbers are comparable only within one
- * incarnation of the store; a restore or recovery starts a new one.
+ * The store revision up to which new ledger rows have been copied from the store's outbox into the ledger
+ * file. `incarnation` identifies the store. It changes with a restore or recovery, and revision numbers from
+ * before and after cannot be compared.
  */
 export interface CopyPosition {
   readonly incarnation: string;
@@ -61,8 +62,8 @@ export class BooksFile {
     this.database = this.guard(() => new DatabaseSync(file, { readOnly }));
     try {
       this.guard(() => {
-        // synchronous = FULL puts each commit on disk before the outbox is trimmed; secure_delete overwrites
-        // deleted personal data.
+        // synchronous = FULL ensures that ledger rows are on disk here before they are deleted from the
+        // store's outbox. secure_delete overwrites deleted personal data.
         this.database.exec(
           `PRAGMA busy_timeout = ${busyTimeoutMs}; ${readOnly ? "" : "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;"}`,
         );
@@ -126,8 +127,9 @@ export class BooksFile {
   }
 
   /**
-   * Whether the last ledger row is salted, meaning that the hash chain covers hashes of its personal fields
-   * instead of their text. If so, all later rows are salted too.
+   * Whether the last ledger row has a salt. The hash of such a row is computed from salted hashes of its
+   * personal fields, so that the fields can be erased later without changing it. Once one row has a salt, all
+   * later rows have one too.
    */
   get isSalted(): boolean {
     return this.#isSalted;
@@ -141,8 +143,9 @@ export class BooksFile {
   }
 
   /**
-   * Appends the rows in order and stores the copy position, in one durable transaction. Idempotent: an
-   * existing row is skipped, but the same id with different content throws data-damaged.
+   * Appends the ledger rows in order, and records the store revision up to which rows have been copied
+   * (`upTo`), in one durable transaction. Idempotent: an existing row is skipped, but the same id with
+   * different content throws data-damaged.
    */
   append(rows: readonly Row[], upTo: CopyPosition): void {
     const before = { seq: this.#seq, hash: this.#hash, isSalted: this.#isSalted };
@@ -232,8 +235,9 @@ export class BooksFile {
   #insert(input: Row): void {
     if (hasReservedFields(input))
       throw this.#createDamageFault(`row ${input.id} has a field that no row has`);
-    // Every ledger row after the first salted one must be salted. An unsalted row can still arrive later,
-    // because copying a store may reorder its outbox, so add a salt to it here.
+    // Once one ledger row has a salt (which lets its personal fields be erased), all later rows must have
+    // one. An older row without a salt can still arrive afterwards, because copying a store can reorder the
+    // rows that wait in it. Add a salt to such a row here.
     const row = this.#isSalted && !isSalted(input) ? addDerivedSalt(input, toCanonicalJson(input)) : input;
     const json = toCanonicalJson(row);
     const seq = this.#seq + 1;

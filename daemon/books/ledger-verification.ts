@@ -153,8 +153,8 @@ function parseChainedRow(
 const indexDamaged = "so an index of the file is damaged";
 
 /**
- * Verifies the indexes. A row missing from them would let a command run twice, or a reservation be settled
- * twice.
+ * Verifies the ledger's SQLite indexes. If a ledger row were missing from them, a command could run twice, or
+ * the credit reserved for a job could be charged or freed twice.
  */
 class IndexCheck {
   readonly #books: BooksFile;
@@ -223,8 +223,8 @@ function* verifyLegSums(
  */
 function* iterateLegSums(books: BooksFile, last: number): Generator<AccountSum | undefined> {
   const prepare = (sql: string): StatementSync => books.guard(() => books.database.prepare(sql));
-  // Use two seeks: with a single (account, currency) comparison, SQLite would scan every leg of the previous
-  // account.
+  // Find the next (account, currency) pair with two index lookups. With a single comparison of the pair,
+  // SQLite would scan every amount posted to the previous account.
   const nextCurrency = prepare(
     "SELECT account, currency FROM leg WHERE account = ? AND currency > ? ORDER BY currency LIMIT 1",
   );

@@ -1,5 +1,5 @@
-// Copies rows from the store's outbox into the ledger, and trims them from the outbox only once they are on
-// disk.
+// Copies new ledger rows into the ledger file from the outbox, the part of the store where commands first
+// write them. The rows are removed from the outbox only once the ledger has them on disk.
 
 import { errorMessage } from "../domain/error-message.ts";
 import type { Row } from "../domain/ledger.ts";
@@ -37,9 +37,9 @@ export interface KeeperOptions {
 /** Rows per SQLite transaction: about 20 ms on the main thread, and one disk flush. */
 const rowsPerTransaction = 1_000;
 /**
- * Minimum time to collect ledger rows into one batch, which avoids a blocking disk flush for each row. The
- * delay is harmless: the rows are already durable in the outbox, and no user opens an account statement this
- * quickly.
+ * Minimum time for which new ledger rows are collected before they are written to the ledger file, which
+ * avoids a blocking disk flush for each row. The delay is harmless: the rows are already durable in the
+ * store, and no user opens an account statement this quickly.
  */
 const minBatchDelayMs = 50;
 /**

@@ -1,5 +1,5 @@
-// Finds credited payments in the ledger. A payment's id begins with its time, so the index of row ids lists
-// them in order.
+// Finds credited payments in the ledger. A payment's id begins with its timestamp, so the index on ledger row
+// ids lists the payments in order of time.
 import { type PaymentId, paymentCreditCommandId, type UserId, userAccount } from "../domain/ids.ts";
 import type { BooksFile } from "./ledger-database.ts";
 

@@ -58,8 +58,8 @@ export interface UnsaltedRows {
 }
 
 /**
- * Counts the unsalted rows at the start of the ledger. They predate feature level 2, and their personal data
- * cannot be deleted.
+ * Counts the rows at the start of the ledger that have no salt. They were written before the software reached
+ * feature level 2. Their personal data cannot be deleted, because their hashes cover their exact text.
  */
 export function countUnsaltedRows(books: BooksFile): UnsaltedRows {
   const isSalted =

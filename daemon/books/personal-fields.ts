@@ -1,18 +1,19 @@
-// Pure functions for a row's personal fields (names, logins, titles, reasons). The hash chain covers a salted
-// hash of each value, so a value can be deleted later and the chain still verifies.
+// Pure functions for a ledger row's personal fields (names, logins, titles, reasons). Each ledger row has a
+// hash that proves it unchanged. That hash is computed from a salted hash of each personal value, not from
+// the value itself. A value can therefore be erased later, and the ledger still verifies.
 import { hash } from "node:crypto";
 import type { Row } from "../domain/ledger.ts";
 
 /**
- * A field's position determines its salt and so its hash. Add new fields only at the end; there is room for
- * eight in all.
+ * The personal fields of a ledger row. A field's position in this list determines its salt and so its hash.
+ * Add new fields only at the end; there is room for eight in all.
  */
 const personalFields = ["by", "login", "named", "title", "reason", "subject", "detail", "stopper"] as const;
 export type PersonalField = (typeof personalFields)[number];
 
 /**
- * A row as stored in the ledger. The chain covers hashes of the personal fields of a salted row, and the
- * plain text of other rows.
+ * A row as stored in the ledger. If the row has a salt, its hash is computed from salted hashes of its
+ * personal fields, so that they can be erased later. Otherwise its hash is computed from its plain text.
  */
 export type KeptRow = Row & {
   /** Per-field salts that replace `salt` once a field is deleted. The deleted field's salt is discarded. */
@@ -20,8 +21,8 @@ export type KeptRow = Row & {
   /** Hashes of the deleted fields' values. */
   readonly deleted?: Readonly<Partial<Record<PersonalField, string>>>;
   /**
-   * The encrypted title and salts as stored on disk (see `daemon/books/sealed-rows.ts`). Present only if this
-   * box lacks the key.
+   * The row's document title and salts, encrypted as they are on disk (see `daemon/books/sealed-rows.ts`).
+   * Present only if this box lacks the key to decrypt them.
    */
   readonly sealed?: string;
 };
@@ -120,9 +121,9 @@ export function withoutPersonalFields(row: KeptRow, fields: readonly PersonalFie
 }
 
 /**
- * Adds a salt to a ledger row that has none but follows a salted row. The salt is derived from the row's
- * text, so that all boxes compute the same one. The drawback is that anyone who has that text can test
- * guesses at a deleted value.
+ * Adds a salt, which is used to hash personal fields, to a ledger row that has none but follows a row that
+ * has one. The salt is derived from the row's text, so that all boxes compute the same one. The drawback is
+ * that anyone who has that text can test guesses at a deleted value.
  */
 export const addDerivedSalt = (row: Row, json: string): Row => ({
   ...row,
@@ -152,8 +153,9 @@ export function anonymizeActionId(actionId: string, row: object): string {
 }
 
 /**
- * Returns the three ids under which an action's ledger rows may be stored: with the login hashed, with login
- * and idempotency key hashed, and unhashed (before feature level 2).
+ * Returns the three forms in which the ledger may hold the id of an API action (`http.LOGIN.KEY`): with the
+ * login hashed, with both login and idempotency key hashed, and unhashed. Unhashed ids were written before
+ * feature level 2.
  */
 export const listStoredActionIds = (actionId: string): readonly string[] => [
   ...new Set([
@@ -178,8 +180,8 @@ function toOriginalRow(row: KeptRow, deleted: readonly string[]): Fields {
 }
 
 /**
- * Strips two rows for comparison: removes salts, which may have been added later, and any field deleted from
- * either row.
+ * Prepares two ledger rows for comparison by removing what can differ between copies of the same row: the
+ * salts, which may have been added later, and any personal field that was erased from either row.
  */
 export function toComparableRows(a: KeptRow, b: KeptRow): readonly [Fields, Fields] {
   const deleted = Object.keys({ ...a.deleted, ...b.deleted });

@@ -53,8 +53,8 @@ export interface AccountSum {
 }
 
 /**
- * Rows per read. Paging avoids a cursor that stays open for a slow reader and gets in the way of the Keeper's
- * writes.
+ * Number of ledger rows per read. Reading in pages means that a slow reader does not keep a cursor open,
+ * which would get in the way of writes to the ledger.
  */
 const pageSize = 500;
 
@@ -113,8 +113,8 @@ export function findArchiveSpan(books: BooksFile, from: number, to: number, year
 }
 
 /**
- * A ledger row in the form that the hash chain covers. For a till's row, `who` holds the cashier's name and
- * the salt of that name.
+ * A ledger row for the yearly archive, as the text from which its hash is computed. Names appear in that text
+ * only as salted hashes. So for a row from a cash till, `who` adds the cashier's name and its salt.
  */
 export interface ArchiveRow {
   readonly seq: number;
@@ -124,8 +124,8 @@ export interface ArchiveRow {
 }
 
 /**
- * Yields rows `first` to `last` in the form that is hashed. Till rows also carry the cashier's name and its
- * salt.
+ * Yields ledger rows `first` to `last`, each as the text from which its hash is computed. Names appear in
+ * that text only as salted hashes, so rows from a cash till also carry the cashier's name and its salt.
  */
 export function* iterateArchiveRows(books: BooksFile, first: number, last: number): Generator<ArchiveRow> {
   for (const { seq, hash, json } of iterateStoredRows(books, first)) {
@@ -142,8 +142,8 @@ export function* iterateArchiveRows(books: BooksFile, first: number, last: numbe
 }
 
 /**
- * Yields the ledger as lines up to and including row `last`, so that a backup's ledger ends at the same point
- * as its state.
+ * Yields the ledger as lines of text, up to and including row `last`. The limit lets a backup cut the ledger
+ * at the same point as the copy of the store that it contains.
  */
 export function* dumpLedger(books: BooksFile, last = Number.POSITIVE_INFINITY): Generator<string> {
   for (const row of iterateStoredRows(books)) {
@@ -243,8 +243,8 @@ export function sumBalances(books: BooksFile): AccountSum[] {
 }
 
 /**
- * SQL list of the ids that a job's refund row and approval row would have in the ledger. If either row
- * exists, the job no longer awaits review.
+ * An SQL list of two ledger row ids: the id that a refund of the job would have, and the id that an approval
+ * of its charge would have. If either row exists, the job no longer awaits review.
  */
 const reviewClosingIds = [
   `'${refundCommandId("" as ReservationId)}' || row.reservation`,
@@ -430,7 +430,8 @@ export function findJobsByNumber(books: BooksFile, box: BoxId, number: number): 
 }
 
 /**
- * Returns an action's rows in order. Empty if the action never happened or its rows are still in the outbox.
+ * Returns the ledger rows that one action wrote, in order. Empty if the action never happened, or if its rows
+ * have not yet been copied from the store into the ledger.
  */
 export function findActionRows(books: BooksFile, act: string): Row[] {
   // Ledger row ids have the form `<action>/<index>`. "0" is the character after "/", so this range holds all
@@ -470,8 +471,9 @@ export const findJob = (books: BooksFile, id: JobId): JobRow | undefined =>
   findActionRows(books, `job.${id}`).find((row): row is JobRow => row.kind === "job");
 
 /**
- * Returns the charges for a job's releases, copies or print-room order, oldest first. The id range works
- * because "/" is the character after ".".
+ * Returns a job's charges, oldest first: for printing it, for photocopies, or for its print-room order. The
+ * query finds ids by prefix with a range from "<prefix>." to "<prefix>/", because "/" is the character after
+ * ".".
  */
 export function listJobCharges(books: BooksFile, id: JobId): MoneyRow[] {
   const select = `SELECT seq, json FROM row WHERE id > 'settle.' || :job || '.' AND id < 'settle.' || :job || '/'

@@ -75,8 +75,8 @@ export class LedgerReader {
   async close(): Promise<void> {
     this.#stopTimer();
     const worker = this.#worker;
-    // If idle, forget the worker now so that a new query starts another one. Otherwise its exit handler
-    // rejects the pending queries.
+    // If no query is pending, forget the worker now, so that a new query starts another one. If queries are
+    // pending, the worker's exit handler rejects them.
     if (this.#pending.size === 0) this.#worker = undefined;
     await worker?.terminate();
   }

@@ -158,8 +158,8 @@ export class ReportSumsFile {
       SELECT key, mono + color > 0 OR scans > 0 OR charged <> 0 OR unprinted > 0 OR ${totalSavedSql} > 0 AS isShown, ${columns}
       FROM (SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key) WHERE ${sumFields.map((field) => `${field} <> 0`).join(" OR ")}
       ORDER BY isShown DESC, mono + color DESC, ${totalSavedSql} DESC, key`);
-    // A user in two groups counts in both groups' lines, so the total needs its own query. Other reports
-    // count each job once.
+    // In a report by group, a user in two groups counts in both, so adding up the groups would count that
+    // user's jobs twice. The total therefore needs its own query. Other reports count each job once.
     if (query.by === "group")
       this.#fillPart(useCache ? "total" : undefined, range, (edge) => [
         { key: "", ...sumJobs(this.#books, query, edge) },
@@ -215,8 +215,8 @@ export class ReportSumsFile {
       for (const line of read({ ...edge, ...rows }))
         insert.run(line.key, ...sumFields.map((field) => sign * line[field]));
     };
-    // If the period ends after the last row, there is nothing to subtract, so the current month's cached sums
-    // can be used whole.
+    // If the period ends after the newest ledger row, the current month has no rows outside the period to
+    // subtract. Its cached sums can then be used whole.
     const first = nearestMonth(from);
     const end = this.#isPastEnd(to) ? monthOf(to) + 1 : nearestMonth(to);
     if (key === undefined || first >= end) return add({ from, to }, 1);
@@ -306,15 +306,15 @@ const nearestMonth = (at: number): number => {
 };
 
 /**
- * Cached sums are stored under a span number, which stands for a month or a quarter. Quarters are numbered
- * from here, so that they never collide with months.
+ * Cached sums are stored under a number that stands for a month or a quarter. The numbers of quarters start
+ * at this value, so that they never collide with those of months.
  */
 const firstQuarter = 1_000_000;
 const quarterOf = (month: number): number => firstQuarter + Math.floor(month / 3);
 
 /**
- * Splits a range of months into leading months, whole quarters and trailing months, each as a half-open range
- * of span numbers.
+ * Splits a range of months into leading months, whole quarters and trailing months. Each part is a half-open
+ * range of the month or quarter numbers under which sums are cached.
  */
 function splitIntoSpans(first: number, end: number): (readonly [number, number])[] {
   const begins = Math.ceil(first / 3);

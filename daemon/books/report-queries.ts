@@ -28,8 +28,8 @@ export const sumColumnsSql = sumFields.map((field) => `coalesce(sum(${field}), 0
 
 const buildA4SidesSql = (place: number): string => `coalesce(json_extract(sizes, '$.a4[${place}]'), 0)`;
 /**
- * Builds the SQL for what a job saved through one cause, as an amount or in sheets. Most jobs save nothing,
- * so the empty JSON '{}' is not parsed.
+ * Builds the SQL for the money or sheets that a job saved for one reason, such as being printed two-sided.
+ * Most jobs save nothing, so the SQL skips parsing when the JSON is '{}'.
  */
 const buildSavingSql = (cause: SavingCause, part: "amount" | "sheets" = "amount"): string =>
   `iif(saved = '{}', 0, coalesce(json_extract(saved, '$."${cause}".${part}'), 0))`;
@@ -50,8 +50,9 @@ const buildPaperOnlySql = (sides: string): string => `iif(service IN ('scan', 'f
 const joinJobOfChargeSql = `LEFT JOIN row AS job ON job.id = 'job.' || json_extract(charge.json, '$.job') || '/0'
   LEFT JOIN job_report ON job_report.seq = job.seq`;
 /**
- * SQL condition: this charge is already included in the ledger row of its job. That is not so for a
- * print-room order finished after a jam, or for a second print of the job at a box that was cut off.
+ * SQL condition that is true if a charge is already included in the ledger row that records its job. It is
+ * false for a print-room order finished after a jam, and for a second print of the job at a box that was cut
+ * off from the cluster.
  */
 const isInJobRow =
   "coalesce(job.reservation IS charge.reservation AND json_extract(job.json, '$.charged') > 0, 0)";
@@ -104,8 +105,8 @@ export const toRowRange = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: Transac
 });
 
 /**
- * Runs `operation` with these rows in a temporary `facts` table, so that several sums read each ledger row
- * only once.
+ * Runs `operation` while a temporary table `facts` holds the jobs, refunds and charges of the ledger rows in
+ * `range`. Several sums can then be computed while reading each ledger row only once.
  */
 export function withFacts(books: LedgerTables, range: RowRange, operation: () => void): void {
   books.database

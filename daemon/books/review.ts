@@ -1,5 +1,5 @@
-// Checks the ledger for VAT and till mistakes that an accountant would reject. The first review reads all
-// payments and till lines in slices; later reviews read only new rows.
+// Checks the ledger for VAT and cash till mistakes that an accountant would reject. The first review reads
+// the ledger rows of all payments and till operations, a slice at a time. Later reviews read only new rows.
 import type { BookMistake } from "../domain/book-mistakes.ts";
 import { type RowId, receiptCorrectionCommandId, vatCorrectionCommandId } from "../domain/ids.ts";
 import { type AuditRow, isMoneyRow, isPosted, type Row } from "../domain/ledger.ts";
@@ -102,9 +102,9 @@ export class BookReview {
   }
 
   /**
-   * Returns the VAT rate that was set by the rule change in this audit row. The row's text may have been
-   * deleted after its retention period. Then the rate is taken from the next payment that records one
-   * reliably, or else from the state.
+   * Returns the new VAT rate, given the audit row that records a change of the VAT rule. The audit row's text
+   * may have been deleted after its retention period. In that case the rate is taken from the next payment
+   * that records one reliably, or else from the VAT rules in the store.
    */
   async #rateOfRule(seq: number, { subject, detail = "", at }: AuditRow): Promise<number | undefined> {
     if (subject === "print") return undefined;

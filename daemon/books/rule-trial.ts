@@ -4,8 +4,8 @@ import { type RuleTrial, type TrialQuery, tryRule } from "../domain/rule-trial.t
 import type { BooksFile } from "./ledger-database.ts";
 
 /**
- * Reading this many jobs takes a few seconds. It is about a month at a large university, which is a large
- * enough sample.
+ * Maximum number of past jobs on which a rule is tried out. Reading this many takes a few seconds. It is
+ * about a month of jobs at a large university, which is a large enough sample.
  */
 const maxJobsRead = 200_000;
 

@@ -61,9 +61,10 @@ export const mayBeStandaloneChargeSql =
   "kind = 'charge' AND (substr(id, 1, 6) = 'order.' OR json_extract(json, '$.standalone'))";
 
 /**
- * Creates the tables for reports and alerts. Jobs from before feature level 2 have no report data. This is
- * not a numbered migration, because until that level is active a box may be rolled back to a version that
- * does not know these tables.
+ * Creates the tables for reports and alerts. Jobs that ended before feature level 2 was activated have no
+ * report data. The tables are created outside the numbered schema migrations, because until that level is
+ * active a box can be rolled back to an older version. That version does not know these tables, and would
+ * reject a ledger with a higher migration number.
  */
 export function prepareReports(database: DatabaseSync): void {
   database.exec(`CREATE TABLE IF NOT EXISTS job_report (

@@ -1,12 +1,12 @@
-// Encrypts the document title in ledger rows on disk. The row's salts are encrypted along with the title,
-// because with them the title could be guessed from its hash.
+// Encrypts the document title in ledger rows on disk. The salts with which the row's personal fields are
+// hashed are encrypted too. Otherwise someone could test guesses at the title against its salted hash.
 import type { TitleSeal } from "../runtime/title-seal.ts";
 import { toCanonicalJson } from "./hash-chain.ts";
 import { isSalted, type KeptRow } from "./personal-fields.ts";
 
 /**
- * Serialises a row for the disk with its title encrypted. Unsalted rows stay in plain text because their hash
- * covers their exact text.
+ * Serialises a ledger row for the disk, with its document title encrypted. A row that has no salt stays in
+ * plain text, because the hash that proves such a row unchanged is computed from its exact text.
  */
 export function serializeSealedRow(row: KeptRow, seal: TitleSeal): string {
   if (!isSalted(row) || !("title" in row) || row.title === undefined || row.title === "")
@@ -17,8 +17,8 @@ export function serializeSealedRow(row: KeptRow, seal: TitleSeal): string {
 }
 
 /**
- * Parses a row from the disk and decrypts its title. If that fails, the row keeps `sealed` and gets an empty
- * title.
+ * Parses a ledger row from the disk and decrypts its document title. If decryption fails, the row keeps the
+ * encrypted data in `sealed` and gets an empty title.
  */
 export function parseSealedRow(json: string, seal: TitleSeal): KeptRow {
   const row = JSON.parse(json) as KeptRow;

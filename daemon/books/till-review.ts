@@ -1,5 +1,6 @@
-// Runs the same checks on till lines as the archive's `verify-archive.py`: no missing line, no missing or
-// duplicate receipt, and closings that match the sums of their lines.
+// Checks the entries that cash tills wrote to the ledger: no entry is missing, no receipt number is missing
+// or duplicated, and each till closing matches the sum of its entries. The script `verify-archive.py` in the
+// yearly archive runs the same checks.
 import type { BookMistake } from "../domain/book-mistakes.ts";
 import type { RowId, TillName } from "../domain/ids.ts";
 import type { MoneyRow, TillRow } from "../domain/ledger.ts";
@@ -27,8 +28,8 @@ interface Gap {
   readonly from: number;
   readonly to: number;
   /**
-   * The mistake to report on the first receipt after the gap. Undefined if that receipt itself records that
-   * the numbers were skipped.
+   * The mistake to report on the first receipt after this gap in the receipt numbers. Undefined if that
+   * receipt itself records that the numbers were skipped.
    */
   readonly mistake: BookMistake | undefined;
 }

@@ -96,8 +96,8 @@ export class VatReview {
   }
 
   /**
-   * If a payment records no VAT rate, use the rate in force at the time, but only for online payments. No
-   * other kind was ever written without its VAT.
+   * If a payment records no VAT rate and was made online, use the rate in force at the time. Only online
+   * payments were ever written to the ledger without their VAT.
    */
   #rateOf({ seq, row }: Entry): number | undefined {
     return row.vat?.permille ?? (row.means === "online" ? this.#rateAt(seq) : undefined);

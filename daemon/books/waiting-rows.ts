@@ -1,13 +1,13 @@
-// Restores the order of the ledger rows in the outbox when a store is copied. They are normally ordered by
-// revision, but the copy has new revision numbers.
+// When a store is copied, restores the order of the ledger rows that still wait in it to be written to the
+// ledger file. They are normally ordered by store revision, but the copy has new revision numbers.
 import type { AccountId } from "../domain/ids.ts";
 import { isMoneyRow, type Row } from "../domain/ledger.ts";
 import type { OutboxRow } from "../state/keys.ts";
 
 /**
  * Sorts ledger rows by time, but keeps the rows of each account in the order of their sequence numbers. The
- * two orders can differ, because a row from a cut-off box's journal is booked later than its timestamp. Pass
- * all rows of the outbox.
+ * two orders can differ, because a row that a box recorded while cut off from the cluster is booked later
+ * than its timestamp. Pass all rows that wait in the store's outbox.
  */
 export function sortInAccountOrder(waiting: readonly OutboxRow[]): readonly Row[] {
   const byTime = waiting.toSorted((a, b) => a.at - b.at || a.index - b.index);

@@ -9,9 +9,10 @@ import { keys, type Records } from "../state/keys.ts";
 import type { Engine } from "./engine.ts";
 
 /**
- * A consistent snapshot of state and ledger. It omits ledger rows that are newer than the state's revision,
- * because after a restore they would collide with new rows of the same id. Rows not yet in the ledger are in
- * the state's outbox. Rows that are in both are deduplicated by id.
+ * A consistent snapshot of the store and the ledger, for a backup. It omits ledger rows that are newer than
+ * the store's revision, because after a restore they would collide with new rows of the same id. Rows that
+ * have not reached the ledger yet are still in the store's outbox, and so are included. A row that is in both
+ * places is deduplicated by its id.
  */
 export interface BackupSnapshot {
   /** How many ledger rows to include, counted from the first. */
@@ -33,8 +34,9 @@ const catchUpTimeoutMs = 30_000;
 const retryDelayMs = 100;
 
 /**
- * Takes a consistent snapshot of state and ledger. Refuses on an observer, which has no store; throws the
- * Fault store-unavailable if the ledger does not catch up in time.
+ * Takes a consistent snapshot of the store and the ledger. Refuses on a non-voting box (an observer), which
+ * has no store of its own. Throws the Fault store-unavailable if the ledger does not catch up with the store
+ * in time.
  */
 export async function takeSnapshot(
   engine: Engine,
@@ -48,8 +50,9 @@ export async function takeSnapshot(
     return { rows, journals: [], state: dumpStore(store, (await store.status()).revision) };
   }
   for (let waitedMs = 0; waitedMs < catchUpTimeoutMs; waitedMs += retryDelayMs) {
-    // Count the ledger's rows before reading the store. The check below then makes sure that every row
-    // already removed from the outbox is among those counted.
+    // Count the ledger's rows before reading the store. A row that was already removed from the store's
+    // outbox can reach the backup only through the ledger, so the check below makes sure that all such rows
+    // are among those counted.
     const { rows } = books;
     const copyPosition = books.file.readCopyPosition();
     const { revision, items } = await store.range(keys.trimmed, { limit: 1 });

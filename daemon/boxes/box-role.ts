@@ -34,8 +34,9 @@ export interface StoredRole {
   readonly node: string;
   readonly step?: Step;
   /**
-   * The id of the store incarnation that `step` will start. For the step "observe", the id of the incarnation
-   * that has ended.
+   * A store gets a new id (its incarnation) when it is recreated or recovered. This is the id that the
+   * pending `step` will give the store. For the step "observe", it is instead the old id, which has been
+   * replaced.
    */
   readonly incarnation?: string;
   /** Who requested the step. */
@@ -74,8 +75,8 @@ export async function writeRole(data: string, role: StoredRole): Promise<void> {
 }
 
 /**
- * Makes the box standalone, using its own store again. The role file is removed last so that an interrupted
- * step is repeated.
+ * Makes the box standalone, using its own store again. The file that records the box's cluster role is
+ * removed last, so that after an interruption this runs again at the next start.
  */
 export async function makeStandalone(data: string): Promise<void> {
   for (const name of ["etcd", "projection"]) await rm(join(data, name), { recursive: true, force: true });

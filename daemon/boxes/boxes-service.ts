@@ -64,8 +64,8 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
         role: engine.role,
         boxes: boxes(),
         level: accounting.query({ name: "level" }),
-        // State of the connection to the cluster. A box that is still uploading its offline journal counts as
-        // connected.
+        // State of the connection to the cluster. A box counts as connected even while it is still uploading
+        // what it recorded when it was offline.
         link: {
           revision,
           undrained,

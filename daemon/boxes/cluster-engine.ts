@@ -80,8 +80,8 @@ export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> 
   if (voter) {
     const relay = new Relay({
       store: voter.store,
-      // Send observers the state, and the outbox rows that every box needs for its ledger. Leave out the
-      // records that detect repeated commands.
+      // Non-voting boxes receive the state (`/q/`), and the new ledger rows that every box needs for its own
+      // ledger. They do not receive the records that are used to detect repeated commands.
       shows: (key) => /^\/(q\/|k\/row\/|k\/trimmed$)/.test(key),
       isVoter: (node) => voters().includes(node),
       executor,

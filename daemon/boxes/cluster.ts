@@ -34,8 +34,8 @@ export interface Cluster {
   passOver(box: string, by: Actor): Promise<Refusal | undefined>;
   remove(box: string, reason: string, by: Actor): Promise<Refusal | undefined>;
   /**
-   * Makes credit spendable again that is set aside or reserved for a box that is not expected back soon.
-   * `freed` is in ten-thousandths of the currency unit.
+   * Releases users' credit that is set aside or reserved for a box, so that it can be spent again. For use
+   * when that box is not expected back soon. `freed` is in ten-thousandths of the currency unit.
    */
   free(box: string, reason: string, by: Actor): Promise<{ readonly freed: number } | Refusal>;
   /**

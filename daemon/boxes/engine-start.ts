@@ -149,8 +149,8 @@ interface EngineStartParts extends ClusterServiceParts {
 }
 
 /**
- * Periodic membership upkeep: finishes a promotion, reports this box's details, renews its certificate and
- * ends stale join tokens. Retries until the cluster answers.
+ * Periodic upkeep of this box's cluster membership: completes a pending promotion to voter, reports the box's
+ * details, renews its certificate and revokes stale join tokens. Retries until the cluster answers.
  */
 async function maintainMembership(
   parts: EngineStartParts,

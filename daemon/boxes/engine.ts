@@ -35,8 +35,8 @@ export interface DecisionParts {
   /** ms since 1970. */
   readonly now: () => number;
   /**
-   * Whether this box's ledger has every row that was already removed from the store's outbox. No command is
-   * decided until it does.
+   * Whether this box's ledger is free of gaps: it has every ledger row that the store no longer holds in its
+   * outbox. The ledger is needed to detect repeated commands, so no command is decided until this is true.
    */
   readonly knowsPast?: () => boolean;
 }

@@ -1,5 +1,6 @@
-// Completes a rolling upgrade by raising the feature level some minutes after the last box is upgraded. Boxes
-// can be rolled back only until then.
+// Completes a rolling upgrade. Some minutes after the last box is upgraded, it raises the cluster's feature
+// level, which switches on the new version's features. Until then, boxes can still be rolled back to the old
+// version.
 import type { FollowedProjection } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import { checkStoreLevel } from "../box-id.ts";

@@ -36,8 +36,8 @@ export function createJoinTokenExpiry({ box, accounting, clock, log }: JoinToken
     endStaleTokens: async () => {
       for (const token of accounting.query({ name: "join-tokens" })) {
         const { hash, madeBy, invited } = token;
-        // An invited box may join weeks and several restarts later, so its token can only expire by the wall
-        // clock.
+        // A token sent with an invitation can be used weeks later, after this box has restarted several
+        // times. A timer would not survive that, so such a token expires by the wall clock.
         const isOver = invited ? !isJoinTokenValid(token, clock.now()) : !timedTokens.has(hash);
         if (madeBy === box && isOver) await end(hash, { kind: "box", name: box });
       }

@@ -1,6 +1,7 @@
-// Replicates the ledger, so that every box has all ledger rows in the same order. A row is removed from the
-// store's outbox once all voters have confirmed that their ledgers hold it. A box that missed removed rows
-// first fetches them from a voter's ledger.
+// Replicates the ledger, so that every box has all ledger rows in the same order. New rows wait in the store,
+// in the outbox, from which each box copies them. A row is removed from the outbox once all voting boxes have
+// confirmed that their ledgers hold it. A box that lacks rows which were already removed first fetches them
+// from a voting box's ledger.
 import { type Peers, type Replica, type StateStore, StoreUnavailable } from "../../cluster/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
 import type { Books, Outbox } from "../books/index.ts";
@@ -42,8 +43,8 @@ const rowsPerTrim = 256;
 interface TransferHeader extends CopyPosition {
   readonly rows: number;
   /**
-   * The hash that the sending box's ledger has at the last row of the requesting box's ledger. It shows
-   * whether the two ledgers agree up to there.
+   * The hash of the sender's ledger row at the position where the requester's ledger ends. If the requester's
+   * last row has the same hash, the two ledgers agree up to there.
    */
   readonly hash?: string;
 }
@@ -75,8 +76,8 @@ export class LedgerReplication {
   }
 
   /**
-   * Returns the store revision up to which this box's ledger has every row. Returns -1 if the ledger's
-   * recorded position belongs to another incarnation of the store.
+   * Returns the store revision up to which this box's ledger has every row. Returns -1 if the store was
+   * restored or recovered since the ledger recorded that revision, because the number then no longer applies.
    */
   #getCopiedRevision(): number {
     const position = this.#parts.books.file.readCopyPosition();
@@ -119,15 +120,16 @@ export class LedgerReplication {
   }
 
   async *#outbox(batchSize: number, pause: () => Promise<void>, after: () => number) {
-    // The outbox cannot be read until this box's copy of the state has all the keys that its role needs. The
-    // Keeper is notified when it does.
+    // Ledger rows cannot be copied from the outbox until this box's copy of the state has all the store keys
+    // that its role needs. The ledger writer (`Keeper`) is notified once the copy has them.
     if (!this.#hasFullScope) return;
     for (let isComplete = false; !isComplete; ) {
       await this.complete();
       isComplete = true;
       for await (const rows of this.#parts.accounting.outbox(batchSize, pause, after())) {
-        // This batch could have gaps, because rows may have been removed from the outbox before the cluster
-        // began to wait for this box. If so, fetch the missing rows and start over.
+        // Rows may be missing before this batch: the cluster may have removed them from the outbox before it
+        // began to wait for this box to copy them. If so, fetch the missing ledger rows from another box and
+        // start over.
         isComplete = this.isComplete();
         if (!isComplete) break;
         yield rows;
@@ -206,8 +208,8 @@ export class LedgerReplication {
   }
 
   /**
-   * Returns the revision up to which all voters have confirmed their ledgers, leaving out silent voters that
-   * are no longer waited for.
+   * Returns the store revision up to which every voting box has confirmed that its ledger holds all rows.
+   * Boxes that have been silent for too long are left out.
    */
   allHave(): number {
     const { replica, voters, node, seenAt, clock } = this.#parts;
@@ -264,8 +266,9 @@ export class LedgerReplication {
   async #appendFetchedRows(lines: AsyncGenerator<string>, header: TransferHeader): Promise<void> {
     const { books, clock } = this.#parts;
     let rows: Row[] = [];
-    // Store each batch before the last with an empty incarnation id. If the transfer breaks off, the ledger
-    // is then not mistaken for being complete up to some revision.
+    // Only the last batch of fetched rows records which store revision the ledger has reached. Earlier
+    // batches are stored with an empty store id (`incarnation`), which matches no store. If the transfer
+    // breaks off, the ledger is then not mistaken for a complete one.
     const flush = async (upTo: CopyPosition): Promise<void> => {
       books.file.append(rows, upTo);
       rows = [];

@@ -50,8 +50,8 @@ export interface MembershipChanges {
   removed(box: BoxRecord): Promise<undefined>;
   recover(by: Actor): Promise<Refusal | undefined>;
   /**
-   * Makes this box an observer after it finds that it is no longer a voter. If the cluster has since moved to
-   * a new incarnation of the store, `endedIncarnation` is the id of the old one.
+   * Makes this box a non-voting member (an observer) after it finds that it has lost its vote. If the
+   * cluster's store has since been replaced, as in a recovery, `endedIncarnation` is the id of the old store.
    */
   observe(endedIncarnation?: string): Promise<undefined>;
   /** Changes the role of this box, at a voter's request. */

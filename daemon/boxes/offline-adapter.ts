@@ -55,16 +55,17 @@ interface LateCallbacks {
 }
 
 /**
- * Opens access to the state. Commands go through the offline journal if this box is in a cluster, or if a
- * restore left a journal behind. Otherwise they go directly to the store.
+ * Opens access to the state. If this box is in a cluster, commands go through the offline layer, which writes
+ * them to a local journal while the cluster is unreachable. The same applies if a restore left such a journal
+ * behind. Otherwise commands go directly to the store.
  */
 export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   const { data, box, engine, propose, decide, clock, shutdown, failed } = parts;
   const late: LateCallbacks = { isAway: () => false, wanted: () => zero };
   const { clustered, replica } = engine;
   const directory = join(data, "journal");
-  // A standalone box restored from a cluster backup may still have a journal, with entries that the backup
-  // lacks.
+  // A standalone box that was restored from a cluster's backup may still have its journal of commands carried
+  // out offline. That journal can hold entries that the backup lacks.
   if (!clustered && !existsSync(directory)) return { replica, propose, late };
   const offline = await openOffline({
     directory,
@@ -95,7 +96,7 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
 
 /**
  * Reports since when the box has been cut off from its cluster and why it has stopped printing, and lets
- * printing be resumed. A box without an offline journal is never cut off.
+ * printing be resumed. A standalone box without a journal for offline work never counts as cut off.
  */
 export const createCutOffStatus = ({ offline }: Pick<EngineAccess, "offline">): CutOff =>
   offline

@@ -111,8 +111,8 @@ async function moveStoreToEtcd({ data, serve, log }: StepParts, place: StoredRol
     try {
       const moved = await moveToEtcd({ from: store, to: voter.store, incarnation });
       log.info("the store moved to etcd", { keys: moved.keys, digest: moved.digest });
-      // Append the outbox's rows to the ledger now, because their order was lost when the store was copied to
-      // etcd.
+      // Append the ledger rows that still wait in the local store to the ledger now. The copy of the store in
+      // etcd has new revision numbers, so it no longer shows their order.
       const titles = new TitleSeal(data);
       const waiting = Array.from(
         store.projection.scan("/k/row/"),
@@ -146,9 +146,9 @@ async function completeJoin(parts: StepParts, place: StoredRole): Promise<Stored
 }
 
 /**
- * Turns a voter into an observer. If the cluster was recovered into a new incarnation, this box's ledger may
- * have rows that the cluster lacks. That ledger is then kept as books-before.sqlite, and a new one is
- * started.
+ * Turns a voting box into a non-voting one (an observer). If the cluster was recovered without this box, this
+ * box's ledger may have rows that the cluster lacks. That ledger is then kept as books-before.sqlite, and a
+ * new one is started.
  */
 async function becomeObserver(parts: StepParts, place: StoredRole): Promise<StoredRole> {
   const { data, log } = parts;
@@ -197,8 +197,8 @@ async function recoverAlone(parts: StepParts, place: StoredRole): Promise<Stored
       incarnation,
     });
     log.warn("this box goes on alone", { incarnation, by: by.name });
-    // etcd's revision numbers continue, so the revision up to which the ledger is complete stays valid. Only
-    // the incarnation id changes.
+    // etcd keeps counting from its old revision number after this recovery. So the revision that the ledger
+    // has recorded as copied stays valid, and only the store's id (its incarnation) needs updating.
     setLedgerIncarnation(data, incarnation);
     // Discard this box's copy of the state from before the recovery, so that it is reloaded before any
     // command is decided.
@@ -210,8 +210,8 @@ async function recoverAlone(parts: StepParts, place: StoredRole): Promise<Stored
 }
 
 /**
- * Decides one command directly against the store, without a replica or other voters. Reruns the decision
- * until every key that it reads has been fetched.
+ * Decides one command by reading directly from the store, without a local copy or other boxes. The decision
+ * is run repeatedly: after each run, the store keys that it tried to read are fetched, until none is missing.
  */
 async function decideOnStore(
   { decide, clock }: StepParts,
@@ -243,8 +243,8 @@ async function decideOnStore(
 }
 
 /**
- * Appends `rows` to the ledger, and records that the ledger is complete up to `revision` of the store's new
- * incarnation. `revision` defaults to the one recorded so far.
+ * Appends `rows` to the ledger, and records in the ledger the store's new id (`incarnation`) and the store
+ * revision up to which the ledger is complete. `revision` defaults to the one recorded so far.
  */
 function setLedgerIncarnation(
   data: string,

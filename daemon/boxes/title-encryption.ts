@@ -18,8 +18,8 @@ export interface TitleTexts {
 }
 
 /**
- * Creates the title encryption for records. Titles are encrypted only from the feature level at which every
- * box can decrypt them.
+ * Creates the functions that encrypt and decrypt document titles in stored records. Titles stay in plain text
+ * until the cluster's feature level shows that every box runs a version that can decrypt them.
  */
 export const createTitleTexts = ({ replica }: Pick<Engine, "replica">, titles: TitleSeal): TitleTexts => ({
   seal: (json) =>

@@ -82,9 +82,10 @@ export function startVoterDuties({
 }
 
 /**
- * Makes this box an observer if it was removed as a voter, or if another box recovered the cluster without
- * it, even if its own etcd still counts it as a voter. A box that is already an observer takes the same step
- * if its ledger has rows that were lost in the recovery.
+ * Makes this box a non-voting member (an observer) if it has lost its vote. That is so if it was removed as a
+ * voter, or if another box recovered the cluster without it. This box's own etcd may still count it as a
+ * voter. A box that is already an observer goes through the same change if its ledger has rows that the
+ * cluster lost in the recovery.
  */
 async function followRecoveredCluster(
   { neighbours, replica, voter, own }: ClusterAccess,

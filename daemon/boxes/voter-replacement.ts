@@ -1,5 +1,5 @@
-// Promotes an observer to replace a voter that has been silent for 15 minutes. This is done while there is
-// still a quorum, because one more failure could stop the cluster.
+// Gives a non-voting box the vote of a box that has been silent for 15 minutes. This is done while the
+// cluster still has a quorum, because one more failure could stop it.
 import type { Accounting } from "../accounting.ts";
 import type { BoxRecord } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";

@@ -1,5 +1,5 @@
-// The command line's HTTP client for a box's API. It imports only the contract's types; a route is named by
-// its method and path.
+// The command line's HTTP client for a box's API. It imports only the types of the API's definition
+// (`Contract`). A route is named by its method and path.
 import { createWriteStream } from "node:fs";
 import { type ClientRequest, type IncomingMessage, request } from "node:http";
 import type { Socket } from "node:net";
@@ -16,8 +16,8 @@ import { connectSecurely } from "./secure-connection.ts";
 export type Target =
   | { readonly socketPath: string }
   /**
-   * `fingerprint` is the SHA-256 of the box's certificate, for use when this machine does not trust its
-   * issuer.
+   * `fingerprint` is the SHA-256 of the box's certificate. It identifies the box when this machine does not
+   * trust the certificate's issuer.
    */
   | { readonly url: string; readonly token: string; readonly fingerprint?: string };
 

@@ -1,5 +1,5 @@
-// Helpers for commands that import a list from a file: reading the file, and reporting the columns and rows
-// that the box skipped.
+// Helpers for commands that import a table from a file: reading the file, and reporting which of its columns
+// and rows the box skipped.
 import { readFile } from "node:fs/promises";
 import { type Language, say } from "../words/index.ts";
 import { type Context, UsageError } from "./context.ts";

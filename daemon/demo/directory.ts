@@ -18,8 +18,8 @@ const drainTimeoutMs = 10_000;
 const pollIntervalMs = 50;
 
 /**
- * Teachers only. The administrator is a local user of the box, and a directory entry with the same login
- * would count as a different person.
+ * The demo's LDAP directory holds only the teachers. The administrator is left out because they are a local
+ * user of the box, and a directory entry with the same login would count as a different person.
  */
 const staff = schoolMembers.filter(({ role }) => role === "teacher");
 const dnOf = (login: string): string => `uid=${login},${base}`;
@@ -86,8 +86,8 @@ export class DemoDirectory {
   #server: ChildProcess | undefined;
 
   /**
-   * Starts the server, adds it to the box as a user source and imports it. Returns false if the server cannot
-   * run on this machine.
+   * Starts the demo's LDAP server, adds it to the box as a source of users, and imports those users. Returns
+   * false if the server cannot run on this machine.
    */
   async startAndImport(box: DemoBox, password: string): Promise<boolean> {
     const folder = join(box.data, "directory");

@@ -1,5 +1,5 @@
-// Plays the demo school's year through the real commands: enrols users, tops up credit, and accepts, reserves
-// and settles every job.
+// Replays a year at the demo school through the real commands. It enrols users and tops up their credit. For
+// every print job, it accepts the job, reserves credit and books the charge.
 import { defined } from "../domain/defined.ts";
 import { impressionsInCopy, type PackedFacts, plainTicket, type Ticket } from "../domain/document.ts";
 import {
@@ -57,8 +57,8 @@ export interface HistoryParts {
   readonly midnight: number;
   readonly weekday: number;
   /**
-   * A fixed date from which school holidays are counted back. If it is set, the pupils' free credit also
-   * starts only today. The history is then the same on whichever day it is generated.
+   * Makes the generated history the same on whichever day it is generated. If set, school holidays are
+   * counted back from this fixed date instead of today, and the pupils' free credit starts only today.
    */
   readonly holidaysOf?: number;
   /** Password of all users. */

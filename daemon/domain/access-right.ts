@@ -1,5 +1,5 @@
-// Access rights: what the people of a group may do at a printer, for all printers, for a group of printers,
-// or for one.
+// Access rights: what the members of a user group may do at a printer. A right is set for all printers, for a
+// group of printers, or for a single printer.
 import type { PrinterName } from "./ids.ts";
 import { foldForSearch } from "./search-text.ts";
 
@@ -20,8 +20,8 @@ export const printerFunctions = [
 export type PrinterFunction = (typeof printerFunctions)[number];
 
 /**
- * One row of the rights matrix: allowed or denied, by function. An absent entry is left to the user's other
- * groups or the default.
+ * Says for each printer function, such as colour printing, whether a user group is allowed or denied it. If a
+ * function is absent, the user's other groups or the default decide.
  */
 export type Ticks = Readonly<Partial<Record<PrinterFunction, boolean>>>;
 
@@ -85,8 +85,8 @@ export function judgeRight(
 }
 
 /**
- * Whether a user may override a rule that forces black, which requires one of their groups to allow colour
- * explicitly.
+ * Whether a user may print in colour despite a rule that forces black and white. That requires one of the
+ * user's groups to allow colour explicitly.
  */
 export function mayOverrideBlackRule(
   rights: Rights,

@@ -25,15 +25,17 @@ export interface Account extends GrantedMoney {
   readonly allowances: Money;
   readonly overdraft: Money;
   /**
-   * The amount by which a limited account exceeds its overdraft. This can happen after a payment is reversed,
-   * or after printing at a box that was cut off. Absent if the account is within its limit.
+   * For an account with a spending limit, the amount by which it has gone beyond its allowed overdraft. This
+   * can happen after a payment is reversed, or after printing at a box that was cut off from the cluster.
+   * Absent if the account is within its limit.
    */
   readonly owed?: Money;
   /** Number of rows posted to this account. Rows are numbered without gaps, so a gap reveals a lost row. */
   readonly n: number;
   /**
-   * The own money and granted credit that downward corrections have removed, counted from the first
-   * correction that removed granted credit. An upward correction puts it back (see `correction.ts`).
+   * What corrections that lowered the balance have taken from the user's own money and from free credit
+   * (`grants`). Counting starts with the first correction that took free credit. A correction that raises the
+   * balance puts these amounts back (see `correction.ts`).
    */
   readonly corrected?: { readonly own: Money; readonly grants: readonly Grant[] };
   /**
@@ -44,8 +46,8 @@ export interface Account extends GrantedMoney {
   /** The day on which the next regular grant is due. If absent, it is due now. */
   readonly nextGrant?: string;
   /**
-   * Set on the version of the account that a cut-off box works with, which holds only the credit set aside
-   * for that box. Never stored.
+   * Marks the temporary version of an account that a box uses while it is cut off from the cluster. That
+   * version holds only the credit that was set aside for the box. Never stored.
    */
   readonly lent?: true;
 }
@@ -62,14 +64,16 @@ export const openAccount = (id: AccountId, limited: boolean): Account => ({
 });
 
 /**
- * Credit that is neither reserved nor set aside for boxes, including the overdraft. It can be negative for an
- * unlimited account. For a limited account it is negative only by the amount `owed`.
+ * Returns the balance plus the allowed overdraft, minus the credit reserved for jobs and the credit set aside
+ * for boxes to spend offline. For an account without a spending limit, the result can be negative. For an
+ * account with a limit, it is negative only by the amount in `owed`.
  */
 export const availableCredit = ({ balance, reserved, allowances, overdraft }: Account): number =>
   balance - reserved - allowances + overdraft;
 
 /**
- * Credit that a box may spend now, given that `otherAllowances` is set aside for other boxes. Never negative.
+ * Returns the credit that one box can spend from this account now. `otherAllowances` is the credit set aside
+ * for other boxes to spend offline, which this box cannot use. Never negative.
  */
 export const spendableCredit = (account: Account, otherAllowances: Money = account.allowances): Money =>
   money(Math.max(0, account.balance - account.reserved - otherAllowances + account.overdraft));
@@ -120,8 +124,9 @@ export const ownMoney = (account: Pockets): Money => money(Math.max(0, ownBalanc
 export const debtOf = (account: Pockets): Money => money(Math.max(0, 0 - ownBalance(account)));
 
 /**
- * The user's own money that is not tied up. Reservations and allowances count against granted credit first,
- * and the rest is subtracted here. May be negative.
+ * Returns the part of the user's own money (as opposed to free credit) that is not tied up. Credit is tied up
+ * when it is reserved for jobs or set aside for boxes to spend offline. Those amounts count against free
+ * credit first, and only the rest against own money. The result can be negative.
  */
 export const freeOwnBalance = (account: Account): Money =>
   money(ownBalance(account) - Math.max(0, account.reserved + account.allowances - (account.granted ?? 0)));

@@ -10,8 +10,8 @@ const roleScopes = [
   "auditor",
 ] as const satisfies readonly Role[];
 /**
- * The scopes that an API key can have. `read` allows viewing everything without changes. `counting` is for
- * computers that print directly to a printer and report those jobs.
+ * The scopes that an API key can have. `read` allows viewing everything but changing nothing. `counting` is
+ * for computers that print directly to a printer and report those jobs.
  */
 export const keyScopes = ["read", "people", "jobs", "money", "counting", ...roleScopes] as const;
 export type KeyScope = (typeof keyScopes)[number];

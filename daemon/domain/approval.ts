@@ -38,8 +38,8 @@ export const approvalTimeoutMs = 7 * 24 * 60 * 60 * 1000;
 export const maxLargeActs = 200;
 
 /**
- * Whether the new rule raises or removes a limit. That needs approval too, or one administrator could simply
- * lift the rule first.
+ * Whether a new rule for two-person approval raises or removes one of the limits above which approval is
+ * needed. Such a change needs approval itself, or one administrator could lift the rule and then act alone.
  */
 export const isLooserApprovalRule = (before: ApprovalRule, after: ApprovalRule): boolean =>
   (["amount", "people"] as const).some(

@@ -3,9 +3,9 @@
 import type { PackedFacts, Ticket } from "./document.ts";
 
 /**
- * Detects a file that holds several copies of a document, each ending with a blank back. Returns the length
- * in pages of the shortest such sequence that repeats throughout the file. `blanks` lists the blank pages,
- * numbered from 1.
+ * Detects a file that holds several copies of a document, each ending with a blank page as the back of its
+ * last sheet. Returns the number of pages per copy: the length of the shortest such sequence that repeats
+ * throughout the file. `blanks` lists the blank pages, numbered from 1.
  */
 export function findBlankBacks(pages: string, blanks: readonly number[]): number | undefined {
   const isBlank = new Set(blanks);

@@ -41,8 +41,8 @@ export type BookCorrection = { readonly row: RowId } & (
 export const maxCorrectionsAtOnce = 100;
 
 /**
- * Returns the entry that corrects a mistake, or undefined if the till's own lines or sums are damaged, which
- * no entry can fix.
+ * Returns the ledger entry that corrects a mistake. Returns undefined if the mistake is damage to a cash
+ * till's own entries or sums, which a correcting entry cannot fix.
  */
 export function buildBookCorrection({ row, vat, receipt }: BookMistake): BookCorrection | undefined {
   if (vat) return { row, vat };

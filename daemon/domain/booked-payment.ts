@@ -17,8 +17,8 @@ type RowReader = (act: CommandId) => readonly Row[];
 type Reversals = Pick<Payment, "reversed" | "reversedByHand" | "reinstatements">;
 
 /**
- * Stands in for the payment provider contract in ledger rows from before feature level 3, which do not name
- * one.
+ * Placeholder for the name of the site's contract with a payment provider. Used for ledger rows written
+ * before feature level 3, which do not record that name.
  */
 export const noContract = "" as ContractName;
 
@@ -82,8 +82,9 @@ export function withReversedTotal(
 }
 
 /**
- * Returns the round number under which a payment's reversed total is booked. A new round starts whenever that
- * total decreases. The same total may recur, but the pair of round and total is unique.
+ * Returns a counter that keeps the ids of a payment's reversals unique. A reversal is identified by the total
+ * reversed so far. That total can fall when money is reinstated, and later reach the same value again. The
+ * counter (the round) goes up each time the total falls, so the pair of round and total never repeats.
  */
 export const reversalRound = (
   { reversed = money(0), reinstatements = 0 }: Reversals,

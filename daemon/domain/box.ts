@@ -3,8 +3,8 @@ import type { BoxId } from "./ids.ts";
 import type { Money } from "./money.ts";
 
 /**
- * `alone` is a standalone box. A voter stores the state and decides commands; an observer only follows the
- * state.
+ * A box's role. `alone` is a standalone box. In a cluster, a `voter` stores the shared state and decides
+ * commands, while an `observer` only keeps a copy of that state up to date.
  */
 export type BoxRole = "alone" | "voter" | "observer";
 
@@ -59,8 +59,8 @@ export interface BoxRecord {
   /** ms since 1970. */
   readonly joinedAt?: number;
   /**
-   * Set if the box has not rejoined since a restore. A join token readmits it with its old identity and
-   * journal.
+   * Set if the cluster was restored from a backup and this box has not rejoined since. With a join token, the
+   * box can rejoin and keep its old identity and its journal of offline work.
    */
   readonly awaited?: true;
   /**
@@ -85,8 +85,9 @@ export function formatLoggedJobNumber(number: number, box: BoxRecord | undefined
 }
 
 /**
- * Returns the highest feature level that the cluster can reach while it waits for this box. Returns undefined
- * if upgrades do not wait for this box.
+ * Returns the highest feature level that this box's software supports, which the cluster cannot exceed until
+ * the box is upgraded. Returns undefined if upgrades do not wait for this box, for example because it was
+ * removed.
  */
 export const blockingLevelOf = (box: BoxRecord): number | undefined =>
   countsForUpgrade(box) ? box.level : undefined;

@@ -99,8 +99,9 @@ export interface Period {
 }
 
 /**
- * Returns the preceding period, for comparisons. If the period starts on the 1st of a month, that is the same
- * days of the preceding months. Otherwise it is the same number of days just before the period.
+ * Returns the preceding period, for comparisons. If the period starts on the 1st of a month, the result
+ * covers the same days of the preceding months: 1–15 March gives 1–15 February. Otherwise the result is the
+ * same number of days just before the period.
  */
 export function previousPeriod({ from, to }: Period): Period {
   if (!from.endsWith("-01"))

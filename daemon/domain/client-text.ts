@@ -18,8 +18,8 @@ export function decodeClientText(bytes: Uint8Array, charset: string = westernCha
 }
 
 /**
- * Decodes UTF-8 that a client truncated in mid-character. Requires a complete non-ASCII character before the
- * cut, to rule out Latin-1 text such as "café".
+ * Decodes UTF-8 that a client truncated in mid-character. The text must have a complete non-ASCII character
+ * before the cut. Otherwise Latin-1 text such as "café" would be mistaken for truncated UTF-8.
  */
 function decodeShortenedUtf8(bytes: Uint8Array): string | undefined {
   try {

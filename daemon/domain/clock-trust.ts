@@ -32,8 +32,9 @@ export interface ClockFacts {
 export type ClockTrust =
   | { readonly trusted: true; readonly by: ClockSource; readonly anchor: ClockAnchor }
   /**
-   * unset: not confirmed since boot. stepped: it has jumped by `byMs` since it was confirmed. back: it shows
-   * a time before the last trusted one.
+   * The clock is not trusted. `why` is "unset" if nothing has confirmed the time since boot, "stepped" if the
+   * clock has jumped by `byMs` since it was confirmed, or "back" if it shows a time before the last trusted
+   * one.
    */
   | { readonly trusted: false; readonly why: "unset" | "stepped" | "back"; readonly byMs?: number };
 
@@ -67,9 +68,9 @@ export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockF
 }
 
 /**
- * Chooses between the period recorded in the state (`current`) and the period that the clock shows (`due`).
- * The result never goes back, and advances only if the clock is trusted. Every change of period goes through
- * this function.
+ * Decides which period (such as a day or month) is in effect: the one recorded in the state (`current`), or
+ * the one that the clock shows (`due`). The period never goes back, and advances only if the clock is
+ * trusted. Every change of period goes through this function.
  */
 export const resolveCurrentPeriod = (current: number, due: number, trust: ClockTrust): number =>
   due > current && trust.trusted ? due : current;

@@ -19,8 +19,8 @@ export interface ClusterBoxView {
   /** When an administrator allowed upgrades to proceed without this box. */
   readonly passedOver?: number;
   /**
-   * Why the box has stopped printing until an administrator resumes it: its data is an older copy, or its
-   * journal is damaged.
+   * Why the box has stopped printing until an administrator resumes it. "copy": the box is running on an
+   * older copy of its data. "damaged": its journal of offline work is damaged.
    */
   readonly halt?: "copy" | "damaged";
   /** Number of state revisions that the box has not received yet. */
@@ -68,8 +68,9 @@ export interface ClusterView {
 }
 
 /**
- * Whether this box may take over the cluster: only if it is standalone or cut off. Otherwise a web page left
- * open during an outage could split the cluster after its voters are back.
+ * Whether this box is allowed to continue the cluster alone, without the other boxes. It is only if it is
+ * standalone or currently cut off. Without this check, someone could use a web page left open since an outage
+ * to split a cluster that is working again.
  */
 export const mayTakeOver = ({ role, cutOffSince }: ClusterView): boolean =>
   role === "alone" || cutOffSince !== undefined;

@@ -1,11 +1,13 @@
-// Results of testing a payment provider contract: what was proven, what could not be proven, and what failed.
+// Results of testing the site's account (contract) with a payment provider: what was shown to work, what
+// could not be checked, and what failed.
 
 export const trialResults = ["failed", "proven", "unproven"] as const;
 export type TrialResult = (typeof trialResults)[number];
 
 /**
- * Maps each note that a contract test can produce to its result: failed, proven or unproven. The notes' texts
- * are in the translations under `contracts.trial.`.
+ * A test of the site's account with a payment provider produces a list of notes. This maps each possible note
+ * to its result: failed, proven or unproven. The notes' texts are in the translations under
+ * `contracts.trial.`.
  */
 export const resultsOfTrialNotes = {
   "page-ordered": "proven",

@@ -51,8 +51,8 @@ import { adaptTicketToPrinter } from "./ticket-adaptation.ts";
 export type ConversionEngine = "rasters" | "ghostscript";
 
 /**
- * Formats that a box can produce, best first: PDF is lossless, IPP Everywhere and AirPrint printers must
- * accept rasters, and the rest are slow or coarse.
+ * Formats that a box can convert documents to, best first. PDF is lossless. The raster formats come next,
+ * because IPP Everywhere and AirPrint printers are required to accept them. The rest are slow or coarse.
  */
 export const producibleFormats = [
   "application/pdf",
@@ -136,9 +136,9 @@ interface PrintRequest {
 }
 
 /**
- * Plans how to print a document with the `requested` ticket, or lists the features that neither the printer
- * nor a conversion can provide. Copies beyond the printer's limit become several jobs
- * (`daemon/printing/jobs/copy-rounds.ts`).
+ * Plans how to print a document with the `requested` print options, or lists the features that neither the
+ * printer nor a conversion can provide. If more copies are requested than the printer can make, they are sent
+ * as several jobs (`daemon/printing/jobs/copy-rounds.ts`).
  */
 export function planPrint(
   requested: Ticket,
@@ -196,8 +196,9 @@ function gainsByConversion(request: PrintRequest): boolean {
     (ticket.scaling === "none" || ticket.scaling === "fill") &&
     capabilities.scalings?.includes(ticket.scaling) === true;
   if (isOnOtherPaper(ticket, facts)) return !isCutOnPurpose;
-  // Printers support page ranges and several pages per side only for formats that they render themselves, not
-  // for rasters. Job records from older versions lack the raster's details.
+  // Printers support page ranges and several pages per side only for formats that they render themselves, so
+  // a raster with those options must be converted. So must a raster whose details are unknown, as in job
+  // records from older versions.
   if (
     isRaster(format) &&
     (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)
@@ -291,8 +292,9 @@ function canConversionProvide(feature: Feature, request: PrintRequest): boolean 
 }
 
 /**
- * Maximum number of sides for which all copies go into one converted document. Ghostscript renders every copy
- * before the first is sent, so above this, one job per copy starts printing sooner.
+ * Limit on the total number of printed sides when all copies are written into one converted document.
+ * Ghostscript renders every copy before the first is sent. Above this limit, sending one job per copy
+ * therefore starts printing sooner.
  */
 const maxDrawnRepeats = 500;
 

@@ -4,9 +4,9 @@ import type { Money } from "./money.ts";
 import type { SizeClass } from "./paper-size.ts";
 
 /**
- * How a copier's pages are counted: by its SNMP counters, by its own user codes, or by its coin-box
- * interface. With `none`, its pages are not counted; the copier is only listed, and its scans are recognised
- * by its network address.
+ * How a copier's pages are counted: by its SNMP counters, by the user codes that people enter on the copier,
+ * or through its connector for a coin box. With `none`, its pages are not counted; the copier is only listed,
+ * and its scans are recognised by its network address.
  */
 export const copierInterfaces = ["counters", "codes", "coin-box", "none"] as const;
 export type CopierInterface = (typeof copierInterfaces)[number];
@@ -88,8 +88,8 @@ export const trialPrices = ["copy", "copy-color", "a3", "scan", "fax"] as const;
 export type TrialPrice = (typeof trialPrices)[number];
 
 /**
- * The parts of a copier trial. `counted` makes black A4 copies; `stopped` locks the copier after the first
- * copy to see how many more come out.
+ * The parts of a trial, in which a copier is tested by making real copies. In `counted`, black A4 copies are
+ * made. In `stopped`, the copier is locked after the first copy, to see how many more come out.
  */
 export const trialParts = ["counted", "stopped", "color", "scan", "a3"] as const;
 export type TrialPart = (typeof trialParts)[number];
@@ -104,8 +104,8 @@ export interface TrialResult {
   /** Other price categories whose counters the same pages advanced. */
   readonly alsoMoved?: readonly TrialPrice[];
   /**
-   * For the A3 part of the trial: how far the copier's total copy counter advanced. `counted` is then how far
-   * its large-paper counter advanced.
+   * For the test with A3 copies: how far the copier's total copy counter advanced. In that test, `counted` is
+   * how far the copier's counter for large paper advanced.
    */
   readonly total?: number;
 }
@@ -131,8 +131,9 @@ export interface LargeSteps {
 }
 
 /**
- * Returns how much one A3 side added to the copier's counters in a trial. Returns undefined unless each step
- * is 1 or 2; the copier's paper sizes are then ignored.
+ * Returns how much one A3 side added to the copier's total counter and to its large-paper counter during a
+ * test. If either amount is not 1 or 2, it returns undefined, and the copier's counts by paper size are
+ * ignored.
  */
 export function largeStepsOf({ made, counted, total = 0 }: TrialResult): LargeSteps | undefined {
   const steps = { total: total / made, size: counted / made };
@@ -192,8 +193,8 @@ export type CopierReview =
   | "copied-unchecked";
 
 /**
- * Says which of the copier's counters for user codes the operator has reset since the last counter file was
- * imported: all of them, or only those that are now lower than before.
+ * A copier keeps a counter for each user code, and these are imported from a file. This says which counters
+ * the operator has reset since the last import: all of them, or only those that are now lower than before.
  */
 export const codeResets = ["all", "lower"] as const;
 export type CodeReset = (typeof codeResets)[number];

@@ -22,8 +22,9 @@ export interface Correction {
 }
 
 /**
- * Splits a correction. A downward one takes own money first, then grants. An upward one first restores what
- * earlier corrections took (own money, then unexpired grants); the rest becomes own money.
+ * Splits a correction of a balance between the user's own money and free credit (grants). A correction that
+ * lowers the balance takes own money first, then grants. One that raises it first restores what earlier
+ * corrections took: own money, then unexpired grants. Any remainder becomes own money.
  */
 export function splitCorrection(account: Account, amount: Money, today: number): Correction {
   const isUnexpired = (grant: Grant): boolean => !isGrantExpired(grant, today);

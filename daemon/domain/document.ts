@@ -1,5 +1,5 @@
-// Pages of a document, the ticket by which a user wants them printed, and the impressions and sheets that
-// result.
+// Describes a document's pages, the print options that a user chose (the ticket), and the printed sides
+// (impressions) and sheets that result.
 import { assert } from "./bug.ts";
 import type { DriverSettings } from "./driver-file.ts";
 import { mediaSize, type PaperSize, type SizeClass } from "./paper-size.ts";
@@ -83,8 +83,8 @@ export interface RasterFacts {
 export interface DocumentFacts {
   readonly pages: readonly Page[];
   /**
-   * Number of copies that the file itself requests. It is multiplied by the ticket's number of copies, until
-   * `mergeDocumentSettings` merges it into the ticket.
+   * Number of copies that the file itself requests. The total is this number times the copies in the job's
+   * print options (its ticket), until `mergeDocumentSettings` moves this number into those options.
    */
   readonly copiesInside: number;
   /** The duplex setting that the file itself requests. */
@@ -104,7 +104,8 @@ export interface DocumentFacts {
   /** Settings that a printer driver wrote into the file; absent if there are no relevant ones. */
   readonly driver?: DriverSettings;
   /**
-   * Set for a PDF with layers or faulty annotations. Ghostscript then gets the inspector's corrected version.
+   * Set for a PDF with layers or faulty annotations. Ghostscript is then given a corrected version of the
+   * file, made by the document inspector, instead of the original.
    */
   readonly needsCorrection?: true;
   /** The engine that inspected the document, such as "poppler" or "pdfium". */
@@ -122,8 +123,8 @@ export interface DocumentCommands {
 /** Document facts as stored, with one character per page so that a long document fits in a 64 KB record. */
 export type PackedFacts = Omit<DocumentFacts, "pages"> & {
   /**
-   * The duplex setting, if it came from the file and not from the client. In that case a printer without
-   * duplex still prints the job.
+   * The duplex setting, if it came from the file and not from the client's request. Such a setting is not
+   * binding: a printer without duplex still prints the job.
    */
   readonly ownSides?: Sides;
   /** Present if the job's queue may pass the file to the printer unconverted. */
@@ -133,8 +134,8 @@ export type PackedFacts = Omit<DocumentFacts, "pages"> & {
 };
 
 /**
- * Extra facts about a document that may go to the printer unconverted, because its queue is raw or is tied to
- * a printer driver (see `daemon/domain/driver-passthrough.ts`).
+ * Extra facts about a document that can be sent to the printer unconverted. That is possible if its queue is
+ * a raw queue or is tied to a printer driver (see `daemon/domain/driver-passthrough.ts`).
  */
 export interface OriginalFacts {
   /** Name of the queue's driver; absent for a raw queue. */
@@ -183,7 +184,9 @@ export const packCounts = (counts: Tally): PackedFacts["pages"] =>
     .join("");
 
 /**
- * Maps a letter to its page. The objects are shared, so that pricing a long document allocates none per page.
+ * A document's pages are stored as one letter each, which gives the page's size and, in upper case, marks
+ * colour. This maps each letter to a page object. The objects are shared, so that pricing a long document
+ * allocates none per page.
  */
 const pagesByLetter = new Map<string, Page>(
   (Object.keys(sizeLetters) as SizeClass[]).flatMap((size) => [
@@ -193,8 +196,8 @@ const pagesByLetter = new Map<string, Page>(
 );
 
 /**
- * Unpacks one page letter. An unknown letter from a newer version counts as size "other" and keeps its
- * colour.
+ * Decodes the letter that stands for one page's size and colour. An unknown letter, written by a newer
+ * version, counts as size "other". Upper case still means colour.
  */
 const unpackPage = (letter: string): Page =>
   pagesByLetter.get(letter) ?? { color: letter !== letter.toLowerCase(), size: "other" };
@@ -283,9 +286,10 @@ export const sidesOf = (facts: PackedFacts, ticket: Ticket): Sides =>
   (isBooklet(ticket) ? undefined : facts.sidesInside) ?? ticket.sides;
 
 /**
- * Merges the file's own copies, duplex and paper settings into the ticket; where they conflict, the client's
- * choices win. From then on only the ticket counts, and those commands are stripped from the file. The
- * exception is PCL, which keeps selecting its own paper.
+ * Merges the copies, duplex and paper settings found in the file into the job's print options (the ticket).
+ * Where they conflict, the client's choices win. From then on only the ticket counts, and the commands for
+ * those settings are stripped from the file. The exception is a PCL file, which keeps selecting its own
+ * paper.
  */
 export function mergeDocumentSettings(
   ticket: Ticket,
@@ -353,13 +357,13 @@ export function impressionsInCopy(facts: PackedFacts, ticket: Ticket): number {
 export type Tally = readonly (Impression & { readonly count: number })[];
 
 /**
- * Caches each document's counts of sides by size and colour, because every list that shows a job prices it
- * again. Packed facts are immutable, so they can be the cache key.
+ * Caches each document's counts of sides by size and colour, because a job is priced again whenever a list of
+ * jobs shows it. The document's description (`PackedFacts`) is immutable, so it can be the cache key.
  */
 const tallies = new WeakMap<PackedFacts, Map<string, Tally>>();
 /**
- * Maximum cached tallies per document, one for each variant of its ticket (as sent, in black, on other
- * paper).
+ * Maximum number of side counts cached per document. There is one for each set of print options that it is
+ * priced with, such as the options as sent, in black and white, or on other paper.
  */
 const maxCachedTallies = 8;
 

@@ -31,8 +31,8 @@ export const removedCommands = ["storing", "extra-pages", "permanent"] as const;
 export type RemovedCommand = (typeof removedCommands)[number];
 
 /**
- * Findings of the inspection about a driver's commands. Copies, sides and paper size are in the document's
- * other facts.
+ * What inspecting a document revealed about the commands that a printer driver wrote into it. Copies, duplex
+ * and paper size are not here but in the rest of the document's description.
  */
 export interface DriverSettings {
   readonly options?: readonly DriverOption[];
@@ -45,7 +45,8 @@ export interface DriverSettings {
   /** Set if printer commands precede the document. */
   readonly hasHeader?: true;
   /**
-   * Set if copies or duplex are requested only in comments, which a print server obeys but a printer ignores.
+   * Set if the file requests copies or duplex only in comment lines. A print server obeys such comments, but
+   * a printer ignores them.
    */
   readonly needsServer?: true;
   /**

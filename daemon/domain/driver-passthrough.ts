@@ -1,6 +1,7 @@
 // Decides when a printer gets the original file from a client's driver instead of a converted one, and which
-// options a conversion loses. Only queues set up for it pass originals on. The reason is that a PostScript
-// file can render one page when the box counts it, and 500 on the printer.
+// options a conversion loses. Originals are passed on only by queues that are set up for it, because their
+// page count cannot be trusted. For example, a PostScript file can render one page when the box counts it,
+// and 500 on the printer.
 import { defined } from "./defined.ts";
 import {
   type DocumentFormat,
@@ -42,15 +43,15 @@ export const passesUncounted = ({ raw, driver, mode }: Queue): boolean =>
 const unknownFormat = "application/octet-stream";
 
 /**
- * Whether a queue that is tied to a printer driver may pass this format on unchanged. It may for the driver's
- * own language, for PCL, and for an unknown vendor language.
+ * Whether a queue that is tied to a printer driver is allowed to send this format to the printer unchanged.
+ * Allowed are the driver's own printer language, PCL, and unrecognised vendor languages.
  */
 const isInDriverLanguage = ({ driver }: Queue, format: DocumentFormat): boolean =>
   driver ? [driver.language, unknownFormat, ...passThroughFormats].includes(format) : false;
 
 /**
- * Formats whose pages are counted on a raw queue. Text is excluded because there it is usually commands for a
- * label or receipt printer.
+ * Formats whose pages are counted on a raw queue, which passes files to the printer unchanged. Plain text is
+ * excluded, because on such a queue it is usually commands for a label or receipt printer.
  */
 const rawQueueCountedFormats: readonly DocumentFormat[] = [
   ...driverLanguages,
@@ -60,8 +61,8 @@ const rawQueueCountedFormats: readonly DocumentFormat[] = [
 ];
 
 /**
- * Returns the format in which a queue accepts a document as an original, or undefined if the normal format
- * checks apply.
+ * If the queue can pass this document to the printer unconverted, returns the format under which it accepts
+ * the document. Otherwise returns undefined, and the normal format checks apply.
  */
 export function formatAsOriginal(
   queue: Queue,
@@ -97,8 +98,8 @@ interface ArrivedDocument {
 }
 
 /**
- * Builds a job's ticket and facts from what its client and its document request. Returns undefined if the
- * document cannot be printed.
+ * Builds a job's print options (`ticket`) and its document's description (`facts`) from what the client
+ * requested and what the file itself requests. Returns undefined if the document cannot be printed.
  */
 export function describeArrival(
   client: Ticket,
@@ -127,8 +128,9 @@ export function describeArrival(
     (found !== undefined && !(format === queue.driver.language && mayPassAsOriginal(format, found)))
   )
     return merged;
-  // Use the file's own settings in two cases: the IPP attributes only repeat them, as a print server's do, or
-  // the attributes are just the queue's defaults for driverless clients.
+  // Prefer the print settings inside the file to the client's IPP attributes in two cases. Either the
+  // attributes only repeat the file's settings, as when a print server sends the job. Or they are just the
+  // defaults that the queue offers to driverless clients.
   const isPlain = client.numberUp === 1 && client.pageRanges === undefined;
   const fileDecides =
     found === undefined ||
@@ -187,8 +189,8 @@ interface OriginalRequest {
 }
 
 /**
- * Plans printing the original file and returns the ticket to price it by. Returns undefined if the job must
- * be converted.
+ * Plans sending the client's file to the printer unconverted, and returns the print options by which to price
+ * it. Returns undefined if the job must be converted.
  */
 export function planOriginal(
   request: OriginalRequest,
@@ -222,8 +224,9 @@ const isTiedTo = ({ printers }: QueueDriver, { name, capabilities }: Printer): b
   printers.some((tied) => tied.name === name && isSameModel(tied.makeModel, capabilities?.makeModel ?? ""));
 
 /**
- * Removes the finishes or paper type from a ticket if they came from the driver's file and not from the user.
- * Returns undefined otherwise.
+ * Removes from the print options the finishes or the paper type (as `feature` selects) that came from the
+ * file written by the printer driver. Returns undefined if there is nothing to remove, for example because
+ * the user chose that option.
  */
 export function withoutDriverOption(
   ticket: Ticket,
@@ -241,8 +244,8 @@ export function withoutDriverOption(
 }
 
 /**
- * Lists the driver options that a conversion loses. Options that the `printed` ticket keeps or replaces are
- * not lost.
+ * Lists the options set in the printer driver that are lost when the box converts the file. An option does
+ * not count as lost if the options actually used (`printed`) keep or replace it.
  */
 export function listLostOptions(
   { driver = {} }: PackedFacts,

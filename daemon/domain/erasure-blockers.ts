@@ -4,8 +4,8 @@ import { type Refusal, refuse } from "./refusal.ts";
 
 export interface OpenMoney {
   /**
-   * The user's own money; negative for a debt. Granted money is ignored because it lapses when the account is
-   * closed.
+   * The user's own money; negative for a debt. Free credit granted by the site is ignored, because it lapses
+   * when the account is closed.
    */
   readonly own: number;
   readonly reserved: number;

@@ -3,7 +3,7 @@ import type { UserId } from "./ids.ts";
 
 /**
  * Hashes of an erased user's logins and names. Each box uses them to find ledger rows that mention the user
- * without the id.
+ * by login or name but lack the user's id.
  */
 export interface IdentifierHashes {
   readonly salt: string;

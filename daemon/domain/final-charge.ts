@@ -113,8 +113,8 @@ export function computeSettlement(
   const expected = expectedPagesOf(reservation);
   const { large = 0 } = expected;
   const verdict = verdictOf(reservation, evidence, counting);
-  // With several copies, or with A3 sides whose count is unverified, it is unknown which sides were printed.
-  // The user then pays for the cheapest ones.
+  // It is unknown which sides were printed if the job has several copies, or if it has A3 sides and the
+  // printer's count is unverified. The user then pays as if the cheapest sides had been printed.
   const orderKnown = expected.copies === 1 && (verdict.verified || large === 0);
   const priceOf = orderKnown ? quoteFirstImpressions : quoteCheapestImpressions;
   const { total, lines, impressionsColor, sheets } = priceOf(

@@ -143,7 +143,8 @@ export interface FinishingOptions {
 const isFinisher = (name: string): name is Finisher => name === "staple" || name === "punch";
 
 /**
- * Lists a ticket's finishes. If `finishing` and `finishes` disagree, `finishing` decides whether there are
+ * Lists the finishing operations in a job's print options. These are stored in two fields: the general choice
+ * `finishing` and the detailed list `finishes`. If they disagree, `finishing` decides whether there are
  * staples and holes.
  */
 export function finishesOf({ finishing, finishes = [] }: FinishingOptions): readonly Finish[] {

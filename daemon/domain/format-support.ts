@@ -16,8 +16,8 @@ export interface FormatCapabilities {
   /** Overrides by lower-case format name. Read them with {@link capabilitiesForFormat}. */
   readonly byFormat?: Readonly<Record<string, FormatSupport>>;
   /**
-   * The box makes all copies itself, whatever the printer advertises. Never stored;
-   * {@link trustedCapabilities} derives it from the calibration.
+   * Set if the box must make all copies itself, whatever the printer advertises. Never stored:
+   * {@link trustedCapabilities} derives it from the printer's calibration test.
    */
   readonly singleCopies?: true;
 }
@@ -29,8 +29,8 @@ const streamedFormats: readonly string[] = ["image/pwg-raster", "image/urf", "ap
 export const isStreamed = (format: string): boolean => streamedFormats.includes(format.toLowerCase());
 
 /**
- * Returns a printer's capabilities for one format. Streamed formats default to one copy unless the printer's
- * record overrides that.
+ * Returns a printer's capabilities for one format. For streamed formats (rasters and PCLm), the printer is
+ * assumed to make only one copy, unless its capabilities for that format say otherwise.
  */
 export function capabilitiesForFormat<T extends FormatCapabilities>(printer: T, format: string): T {
   const support = printer.byFormat?.[format.toLowerCase()];
@@ -43,8 +43,9 @@ export const maxCopiesOf = (printer: FormatCapabilities, format: string): number
   printer.singleCopies ? 1 : capabilitiesForFormat(printer, format).copies;
 
 /**
- * Whether the printer's calibration left it unproven that it makes copies. That is so if it counted only one
- * of the two test copies, and no sheet count showed that both were printed.
+ * Whether the printer's calibration test failed to show that it can make copies. The test prints two copies.
+ * It fails to show this if the printer counted only one of them, and no sheet count confirmed that both came
+ * out.
  */
 export const hasUnprovenCopies = (profile: EvidenceProfile | undefined): boolean =>
   profile?.perCopy === true && !profile.copiesProven;

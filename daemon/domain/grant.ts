@@ -13,8 +13,8 @@ export interface Grant {
 /** Granted part of an account's balance. */
 export interface GrantedMoney {
   /**
-   * Total granted money left; none if absent. It is stored separately from `grants` so that a box that is cut
-   * off can simply subtract from it.
+   * Total free credit left; absent means none. It is stored separately from the list in `grants`, so that a
+   * box that is cut off from the cluster can simply subtract from it.
    */
   readonly granted?: Money;
   /** The grants that make up `granted`, earliest expiry first. */

@@ -49,8 +49,8 @@ export function sumGrantedForDays(record: readonly GrantedDays[], days: DayRange
 }
 
 /**
- * Adds a range of granted days to a user's list of such ranges. Drops the old ranges that no longer overlap
- * any period containing `today`.
+ * Adds a range of days for which the user received free credit to the user's list of such ranges. Drops the
+ * old ranges that no longer overlap any period containing `today`.
  */
 export function addGrantedDays(
   record: readonly GrantedDays[],

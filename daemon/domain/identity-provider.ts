@@ -39,21 +39,22 @@ export interface IdentityProvider {
 /** How long a user has to complete a sign-in at a provider. */
 export const providerSignInTimeoutMs = 15 * 60_000;
 /**
- * How long a response is remembered to prevent replay: twice its validity, to allow for clock differences
- * between boxes.
+ * How long an identity provider's sign-in response is remembered, so that it cannot be replayed. This is
+ * twice the time for which it is valid, to allow for clock differences between boxes.
  */
 export const signInReplayWindowMs = 2 * providerSignInTimeoutMs;
 
 /**
- * An identity provider's sign-in response that a voter has verified. This record prevents the response from
- * being replayed, and holds the result until the requesting browser collects it.
+ * A sign-in response from an identity provider, after a voting box of the cluster has verified it. This
+ * record prevents the response from being replayed, and holds the result until the requesting browser
+ * collects it.
  */
 export interface ProvenSignIn {
   /** Hash of the token that the browser keeps. */
   readonly id: string;
   /**
-   * Hash of a secret given only to the browser that delivered the response, which may not be the one that
-   * started the sign-in.
+   * Hash of a secret that is given only to the browser that delivered the identity provider's response. That
+   * browser is not necessarily the one that started the sign-in.
    */
   readonly proof: string;
   readonly provider: ProviderName;

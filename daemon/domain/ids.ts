@@ -46,8 +46,8 @@ export const uuidTimeOf = (id: string): number =>
   /^[0-9a-f]{8}-[0-9a-f]{4}-7/.test(id) ? Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16) : 0;
 
 /**
- * Names of queues, printers, terminals and price profiles: they appear in URIs, files and commands, so
- * letters, digits, dot, dash, underscore.
+ * Pattern for the names of queues, printers, terminals and price profiles. These names appear in URIs, files
+ * and commands, so they are limited to letters, digits, dots, dashes and underscores.
  */
 export const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 /** Says whether a text may be the name of a queue, a printer, a terminal or a price profile. */
@@ -67,7 +67,8 @@ export const accountantAccount = "accountant" as AccountId;
 export const tillDifferencesAccount = "till-differences" as AccountId;
 
 /**
- * Account for amounts from a cut-off box that cannot be charged to anyone. An administrator must review them.
+ * The account for amounts that a box recorded while cut off from the cluster and that cannot be charged to
+ * anyone. An administrator must review them.
  */
 export const suspenseAccount = "suspense" as AccountId;
 
@@ -95,8 +96,9 @@ export const jobOfCharge = (id: ReservationId): JobId =>
 export const orderChargeCommandId = (order: OrderId): CommandId => `order.${order}` as CommandId;
 
 /**
- * Builds the id of a reservation that a box makes while it is cut off. Adding the journal sequence number
- * keeps it distinct from a reservation that the box requested from the cluster without getting an answer.
+ * Builds the id of a credit reservation that a box makes on its own while cut off from the cluster. The
+ * sequence number from the box's offline journal is appended. The box may have already requested the same
+ * reservation from the cluster without getting an answer, and the two ids must differ.
  */
 export const journalledReservationId = (id: ReservationId, sequence: number): ReservationId =>
   `${id}.${sequence}` as ReservationId;
@@ -118,8 +120,8 @@ export const paymentCreditCommandId = (payment: PaymentId): CommandId => `paymen
 export const reversalIdPrefix = (payment: PaymentId): CommandId => `reversal.${payment}.` as CommandId;
 
 /**
- * Command id for the reversal that brings a payment's reversed amount to `total`. `round` counts how often
- * that total has decreased.
+ * Command id for the reversal that brings a payment's reversed amount to `total`. That amount can fall and
+ * later reach the same value again. `round` counts how often it has fallen, which keeps the ids unique.
  */
 export const reversalCommandId = (payment: PaymentId, total: number, round = 0): CommandId =>
   `${reversalIdPrefix(payment)}${total}${round > 0 ? `.${round}` : ""}` as CommandId;

@@ -42,9 +42,9 @@ export interface Sender {
 }
 
 /**
- * Returns whose spool limit a job counts against: the user's if the sender's identity is `bound` or `proven`,
- * or else the source address's. Someone who forges a user name thus uses up only the limit of their own
- * address.
+ * Returns the key under which a job counts against the limit on stored jobs. That is the user if the sender's
+ * identity is reliable (`bound` or `proven`), or else the sender's network address. Someone who forges a user
+ * name thus uses up only the limit of their own address.
  */
 export const spoolLimitKeyOf = ({ user, strength, address, visit }: Sender): string =>
   visit ? "visits" : user && hasStrength(strength, "bound") ? `user ${user}` : `address ${address}`;
@@ -90,7 +90,7 @@ export interface Job {
   readonly attempt: number;
   /**
    * Set if the last attempt to print started automatically, sent nothing to the printer and was not stopped
-   * by a person. The box may then retry automatically.
+   * by a person. The box is then allowed to retry automatically.
    */
   readonly unsent?: true;
   /**
@@ -129,8 +129,8 @@ export interface Job {
   /** How the job arrived. Absent in jobs accepted by older versions. */
   readonly source?: JobSource;
   /**
-   * On queues that need no card, the period in which the job prints automatically. A card releases it at any
-   * time.
+   * The period, such as "night", in which the job prints automatically. Applies only to queues that print
+   * without waiting for the user's card. Presenting a card prints the job at any time.
    */
   readonly holdUntil?: HoldPeriod;
   /**
@@ -185,8 +185,8 @@ export const pickCarriedFields = ({
 });
 
 /**
- * Returns the job-state-reasons of a held job, which may wait for an owner, its client, a card or its PIN
- * (RFC 8011, PWG 5100.11).
+ * Returns the IPP job-state-reasons of a held job (RFC 8011, PWG 5100.11). The job can be waiting for a user
+ * to claim it, for its client to release it, for a card, or for its PIN.
  */
 export const waitingReasons = (
   job: Pick<Job, "sender" | "heldByClient" | "document" | "pin" | "holdUntil">,

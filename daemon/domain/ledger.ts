@@ -1,5 +1,6 @@
-// Rows of the ledger: double entry. A row is immutable; its legs sum to zero per currency; a correction is a
-// new row naming the old one.
+// Types of the ledger's rows, which follow double-entry bookkeeping. The amounts that a row posts to accounts
+// (its legs) sum to zero in each currency. A row is never changed: a correction is a new row that refers to
+// the old one.
 
 import type { Actor } from "./actor.ts";
 import type { Alert } from "./alert.ts";
@@ -95,8 +96,8 @@ export interface MoneyRow extends RowBase {
   /** Marks a pay-out of credit that was paid in without VAT, although payments now carry VAT. */
   readonly untaxed?: true;
   /**
-   * The part of a charge that was paid with credit on which VAT was already due when it was paid in, by VAT
-   * rate.
+   * The part of a charge that was paid with credit that had already been taxed, broken down by VAT rate. VAT
+   * on that credit fell due when the user paid it in.
    */
   readonly prepaid?: readonly CreditPart[];
   /** How the money moved, if not in the usual way for this kind of row. */
@@ -104,8 +105,8 @@ export interface MoneyRow extends RowBase {
   /** The online payment that was credited or reversed. */
   readonly payment?: PaymentId;
   /**
-   * Contract of a credited payment, and the provider's own id of it. Absent in rows from before feature level
-   * 3.
+   * For a credited payment: the site's contract with the payment provider, and the provider's own id for the
+   * payment. Absent in ledger rows written before feature level 3.
    */
   readonly provider?: { readonly contract: ContractName; readonly reference?: string };
   /** Why the amount went to the suspense account instead of a user's. An administrator must review it. */
@@ -146,13 +147,13 @@ export interface JobRow extends RowBase {
   /** Empty if nothing was printed or the job had no user. */
   readonly title: string;
   /**
-   * The activity that was validated and charged. Older versions also stored the client's unvalidated code
-   * here.
+   * The activity code that the job was charged to, after validation. In rows written by older versions, it
+   * can also be an unvalidated code that the client sent.
    */
   readonly activity?: string;
   /**
-   * The code that the client sent (`job-account-id`) if no activity was charged. It is not validated and
-   * appears in no report.
+   * The activity code that the client sent (IPP `job-account-id`), kept if the job was not charged to any
+   * activity. It is not validated and appears in no report.
    */
   readonly namedActivity?: string;
   /** Extra fields, by their names. */
@@ -182,8 +183,8 @@ export interface JobRow extends RowBase {
   readonly service?: Service;
   readonly evidence?: Evidence;
   /**
-   * Name of the actor who stopped the job. It is stored here instead of in `evidence.stoppedBy` so that it
-   * can be deleted.
+   * Name of whoever stopped the job. It is stored here instead of in `evidence.stoppedBy` so that it can be
+   * erased from the ledger like other personal data.
    */
   readonly stopper?: string;
   readonly verified?: boolean;
@@ -315,8 +316,8 @@ export function findUnbalancedCurrency(legs: readonly Leg[]): Currency | undefin
 }
 
 /**
- * Returns who stopped a job. Rows from before feature level 2 have the name in their evidence instead of
- * `stopper`.
+ * Returns who stopped a job. Ledger rows written before feature level 2 have the name in `evidence.stoppedBy`
+ * instead of in `stopper`.
  */
 export const stopperOf = ({ evidence, stopper }: Pick<JobRow, "evidence" | "stopper">): Actor | undefined =>
   evidence?.stoppedBy && { ...evidence.stoppedBy, name: stopper ?? evidence.stoppedBy.name };

@@ -4,8 +4,9 @@ import type { ExpectedPages } from "./page-count-evidence.ts";
 
 export interface CountingWay {
   /**
-   * What is counted. `backs`: sides plus the blank back of an odd last page. `all-backs`: also the back of a
-   * one-page document sent as duplex.
+   * What the printer's counter counts: `sheets` of paper, or printed `sides`. `backs` counts printed sides,
+   * plus the blank back of the last sheet when a duplex job has an odd number of pages. `all-backs` also
+   * counts the blank back of a one-page document sent as duplex, which `backs` does not.
    */
   readonly counts: "sheets" | "sides" | "backs" | "all-backs";
   /** How much an A3 or larger page adds to the counter. */

@@ -1,5 +1,5 @@
 // The queue of outgoing mails and push messages: notifications to users, and alerts about incidents. Each
-// entry is sent by exactly one box of the cluster.
+// queued message is sent by exactly one box of the cluster.
 import type { BoxId, UserId } from "./ids.ts";
 import type { Message } from "./user-notification.ts";
 

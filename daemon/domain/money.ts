@@ -10,8 +10,8 @@ export type Money = number & { readonly [moneyBrand]: "Money" };
 export const currencyUnit = 10_000;
 
 /**
- * Brands a whole number; anything else is a bug. Add and subtract with `money(a + b)`, so that an overflow is
- * caught where it happens.
+ * Converts an integer to the `Money` type. Passing anything but a safe integer is a bug. Write sums and
+ * differences as `money(a + b)`, so that an overflow is caught where it happens.
  */
 export function money(amount: number): Money {
   assert(Number.isSafeInteger(amount), `not a whole amount: ${amount}`);

@@ -4,7 +4,8 @@ import type { AccountId, TillName } from "./ids.ts";
 import { tillAccount } from "./till.ts";
 
 /**
- * The `kind` of a stored money row. The list is closed: the ledger's searches and other programs rely on it.
+ * The `kind` stored in a ledger row that moves money. Do not add kinds, because ledger searches and other
+ * programs rely on exactly these.
  */
 export type MoneyRowKind = "charge" | "refund" | "top-up" | "adjustment";
 
@@ -15,14 +16,15 @@ interface MovementEntry {
    */
   readonly kind: MoneyRowKind;
   /**
-   * The contra account, or `till` for the account of the till involved. The pair of `kind` and this account
-   * must be unique, because it identifies the movement in a stored row. Reports label it with the text
+   * The contra account, which is the other side of the booking. The value `till` stands for the account of
+   * whichever till is involved. No two movements may have the same `kind` and contra account, because that
+   * pair identifies the movement in a ledger row. Reports label the account with the text
    * `report.account.ACCOUNT`.
    */
   readonly account: string;
   /**
-   * The means of payment, stored in the row. Statements label the row with the text `money.MEANS`, or with
-   * `money.KIND` if there is none.
+   * The means of payment, stored in the ledger row. Account statements label that row with the text
+   * `money.MEANS`, or with `money.KIND` if the movement has no means of payment.
    */
   readonly means: string | undefined;
   /**
@@ -75,12 +77,12 @@ export const contraAccountOf = (choice: MovementChoice): AccountId =>
   "till" in choice ? tillAccount(choice.till) : (movements[choice.movement].account as AccountId);
 
 /**
- * Identifies a movement by a row's kind and the account of its second leg. Returns undefined if no movement
- * matches both.
+ * Finds the type of money movement that a ledger row records, from the row's kind and its contra account (the
+ * second account in the booking). Returns undefined if no movement matches both.
  */
 export function findMovement(kind: string, contraAccount: string): MovementName | undefined {
-  // Identify charges and refunds by kind alone. Their contra account varies: a charge that the user's credit
-  // does not cover has `suspense` there.
+  // Identify charges and refunds by kind alone, because their contra account varies. For example, a charge
+  // that the user's credit does not cover has the contra account `suspense`.
   if (kind === "charge" || kind === "refund") return kind;
   const [account] = contraAccount.split(".");
   return (Object.keys(movements) as MovementName[]).find(

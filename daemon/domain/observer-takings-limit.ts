@@ -7,8 +7,8 @@ import { dayMs } from "./time-units.ts";
 export const dailyTakingsLimit = money(500 * currencyUnit);
 
 /**
- * Limit on the money that a box may take in while it is cut off. It reports all takings of an outage at once,
- * so the limit is a week's worth.
+ * Limit on the money that a box may take in while it is cut off from the cluster. The box later reports all
+ * the money from that outage at once, so the limit is seven times the daily one.
  */
 export const cutOffTakingsLimit = money(7 * dailyTakingsLimit);
 

@@ -3,8 +3,8 @@ import type { AccountId, BoxId } from "./ids.ts";
 import { applyPermille, currencyUnit, type Money, money, zero } from "./money.ts";
 
 /**
- * The totals that a box's offline journal has recorded for the credit set aside for that box from one
- * account. The totals only ever grow.
+ * An allowance is credit from one account that is set aside for one box. These are the totals that the box
+ * has recorded against the allowance in its offline journal. The totals only ever grow.
  */
 export interface AllowanceUse {
   /** Charged for prints. */
@@ -12,8 +12,8 @@ export interface AllowanceUse {
   /** Returned to the account unspent. */
   readonly returned: Money;
   /**
-   * Money paid in at the box while it was cut off. It can be spent at that box at once, but at other boxes
-   * only after that box has returned it to the account.
+   * Money paid in at this box while it was cut off from the cluster. The user can spend the money at this box
+   * at once. Other boxes can use it only after this box has returned it to the user's account.
    */
   readonly paidIn: Money;
 }
@@ -55,8 +55,8 @@ export const outstandingAllowance = ({
 }: AllowanceUse & Pick<Allowance, "granted">): Money => money(granted + paidIn - spent - returned);
 
 /**
- * Size of an allowance: enough for a few pages, more if more jobs are waiting, but never most of a user's
- * credit.
+ * Limits on an allowance, the part of a user's credit that is set aside for one box. It is enough for a few
+ * pages, and larger if more jobs are waiting, but never takes most of the user's credit.
  */
 export const allowancePolicy = {
   least: money(currencyUnit),
@@ -66,8 +66,9 @@ export const allowancePolicy = {
 } as const;
 
 /**
- * Returns how much to add to a box's allowance. `there` is its current allowance, `free` the credit not set
- * aside for any box, and `wanted` the price of the user's held jobs.
+ * Returns how much more of a user's credit to set aside for a box. `there` is the amount already set aside
+ * for that box (its allowance). `free` is the credit not set aside for any box, and `wanted` is the price of
+ * the user's held jobs.
  */
 export function computeAllowanceIncrease({
   free,

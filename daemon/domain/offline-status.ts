@@ -19,8 +19,8 @@ export interface CutOff {
    */
   halt(): Halt | undefined;
   /**
-   * Resumes a halted box, setting aside the journal entries that the cluster lacks. Throws a store-* Fault if
-   * no voter answers.
+   * Lets a halted box work again. Entries in the box's offline journal that the cluster does not have are set
+   * aside. Throws a store-* Fault if no voting box of the cluster answers.
    */
   resume(by: Actor, reason: string): Promise<Refusal | undefined>;
 }

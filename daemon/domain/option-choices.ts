@@ -134,8 +134,8 @@ export function checkOptionValues(
 }
 
 /**
- * Whether a ticket has options other than plain staple and punch, which are all that older releases
- * understand.
+ * Whether a job's print settings use options that older versions of Quoin do not understand. Of these
+ * options, older versions know only plain stapling and punching.
  */
 export const hasExactOptions = (ticket: PrintOptions): boolean =>
   ticket.finishes !== undefined ||

@@ -1,5 +1,5 @@
-// Overruns: original driver files for which the printer counted more pages than the box had counted and
-// reserved.
+// Overruns: jobs sent as a printer driver's original file, for which the printer counted more pages than the
+// box had counted and reserved beforehand.
 
 import type { JobId, PrinterName, UserId } from "./ids.ts";
 import type { ExpectedPages } from "./page-count-evidence.ts";

@@ -22,8 +22,8 @@ export interface Evidence {
   /** Whether any data was sent to the printer. If not, nothing can have printed. */
   readonly sent: boolean;
   /**
-   * Set if the box gave up but the stopped printer may still hold the job, so the rest may print once it is
-   * fixed.
+   * Set if the box stopped waiting for a stalled printer that might still hold the job. The remaining pages
+   * could then come out once the printer is fixed.
    */
   readonly keeps?: true;
   /** Who stopped the job. */
@@ -46,8 +46,8 @@ export interface EvidenceProfile {
   /** Set if the printer reports sheets as impressions. */
   readonly inSheets?: true;
   /**
-   * For a printer that counts only one copy (`perCopy`): set if its sheet count proved that it printed all
-   * copies in the calibration.
+   * Applies to a printer that reports the page count of only one copy (`perCopy`). Set if, during
+   * calibration, the printer's sheet count proved that it still prints all the copies.
    */
   readonly copiesProven?: true;
   /** Set if calibration did not show a second copy being printed, so the box makes all copies itself. */
@@ -160,9 +160,10 @@ interface CountEvidence {
 }
 
 /**
- * Returns how many sides a printer's count proves. Returns undefined if the count is absent or negative. A
- * count of 0 is also rejected if the job completed or the printer is uncalibrated. Trusting it would make
- * jobs canceled at the panel free on printers whose counter never moves.
+ * Returns how many printed sides a printer's page count proves. Returns undefined if the count is absent or
+ * negative. A count of 0 also gives undefined if the job completed or the printer is uncalibrated. The reason
+ * is that some printers always report 0, and trusting that would make a job free whenever it is canceled at
+ * the printer's panel.
  */
 function interpretCount(
   evidence: Evidence,
@@ -226,8 +227,9 @@ const countFewestSides = (all: number, large: number): number =>
   all <= 2 * large ? Math.ceil(all / 2) : all - large;
 
 /**
- * Subtracts from a printer's count the blank back of each finished copy. The result is exact for collated
- * copies. For uncollated copies, whose blank backs come last, it is never too high.
+ * Removes blank pages from a printer's page count: one blank back for each finished copy. The result is exact
+ * for collated copies. With uncollated copies the blank backs come last, so the result can be too low but
+ * never too high.
  */
 function withoutBlanks(all: number, expected: ExpectedPages, counted: boolean): number {
   if (!counted || countBlankBacks(expected) === 0) return all;

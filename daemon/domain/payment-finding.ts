@@ -5,12 +5,13 @@ import type { Money } from "./money.ts";
 import type { PaymentDoubt } from "./payment.ts";
 
 /**
- * Kinds of findings. `unknown`: paid, but Quoin has no such payment. `account`: paid, but the payer was
- * erased or removed. `mismatch`: wrong amount, currency or mode. `reversal`: reversed, but the payer was
- * erased or removed. `excess`: more reversed than paid. `reinstated`: the provider reversed less than an
- * administrator booked. `unconfirmed`: the provider did not answer a status query. `unreadable`: a signed
- * notification cannot be parsed. `unverified`: the contract changed before an acknowledged notification's
- * signature was checked.
+ * The reasons why an event from a payment provider could not be booked. `unknown`: the provider reports a
+ * payment that Quoin does not know. `account`: the payment was made, but the payer was erased or removed.
+ * `mismatch`: the amount, currency or payment mode is wrong. `reversal`: the payment was reversed, but the
+ * payer was erased or removed. `excess`: more was reversed than was paid. `reinstated`: the provider reversed
+ * less than an administrator had booked as reversed. `unconfirmed`: the provider did not answer a status
+ * query. `unreadable`: a signed notification cannot be parsed. `unverified`: a notification was acknowledged,
+ * but the contract with the provider changed before the notification's signature was checked.
  */
 export const paymentFindingKinds = [
   "unknown",

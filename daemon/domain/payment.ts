@@ -68,8 +68,8 @@ export interface Payment {
   /** Total amount of this payment that the provider has taken back, such as by refund or chargeback. */
   readonly reversed?: Money;
   /**
-   * The total taken back as an administrator booked it by hand. No report from the provider can lower the
-   * total below this.
+   * The total that an administrator booked by hand as reversed for this payment. No report from the provider
+   * can lower the payment's reversed total below this amount.
    */
   readonly reversedByHand?: Money;
   /** Number of times that the reversed total went down. */
@@ -152,8 +152,9 @@ export const isPaymentOver = ({ state, until }: Pick<Payment, "state" | "until">
   (state === "pending" && now >= until + directDebitTimeoutMs);
 
 /**
- * Returns the interval for polling the provider, in ms. It is short just after the payer returned from the
- * checkout (`waitingSince`), and longer if another box is responsible (`elsewhere`).
+ * Returns how long to wait between asking the provider about a payment, in ms. The wait is short just after
+ * the payer returned from the checkout page (`waitingSince`). It is longer if another box is responsible for
+ * the payment (`elsewhere`).
  */
 export function paymentPollIntervalMs(
   { state, until }: Pick<Payment, "state" | "until">,

@@ -159,8 +159,9 @@ export const fieldsOfKind = <Kind extends FieldKind>(
 export const freeTextFields = fieldsOfKind("line", "paragraph");
 
 /**
- * Fields that hold a single text. Their order affects a source's hash of a person, so changing it makes the
- * next sync rewrite every person.
+ * The profile fields that hold a single text. Keep their order: a directory sync detects changes by a hash of
+ * each person's data, and that hash depends on the order. Reordering the fields makes the next sync rewrite
+ * every person.
  */
 export const textFields = fieldsOfKind("email", "unit", "line", "paragraph");
 

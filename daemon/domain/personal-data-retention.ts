@@ -17,8 +17,9 @@ export interface Retention {
 export const retentionKinds = ["titles", "history", "log", "money", "backups"] as const;
 
 /**
- * French law requires accounts to be kept for ten years. A title is useful only while its owner remembers the
- * document.
+ * Default retention periods, in days. Money records are kept for ten years, as French law requires for
+ * accounts. Document titles are kept only briefly, because a title is useful only while its owner remembers
+ * the document.
  */
 export const defaultRetention: Retention = { titles: 30, history: 365, log: 365, money: 3653, backups: 90 };
 

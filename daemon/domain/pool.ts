@@ -1,5 +1,5 @@
-// Pools: queues that print without a card and have several printers. Decides which printers work, and in
-// which order they are tried.
+// A pool is a print queue that has several printers and prints without a card tap. This module decides which
+// of a pool's printers are working, and in which order they are tried.
 import type { PrinterName } from "./ids.ts";
 import type { Money } from "./money.ts";
 import type { Queue } from "./printing.ts";
@@ -9,8 +9,9 @@ export const isPool = ({ mode, printers }: Pick<Queue, "mode" | "printers">): bo
   mode !== "pull" && printers.length > 1;
 
 /**
- * State reasons that stop a printer: any `-error`, and these keywords without a suffix. With `-warning` or
- * `-report` they affect only one tray.
+ * Matches the printer state reasons that mean the printer cannot print: any reason ending in `-error`, and
+ * the listed keywords when they have no suffix. With the suffix `-warning` or `-report`, the same keywords
+ * affect only one tray.
  */
 const haltingReasons =
   /-error$|^(?:media-(?:empty|needed|jam)|(?:door|cover)-open|(?:toner|marker-supply)-empty|paused|shutdown)$/;

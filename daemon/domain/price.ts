@@ -86,8 +86,9 @@ export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<P
 }
 
 /**
- * Updates prices that are scheduled for a later date, after the current prices changed from `previous` to
- * `current`. A scheduled price that was equal to its `previous` value takes the `current` value.
+ * Carries a change of the current prices (from `previous` to `current`) over to the prices scheduled for a
+ * later date. A scheduled price that was the same as in `previous` takes its value from `current`. The other
+ * scheduled prices are kept.
  */
 export function rebaseScheduledPrices<P extends Prices>(previous: Prices, current: Prices, scheduled: P): P {
   const rebase = <T>(part: (prices: Prices) => T): T =>
@@ -314,8 +315,9 @@ export function quoteCheapestImpressions(
 const unitPrice = (impression: Impression, profile: UserPrices): Money =>
   impression.color ? profile.color : profile.mono;
 /**
- * Returns the price factor for a side's paper size. A large size without its own factor uses that of the next
- * smaller size that has one, but never less than the factor for size `other`.
+ * Returns the price factor for the paper size of one printed side. If a large size has no factor of its own,
+ * it takes the factor of the next smaller size that has one. That borrowed factor is never less than the
+ * factor for the size `other`.
  */
 function sizeFactorOf({ size }: Impression, { sizes }: UserPrices): number {
   const own = sizes[size];

@@ -64,8 +64,8 @@ export interface OptionCapabilities {
 }
 
 /**
- * IPP's names of the print options that a printer must support if a job requests them. Otherwise the job is
- * not printed.
+ * IPP's names of the print options that cannot be ignored. If a job requests one of them and the printer does
+ * not support it, the job is not printed.
  */
 export const optionFeatures = [
   "finishings",

@@ -81,9 +81,9 @@ export type Feature =
   | OptionFeature;
 
 /**
- * Capabilities assumed for a printer that was never queried. They include PDF, and features whose absence
- * would be harmless or obvious. They exclude features that the printer might silently ignore, since the print
- * would then not match the price.
+ * Capabilities assumed for a printer that was never queried. The printer is assumed to accept PDF, and to
+ * have those features where a wrong guess would be harmless or obvious. It is assumed to lack any feature
+ * that it might silently ignore, since the printout would then not match the price.
  */
 export const defaultCapabilities: Capabilities = {
   makeModel: "",
@@ -96,8 +96,8 @@ export const defaultCapabilities: Capabilities = {
 };
 
 /**
- * Features of a ticket that the printer lacks; empty when it has all. A capability that an older record does
- * not mention counts as missing.
+ * Lists the features that a job's print settings need and the printer lacks. If the printer's stored
+ * capabilities are older and do not mention a feature, that feature counts as missing.
  */
 export function listUnsupportedFeatures(
   ticket: Ticket,

@@ -101,9 +101,9 @@ export interface Queue {
   /** Minimum identity strength of a sender. A job below it has no owner until it is claimed. */
   readonly leastStrength: IdentityStrength;
   /**
-   * Addresses and networks of computers that authenticate their users. User names sent from there are
-   * trusted, with identity strength `bound`. Boxes with older software preserve this field, but treat such
-   * names as unverified (`named`).
+   * Addresses and networks of computers that authenticate their own users. A user name sent from such a
+   * computer is trusted (identity strength `bound`). Boxes with older software keep this setting stored, but
+   * treat those names as unverified (identity strength `named`).
    */
   readonly trustedComputers?: readonly string[];
   /**

@@ -19,8 +19,9 @@ export interface QuotaUsage {
   /** The latest day, week, month, term and school year in which something was counted. */
   readonly periods: Readonly<Partial<Record<Span, PeriodUse>>>;
   /**
-   * For each quota unit, the id of the quota account last used. The id is kept into later periods, because
-   * that account may still hold reservations or allowances.
+   * For each quota unit (such as pages or money), the id of the account that last tracked the remaining
+   * quota. The id is kept after that account's period ends, because part of the account may still be reserved
+   * for jobs or set aside for a box.
    */
   readonly accounts: Readonly<Partial<Record<QuotaUnit, AccountId>>>;
   /** When the counters were migrated from a version without usage records, in ms since 1970. */
@@ -34,8 +35,9 @@ export interface CountedQuota {
   readonly owner: QuotaOwner;
   readonly day: string;
   /**
-   * For each quota unit, an earlier day on which to count the job instead. Set if a cut-off box took the
-   * usage from quota that was set aside for it in an earlier period.
+   * For each quota unit, an earlier day on which to count the job instead of `day`. Set if a box that was cut
+   * off from the cluster printed the job using quota that had been set aside for that box in an earlier
+   * period.
    */
   readonly earlier?: Readonly<Partial<Record<QuotaUnit, string>>>;
 }
@@ -103,8 +105,9 @@ export function addUse(usage: QuotaUsage, counted: CountedQuota, use: QuotaUse):
 }
 
 /**
- * Resets the usage of one quota unit for the period (`span`) that contains `day`. Longer periods keep what
- * was used before that period. For example, resetting a week leaves the month's earlier weeks counted.
+ * Resets the usage of one quota unit in the period of length `span` that contains `day`. Longer periods keep
+ * the usage from before the reset period. For example, resetting a week leaves the month's earlier weeks
+ * counted.
  */
 export function forgetUse(usage: QuotaUsage, unit: QuotaUnit, span: Span, day: string): QuotaUsage {
   const first = firstDayOfSpan(span, day);

@@ -29,8 +29,9 @@ export interface Quota {
   /** Set if the last change also applies to the current period. */
   readonly now?: true;
   /**
-   * The limits and time of the last change to this quota that took effect immediately. Other changes wait for
-   * the next period, for any owner who has already used the quota in the current one.
+   * The limits and the time of the last edit to this quota that was made to take effect immediately. After
+   * any other edit, an owner who has already used the quota in the current period keeps the old limits until
+   * the next period.
    */
   readonly immediate?: Pick<Quota, "limits" | "sheets"> & { readonly at: number };
   readonly version?: number;
@@ -93,9 +94,10 @@ export const openQuotaAccount = (id: AccountId, limit: number, next: string): Qu
 type QuotaTerms = Pick<QuotaAccount, "limit" | "sheets" | "source">;
 
 /**
- * Returns the limit that applies in the period that ends before `next`. If a quota is edited during a period,
- * an existing quota account normally keeps its old limit. The new limit applies at once if the edit was made
- * with `now`, if the period length changed, or if a different quota now applies.
+ * Returns a quota's limit for the period that ends just before the day `next`. If the quota is edited during
+ * a period, an owner who already has a quota account for that period normally keeps the old limit. The new
+ * limit applies at once in three cases: the edit was marked as immediate (`now`), the period length changed,
+ * or a different quota now applies to the owner.
  */
 export function termsOf(
   { unit, limit, quota }: UserLimit,

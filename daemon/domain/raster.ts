@@ -1,5 +1,5 @@
-// The rasters that a printer takes, and whether a client's raster is one of them. Covers PWG raster (PWG
-// 5102.4), Apple raster and PCLm.
+// Describes the raster image formats that a printer accepts, and checks whether a raster document from a
+// client matches one of them. Covers PWG raster (PWG 5102.4), Apple raster and PCLm.
 import type { RasterFacts, Sides } from "./document.ts";
 import type { Capabilities, SheetBack } from "./printer-capabilities.ts";
 
@@ -20,8 +20,8 @@ const grayTypes: readonly RasterType[] = ["sgray_8", "black_8", ...colorTypes, "
 export const isColorType = (type: string): boolean => !/^(s?gray|black)_/.test(type);
 
 /**
- * Rasters that a printer announces for one format. An empty list, or an absent `back`, means that it did not
- * say.
+ * The raster variants that a printer announces for one file format. An empty `types` or `dpi`, or an absent
+ * `back`, means that the printer did not announce that detail.
  */
 interface RasterSupport {
   readonly types: readonly string[];
@@ -63,8 +63,8 @@ export function chooseDpi(format: string, printer: Capabilities, sourceDpi?: num
 }
 
 /**
- * Returns a printer's back-side orientation. If it reports one only for Apple raster, that is used for the
- * other formats too.
+ * Returns how a printer expects the back side of a duplex sheet to be oriented in a raster format. If the
+ * printer reports this only for Apple raster, that value is used for the other raster formats too.
  */
 export const sheetBackFor = (format: string, printer: Capabilities): SheetBack =>
   supportFor(format, printer).back ?? printer.backs?.["image/urf"] ?? "normal";
@@ -84,7 +84,8 @@ export function prefersUrf(printer: Capabilities, sides: Sides): boolean {
 }
 
 /**
- * Direction of a page's pixels and of its lines: 1 as on a front, -1 reversed. PWG's CrossFeedTransform and
+ * The direction of a raster page's pixels within a line, and of its lines down the page. 1 is the same
+ * direction as on the front of a sheet, and -1 is reversed. PWG calls these CrossFeedTransform and
  * FeedTransform.
  */
 export type Transform = readonly [across: 1 | -1, down: 1 | -1];

@@ -101,8 +101,8 @@ export function priceOfPages(rows: ChargeRows, whole: Refundable, pages: number,
 }
 
 /**
- * Returns how much usage a refund gives back to quotas. A quota may have counted money that was never charged
- * to the user; that money is given back in proportion to the refunded pages.
+ * Returns how much usage a refund gives back to quotas. A money quota sometimes counts an amount that the
+ * user was never charged. Such an amount is given back to the quota in proportion to the refunded pages.
  */
 export function refundedUse(
   counted: QuotaUse,

@@ -33,15 +33,15 @@ export interface Entitlement {
   /** A closed user loses all grants. */
   readonly closed: boolean;
   /**
-   * True once all boxes run a version that maintains the account's `regular` field. Until then, a changed
-   * plan applies only from the next period.
+   * True once all boxes run a version that records the history of a user's regular grants in the account's
+   * `regular` field. Until then, a change to the user's grant plan applies only from the next period.
    */
   readonly keepsRecord: boolean;
 }
 
 /**
- * Returns the changes to granted credit that are due on an account. Returns none for the partial view of an
- * account that a cut-off box works with.
+ * Lists the changes to a user's free (granted) credit that are now due. Returns none if `account` is only the
+ * partial view that a box works with while it is cut off from the cluster.
  */
 export function listDueGrantSteps(
   account: GrantedAccount,
@@ -140,8 +140,8 @@ function assumeRecord({ nextGrant }: Account, terms: GrantTerms, today: string):
 const maxPeriodsAhead = 366;
 
 /**
- * Returns the next regular grant of an up-to-date account, skipping periods that an earlier plan has already
- * covered.
+ * Returns the amount and day of a user's next regular grant of free credit. Periods that an earlier grant
+ * plan has already covered are skipped. The account must already be up to date with the grants due so far.
  */
 export function findNextGrant(
   { nextGrant, regular }: GrantedAccount,

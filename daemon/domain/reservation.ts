@@ -21,8 +21,9 @@ export interface Hold {
   readonly account: AccountId;
   readonly amount: Money;
   /**
-   * Set if the amount comes from credit already set aside for the printing box (its allowance), and so is not
-   * reserved on the account again. The value is the epoch of that allowance.
+   * Set if the amount is taken from an allowance: credit that was already set aside for the box that prints
+   * the job. The amount is then not reserved on the account a second time. The value is the epoch number that
+   * the box had when the allowance was made.
    */
   readonly allowance?: number;
   /** The part of the amount that no credit covers, allowed by a cut-off box's overdraft policy. */
@@ -60,8 +61,8 @@ export interface Reservation {
   /** The amounts set aside in quotas; absent if no quota applies. */
   readonly quotas?: readonly QuotaHold[];
   /**
-   * The department, activity and quotas to charge. Absent in older reservations, and for print-room orders,
-   * which store their own.
+   * The department, activity and quotas to charge. Absent in reservations made by older versions. Also absent
+   * for a print-room order, because the order itself stores this information.
    */
   readonly attribution?: Attribution;
   readonly by: Actor;
@@ -70,15 +71,15 @@ export interface Reservation {
 }
 
 /**
- * Whether a box made the reservation while it was cut off. If so, the job may have changed since, and the
- * job's record may not refer to this reservation.
+ * Whether a box made the reservation while it was cut off from the cluster. If so, the job might have changed
+ * since, and the job's record does not necessarily refer to this reservation.
  */
 export const isJournalled = ({ id, job, settler, epoch = 1, attempt }: Reservation): boolean =>
   id !== reservationId(job, settler, epoch, attempt);
 
 /**
- * The response to a reservation request. It omits the page facts and prices because it is stored in an
- * idempotency record for a day or more.
+ * The response to a request to reserve money for a job. It is stored for a day or more, to answer retries of
+ * the request, so it leaves out the details of the document's pages and the price list.
  */
 export type ReservationAnswer = Pick<Reservation, "id" | "holds" | "quote">;
 

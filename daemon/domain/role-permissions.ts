@@ -25,8 +25,8 @@ const rolesByPermission = {
   /** Queues and terminals, which printers of several sites share. */
   "queues.change": ["technician"],
   /**
-   * Importing the print logs of computers that print directly to a printer, and those computers' suggestions
-   * of a cheaper printer.
+   * Permission to import the print logs of computers that print directly to a printer. It also covers the
+   * suggestions of a cheaper printer that those computers make.
    */
   "prints.count": ["technician"],
   "prices.see": ["operator", "technician", "auditor"],
@@ -94,8 +94,8 @@ export const scopesGrantPermission = (
   });
 
 /**
- * The only permissions that a role can have if it is limited to some sites or departments. They concern the
- * users and printers there, or are needed to manage them.
+ * A role that is limited to some sites or departments can give only these permissions. Each one concerns the
+ * users and printers of those sites or departments, or is needed to manage them.
  */
 const scopedPermissions: ReadonlySet<Permission> = new Set<Permission>([
   "console.open",
@@ -119,8 +119,9 @@ const scopedPermissions: ReadonlySet<Permission> = new Set<Permission>([
 ]);
 
 /**
- * Names under which the actions of programs are recorded. A user with one of these as login gets no roles,
- * unless they are a full administrator, because their commands would be mistaken for a program's.
+ * The names under which actions are recorded when a program performs them. A user whose login is one of these
+ * names gets no roles, because their commands would be mistaken for a program's. Full administrators are
+ * exempt.
  */
 export const programActorNames: ReadonlySet<string> = new Set(["cli", "api", "kiosk", "anonymous", "backup"]);
 
@@ -171,7 +172,8 @@ export const isWithinReach = (reach: Reach, { site, department }: Member): boole
   (department !== undefined && reach.departments.includes(department));
 
 /**
- * Whether an operator with this reach may see a printer: it must belong to one of their sites or to no site.
+ * Whether an operator is allowed to see a printer, given the sites that their permission covers (`reach`).
+ * The printer must belong to one of those sites or to no site.
  */
 export const maySeePrinter = (reach: Reach, { site }: { readonly site?: string }): boolean =>
   reach === "everywhere" || reach.sites.length === 0 || site === undefined || reach.sites.includes(site);

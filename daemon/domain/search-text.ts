@@ -7,8 +7,8 @@ const foldText = (text: string): string =>
     .toLowerCase();
 
 /**
- * Cache of normalised texts, mainly group names, which every release compares with those in prices, rights
- * and rules.
+ * Cache of texts normalised for comparison. Most are group names: each time a job is released for printing,
+ * the user's groups are compared with the groups named in prices, access rights and print rules.
  */
 const cache = new Map<string, string>();
 const maxCachedLookups = 10_000;

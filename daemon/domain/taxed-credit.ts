@@ -7,8 +7,8 @@ import { reversedVatIn, type Vat } from "./vat.ts";
 export interface CreditPart {
   readonly amount: Money;
   /**
-   * The VAT rate paid on this credit, in permille. Absent if VAT was due on prints instead of payments at the
-   * time, so that this credit is not taxed yet.
+   * The VAT rate paid on this credit, in permille. Absent if, when the credit was paid in, VAT was charged on
+   * prints and not on payments. Such credit has not been taxed yet.
    */
   readonly permille?: number;
 }
@@ -30,8 +30,9 @@ export function addCreditPart(parts: readonly CreditPart[], part: CreditPart): r
 }
 
 /**
- * Returns the VAT rates of a slice of a user's balance. `from` and `to` are amounts of money, counted from
- * the newest payment backwards. Credit older than all of `parts` gets `oldestRate`.
+ * Returns the VAT rates that were paid on one slice of a user's balance. The recorded payments (`parts`) are
+ * laid end to end, newest first, and the slice runs from the amount `from` to the amount `to`. Credit older
+ * than all recorded payments gets `oldestRate`.
  */
 export function sliceCreditParts(
   parts: readonly CreditPart[],

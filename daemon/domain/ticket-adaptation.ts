@@ -16,9 +16,9 @@ import { paperInTray } from "./print-options.ts";
 import { type Capabilities, defaultCapabilities } from "./printer-capabilities.ts";
 
 /**
- * Adapts a ticket to a printer. On a monochrome printer the job is printed and charged in black. A request
- * for colour is dropped if all pages are black, and one for duplex if there is only one page, since many
- * clients always request both.
+ * Adapts a job's print settings (its ticket) to a printer. On a monochrome printer the job is printed and
+ * charged in black. Many clients always request colour and duplex. So colour is dropped if all pages are
+ * black, and duplex is dropped if there is only one page.
  */
 export function adaptTicketToPrinter(
   ticket: Ticket,
@@ -152,8 +152,9 @@ function preferLoadedPaper(
 }
 
 /**
- * Returns the media name to send. An unsupported name is dropped if the pages already have that size;
- * otherwise it is kept and later reported as missing.
+ * Returns the paper name to send to the printer. If the printer does not support the requested paper but the
+ * pages already have that size, the name is dropped. Any other unsupported name is kept, and is later
+ * reported as a feature that the printer lacks.
  */
 function chooseMediaToSend(
   requestedMedia: string | undefined,

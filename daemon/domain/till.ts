@@ -56,8 +56,8 @@ export interface UnclaimedCash {
   /** The amount; absent if the device could not report it. */
   readonly amount?: Money;
   /**
-   * Number of coins. If absent, no coins may have been inserted at all. If only `amount` is set, the money is
-   * from an interrupted card payment or vending sale.
+   * The number of coins whose payer is unknown. If absent, it is possible that no coins were inserted at all.
+   * If `amount` is set and this field is not, the money is from an interrupted card payment or vending sale.
    */
   readonly coins?: number;
 }
@@ -111,13 +111,13 @@ export interface FormerDrawer {
   readonly held: Amounts;
   readonly open?: TillSession;
   /**
-   * The part of this former drawer's contents (`held`) that the till's current drawer has already accounted
-   * for.
+   * This drawer was left behind when the till moved to another box. `settled` is the part of its contents
+   * (`held`) that has already been accounted for in the till's current drawer.
    */
   readonly settled: Amounts;
   /**
-   * What a cashier has counted in the till's current drawer since the move: `cash` for only the cash, as an
-   * opening float, or `all` for everything.
+   * What a cashier has counted in the till's current drawer since the till moved to another box. `cash`: only
+   * the cash was counted, as the opening float. `all`: everything was counted.
    */
   readonly recounted?: "cash" | "all";
 }
@@ -166,14 +166,15 @@ export interface TillState {
   readonly lines: number;
   readonly receipts: number;
   /**
-   * Id of the state's incarnation, which changes with a restore. The till then starts a new `series` of
-   * receipt numbers, because numbers lost in the restore may already be on printed receipts.
+   * The incarnation id of the stored state, which changes whenever a backup is restored. When it changes, the
+   * till starts a new `series` of receipt numbers, because numbers issued after the backup was made might
+   * already be on printed receipts.
    */
   readonly life: string;
   readonly series: number;
   /**
-   * Letters added to receipt numbers, derived from the incarnation id. Without them, two restores of the same
-   * backup would issue the same receipt numbers.
+   * Letters added to receipt numbers. They are derived from the incarnation id, which is new after each
+   * restore of a backup. Without them, two restores of the same backup would issue the same receipt numbers.
    */
   readonly tag?: string;
   /** Number of receipts when this series began. */
@@ -297,7 +298,8 @@ const seriesPrefix = ({ till, series, tag = "" }: Pick<TillState, "till" | "seri
 export const receiptPrefix = (receipt: string): string => receipt.replace(/\d+$/, "");
 
 /**
- * Derives three letters from the random end of an incarnation id. Returns undefined if the id is not a UUID.
+ * Derives three letters for receipt numbers from an incarnation id, the id that changes whenever a backup is
+ * restored. The letters come from the random end of the id. Returns undefined if the id is not a UUID.
  */
 export function toIncarnationTag(incarnation: string): string | undefined {
   const random = /-([0-9a-f]{12})$/.exec(incarnation)?.[1];
@@ -362,10 +364,11 @@ export function withDeposit(state: TillState, line: number, amounts: Amounts): T
 }
 
 /**
- * Whether a payment can be handed back from the drawer. A cash payment can if the drawer holds enough cash. A
- * cheque or card slip must itself still be there. It counts as gone once the till has been counted, or after
- * a later deposit of exactly its amount. It also counts as gone after a larger deposit, unless exactly its
- * amount was left in the drawer.
+ * Whether a payment can be handed back from the till's drawer. For a cash payment, the drawer only has to
+ * hold enough cash. For a cheque or card payment, that very cheque or card slip must still be in the drawer.
+ * The paper is assumed to be gone if the till has been counted since, or if a later deposit took exactly its
+ * amount out of the drawer. It is also assumed to be gone after a larger deposit, unless that deposit left
+ * exactly the payment's amount in the drawer.
  */
 export function isInDrawer(
   { held, open }: TillState,

@@ -24,8 +24,8 @@ export interface CountedPages {
   /** Hourly intervals, oldest first. They are contiguous, except that times without pages are omitted. */
   readonly stretches: readonly CountedInterval[];
   /**
-   * The counter's latest increases between consecutive readings. These intervals are short, so one rarely
-   * contains both a job's pages and other pages.
+   * The latest increases of the printer's page counter, each between two consecutive readings. These
+   * intervals are short, so an interval rarely mixes a job's pages with other pages.
    */
   readonly moves?: readonly CountedInterval[];
   /** When the counter was first read; absent if that was long ago. */
@@ -39,9 +39,9 @@ export interface ExplainedPaper extends JobPaper {
   readonly color: number;
   readonly largeColor: number;
   /**
-   * When the ledger row was written, compared with when the printer's counter advanced. Copies and received
-   * faxes are `late`, by days if they are imported from a file. Jobs that the printer holds until a PIN is
-   * entered are `early`.
+   * Whether the job was written to the ledger at the time the printer's counter advanced, or later or
+   * earlier. Photocopies and received faxes are recorded `late`, even days late if they are imported from a
+   * file. Jobs that the printer holds until a PIN is entered are recorded `early`.
    */
   readonly booked: "on-time" | "late" | "early";
   /** How far the lifetime counter was seen to advance for this job. */
@@ -110,9 +110,9 @@ interface Explanation {
 
 /**
  * Finds, for each day, the pages on a printer's counter that the ledger does not account for. `days` holds
- * the start time of each day; it and `papers` are oldest first. An interval between counter readings counts
- * for the day on which it began. `box` is the box that read the counter; it has already subtracted the cover
- * sheets that it printed.
+ * the start time of each day. Both `days` and `papers` must be sorted oldest first. An interval between two
+ * counter readings belongs to the day on which the interval began. `box` is the box that read the counter.
+ * That box has already subtracted its own cover sheets from the counts.
  */
 export function findUnexplainedPagesByDay(
   counted: CountedPages,
@@ -258,8 +258,9 @@ function mergeIntervalsByDay(
 }
 
 /**
- * Returns each day's unexplained pages. Photocopies are recorded late, so any that exceed their day's counter
- * increase explain pages of earlier days. Jobs held for a PIN come out after they are recorded, so they
+ * Returns, for each day, the pages on the printer's counter that no recorded job explains. Photocopies are
+ * recorded after they are made. So if a day has more recorded photocopies than the counter gained, the
+ * surplus explains pages of earlier days. Jobs held for a PIN come out after they are recorded, so they
  * explain pages of later days.
  */
 function countUnexplained(

@@ -7,8 +7,8 @@ export const noticeEvents = ["printed", "refunded", "expired", "credit-low", "re
 export type NoticeEvent = (typeof noticeEvents)[number];
 
 /**
- * `none` is not sent, `info` is shown until closed or expired, and `confirm` is shown until the user confirms
- * it.
+ * How insistently a notification is shown. With `none` it is not sent. With `info` it is shown until the user
+ * closes it or it expires. With `confirm` it is shown until the user confirms it.
  */
 export type NoticeLevel = "none" | "info" | "confirm";
 

@@ -1,5 +1,5 @@
-// User sources: directories and lists from which users are synchronised regularly, and the runs that read
-// them.
+// User sources are the LDAP directories and list files from which users are synchronised regularly. This
+// module describes the sources and their synchronisation runs.
 import type { BoxId, SourceName } from "./ids.ts";
 import type { PersonProfile } from "./person-fields.ts";
 import type { User } from "./user.ts";
@@ -64,7 +64,7 @@ export interface RunCounts {
 }
 
 /**
- * The user fields that a directory or list can supply. An empty value means that the field is empty there. An
- * absent field is one that the source does not manage.
+ * The user fields that a user source (a directory or list file) can supply. An empty value means that the
+ * field is empty in the source. An absent field is one that the source does not manage.
  */
 export type SyncedFields = PersonProfile & Partial<Pick<User, "name" | "limited" | "endsAt">>;

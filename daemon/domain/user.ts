@@ -16,8 +16,8 @@ export const roles = [
 export type Role = (typeof roles)[number];
 
 /**
- * The sites and departments to which a user's roles are limited. A department head needs no scope, because
- * the department names its head.
+ * The sites and departments to which a user's roles are limited. The role of department head needs no such
+ * scope, because each department's own record names its head.
  */
 export interface RoleScope {
   readonly sites?: readonly string[];
@@ -40,8 +40,9 @@ export interface PersonSource {
 }
 
 /**
- * `manual`: documents wait until their owner selects them, even on direct queues. `automatic`: they print as
- * soon as the queue allows, all at once on a card tap. `default`: the queue decides.
+ * When a user's documents are printed. `manual`: they wait until the user selects them, even on a queue that
+ * normally prints directly. `automatic`: they print as soon as the queue allows, and a card tap prints all of
+ * them at once. `default`: the queue's setting decides.
  */
 export type ReleaseMode = "default" | "manual" | "automatic";
 
@@ -55,8 +56,8 @@ export interface User extends PersonProfile {
   /** The debt that a limited user may run up. None if absent. */
   readonly overdraft?: Money;
   /**
-   * The mail address as an administrator entered it. The user may change `email`; this address identifies the
-   * user only while the two are equal.
+   * The mail address as an administrator entered it. Users can change their own `email`, so the address is
+   * used to identify the user only while `email` still equals this value.
    */
   readonly enteredEmail?: string;
   readonly release: ReleaseMode;
@@ -65,8 +66,9 @@ export interface User extends PersonProfile {
   /** If true, terminal sessions have a longer timeout. */
   readonly moreTime?: boolean;
   /**
-   * The user's cards, as their store keys in the unique index `/q/card/…`, without that prefix. Likewise,
-   * `code` is the store key of the user's typed code in `/q/code/…`.
+   * The user's cards. Each is given as the key under which the store indexes that card in `/q/card/…`,
+   * without that prefix. Likewise, `code` is the key under which `/q/code/…` indexes the code that the user
+   * types. Both indexes are unique.
    */
   readonly cards: readonly string[];
   readonly code?: string;
@@ -91,12 +93,13 @@ export interface User extends PersonProfile {
   /** When the user's access expires, in ms since 1970. */
   readonly endsAt?: number;
   /**
-   * When the user left the organisation. Their cards, code and sign-in are disabled from then on. The user is
-   * closed once nothing of theirs is pending.
+   * When the user left the organisation. Their cards, code and sign-in are disabled from then on. Their
+   * account is closed once nothing of theirs is pending.
    */
   readonly leavingSince?: number;
   /**
-   * When the user was erased, in ms since 1970. It is set only for a user who has returned since the erasure.
+   * When the user's personal data was erased, in ms since 1970. It is set only for a user who has come back
+   * to the organisation since that erasure.
    */
   readonly erasedAt?: number;
   /** How often the user has returned after leaving. Browser sessions from before a return are invalid. */

@@ -49,8 +49,8 @@ export function paymentRateAt(rule: VatRule | undefined, at: number): number | u
 }
 
 /**
- * Adds the VAT rule being replaced to the new rule's history. The oldest rule in the history is never
- * dropped, because it applies to credit paid in before the first change.
+ * When the VAT rule changes, adds the old rule to the history of earlier rules that the new rule carries. The
+ * oldest rule in that history is never dropped, because it applies to credit paid in before the first change.
  */
 export function withEarlierRule(rule: VatRule, before: VatRule | undefined, until: number): VatRule {
   const { due = "print", permille = 0, earlier = [] } = before ?? {};
@@ -72,8 +72,9 @@ export function reversedVatIn(amount: Money, permille: number): Vat {
 }
 
 /**
- * Returns the VAT for the step from running total `from` to running total `to`. It is the difference between
- * the VAT of the two totals, so the steps add up exactly to the payment's VAT despite rounding.
+ * Returns the VAT on one part of a payment: the part that takes the running total from `from` to `to`. The
+ * result is the VAT on `to` minus the VAT on `from`, so that the parts add up exactly to the payment's VAT
+ * despite rounding.
  */
 export function vatBetween(from: Money, to: Money, permille: number): Vat {
   const amount = vatIn(to, permille).amount - vatIn(from, permille).amount;
@@ -81,8 +82,8 @@ export function vatBetween(from: Money, to: Money, permille: number): Vat {
 }
 
 /**
- * Returns the VAT to reverse when `amount` of a charge of `paid` is refunded. Only part of the charge may
- * have carried VAT.
+ * Returns the VAT to reverse when a charge is refunded. `paid` is the whole charge and `amount` is the
+ * refunded part. It is possible that only part of the charge carried VAT.
  */
 export const vatOfRefund = ({ permille, net, amount: vat }: Vat, paid: Money, amount: Money): Vat =>
   reversedVatIn(divideRounded(BigInt(net + vat) * BigInt(amount), BigInt(paid)), permille);

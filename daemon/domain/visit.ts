@@ -17,7 +17,7 @@ export const maxVisitDocuments = 10;
 const minDigits = 6;
 
 /**
- * Returns the code length for this many active visits, so that at most one guess in 10,000 succeeds, as with
- * users' codes.
+ * Returns how many digits a visitor's print code needs when this many visits are active. The length is chosen
+ * so that at most one guess in 10,000 hits a valid code, as with users' codes.
  */
 export const visitDigits = (visits: number): number => Math.max(minDigits, requiredCodeDigits(visits));

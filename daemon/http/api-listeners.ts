@@ -43,8 +43,8 @@ export interface Api {
 }
 
 /**
- * Connection limit: the 1,000 live sockets that `daemon/http/live-updates.ts` allows, plus 500 ordinary
- * requests. More would be an attack or a leak.
+ * The most simultaneous connections: the 1,000 WebSockets that `daemon/http/live-updates.ts` allows, plus 500
+ * for ordinary requests. More would indicate an attack or a leak.
  */
 const maxConnections = 1_500;
 /** Time limit for receiving a request's headers, against slow-request attacks. */
@@ -175,8 +175,8 @@ function detectForeignRequest(
 }
 
 /**
- * Checks the Host header. IP addresses, single-label names and suffixes that public DNS cannot hold are
- * always accepted as local.
+ * Checks that the Host header names this box. Some hosts are always accepted as local: IP addresses, names
+ * without a dot, and names with a suffix that cannot exist in public DNS.
  */
 function isOwnHost(host: string, isOwnName: NameCheck): boolean {
   const name = host.replace(/:\d{1,5}$/, "").replace(/\.$/, "");
@@ -228,8 +228,8 @@ function addProbes(
 }
 
 /**
- * Serves the fallback home page of a checkout whose web pages are not built. It shows the box's status and
- * the next setup commands.
+ * Serves the fallback home page, for when Quoin runs from a source checkout in which the web pages are not
+ * built. The page shows the box's status and the next setup commands.
  */
 function addHome(app: FastifyInstance, { probes }: WebApp, languageFor: LanguageOfRequest): void {
   app.get("/", async (request, reply) => {

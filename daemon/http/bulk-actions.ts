@@ -16,7 +16,8 @@ export interface ActRequest {
 }
 
 /**
- * Commands run concurrently, so that they share a commit. A larger batch would keep other requests waiting.
+ * How many commands of a bulk action run concurrently, so that they share one commit to the store. A larger
+ * batch would keep other requests waiting.
  */
 const batchSize = 16;
 

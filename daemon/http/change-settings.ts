@@ -58,8 +58,8 @@ export function describeSetting(setting: Setting, language: Language): SettingTe
 }
 
 /**
- * Converts a validation problem to a field error. A problem inside a list is attached to the list's own
- * field.
+ * Converts a problem found while validating the settings to an error on a form field. If a setting's value is
+ * a list, a problem with one of its items is reported on the field of the whole setting.
  */
 function toFieldError(
   language: Language,

@@ -55,14 +55,14 @@ export const csrfHeader = "quoin-csrf";
 /** Length limit of a cookie's value: longer than any token, but cheap to hash. */
 const maxTokenLength = 128;
 /**
- * Cookie lifetime. A kiosk stays bound until it is unbound, but browsers keep no cookie longer than about 400
- * days.
+ * Cookie lifetime. A kiosk should stay paired with its terminal until someone unpairs it, so its cookie
+ * should last as long as possible. Browsers keep no cookie longer than about 400 days.
  */
 const cookieLifetimeDays = 400;
 
 /**
- * Identifies the caller from the request's cookies. The route's audience picks the cookie, because one
- * browser can be both a kiosk and a signed-in user.
+ * Identifies the caller from the request's cookies. One browser can have both a kiosk's cookie and a
+ * signed-in user's cookie. `audience` (who the route is meant for) decides which of them is read.
  */
 export function identifyByCookie(
   context: Core & SessionChecks,
@@ -123,8 +123,8 @@ function findByCookie<T>(
 }
 
 /**
- * Attaches the browser's session token to the commands that the request issues. An observer box forwards
- * commands to a voting box, and has no other way to prove which user sent them.
+ * Attaches the browser's session token to the commands that the request issues. An observer (non-voting) box
+ * forwards commands to a voting box, and the token is its only way to prove which user sent them.
  */
 export function withSessionToken(core: Core, request: BrowserRequest): Core {
   const token = readCookie(request, "session");
@@ -198,8 +198,8 @@ export function createBrowser(request: FastifyRequest, reply: FastifyReply): Bro
         ? undefined
         : `${request.protocol}://${request.headers.host}`,
     agent: request.headers["user-agent"] ?? "",
-    // The cookie outlives the browser window, as users expect on their own phone. The box expires sessions
-    // itself.
+    // The cookie is kept after the browser window is closed, as users expect on their own phone. The box
+    // expires sessions itself rather than relying on the cookie's expiry.
     remember: (cookie, token) =>
       setCookie(
         cookie,

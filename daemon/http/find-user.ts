@@ -16,8 +16,9 @@ export function withUser<A>(core: Core, login: string, act: (user: User) => A): 
 }
 
 /**
- * Finds an active user. A closed user's login is never matched to anyone else, so that a retried top-up
- * cannot reach another person.
+ * Finds an active user by login, or else by a looser match on the typed name. The looser match is skipped if
+ * the login belongs to a closed account. Otherwise a top-up that is retried after the account was closed
+ * could reach another person.
  */
 function findActiveUser({ accounting }: Core, login: string): User | undefined {
   const user = accounting.query({ name: "user-by-login", login });
@@ -26,8 +27,8 @@ function findActiveUser({ accounting }: Core, login: string): User | undefined {
 }
 
 /**
- * Like `withUser`, but also finds closed users, by id or by an unambiguous login. It is meant for viewing and
- * paying out their money.
+ * Like `withUser`, but also finds users whose account is closed, by id or by an unambiguous login. It is
+ * meant for viewing and paying out the money left in a closed account.
  */
 export function withActiveOrClosedUser<A>(core: Core, login: string, act: (user: User) => A): A | Refusal {
   const present =

@@ -68,8 +68,9 @@ interface Checks<R, Context> {
   /** Tells whether this request requires that the caller typed their password recently. */
   readonly needsFreshProof: (context: Context, call: Call<R>) => boolean;
   /**
-   * Returns how much the request affects (such as people and money), to compare with the limits of the
-   * approval rule. Undefined if the request needs no approval.
+   * Returns the size of the request, such as how many people and how much money it affects. The size is
+   * compared with the site's limits, above which a second administrator must approve. Undefined if the
+   * request needs no approval.
    */
   readonly measure: (context: Context, call: Call<R>) => MaybePromise<ActSize | undefined>;
 }

@@ -11,8 +11,8 @@ export interface ListQuery<C extends string> {
 }
 
 /**
- * The sort value and id of a page's last row. As a cursor, it stays valid when rows are added or removed
- * between requests.
+ * The sort value and id of the last item on a page of results. It serves as the cursor for the next page, and
+ * stays valid when items are added or removed between requests.
  */
 interface PageEnd {
   readonly at: string | number;

@@ -35,8 +35,9 @@ interface Connection extends AdmittedListener {
 
 /**
  * Adds the live-update WebSocket. `admit` identifies the client, or returns the HTTP status to reject it
- * with. Every message is `{revision}`: one is sent on connect, then one after each change. A web page is up
- * to date if the header of its last API response had that same revision.
+ * with. Every message is `{revision}`, the revision number of the box's state. One is sent on connect, then
+ * one after each change. API responses carry a revision in a header, so a web page is up to date if its last
+ * response had the announced revision.
  */
 export function addLive(
   app: FastifyInstance,
@@ -47,9 +48,9 @@ export function addLive(
   const connections = new Set<Connection>();
   const waiting = new Set<Connection>();
   /**
-   * The connections that were notified of a change before its rows reached the ledger, each with that
-   * change's revision. They are notified again when the ledger catches up, because account statements are
-   * read from the ledger.
+   * The WebSocket connections that were told of a change before it was written to the ledger, each with that
+   * change's revision. Account statements are read from the ledger, so these connections are told again once
+   * the ledger has caught up.
    */
   const awaitingLedger = new Map<Connection, number>();
   let cancelFlush: (() => void) | undefined;

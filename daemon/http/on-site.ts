@@ -21,8 +21,8 @@ const privateNetworks = [
 ] as const;
 
 /**
- * Prefix length assumed for a site with public addresses. It is wider than the box's subnet, because
- * universities hold a /16, or a /48 of IPv6.
+ * The prefix length that a site with public IP addresses is assumed to have. The assumed network is wider
+ * than the box's own subnet, because a university holds a whole /16 of IPv4 or /48 of IPv6.
  */
 const siteBits = { IPv4: 16, IPv6: 48 } as const;
 

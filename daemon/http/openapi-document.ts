@@ -51,8 +51,8 @@ export interface Operation {
   readonly summary: string;
   readonly "x-quoin-who": RouteAudience;
   /**
-   * Alternative ways to authenticate. A request must satisfy every scheme of one entry. An empty list means
-   * no authentication.
+   * Alternative ways to authenticate. Each element of the array is one alternative, and a request must
+   * satisfy all security schemes in it. An empty array means that no authentication is needed.
    */
   readonly security: readonly Readonly<Record<string, readonly []>>[];
   /** The route's own server URL, if it differs from that of the other routes. */

@@ -56,8 +56,8 @@ export function buildOpenApiDocument(
 }
 
 /**
- * Keeps only one language of the two descriptions that {@link note} gave to a field. Other values pass
- * unchanged.
+ * {@link note} gives a schema field an English and a French description. This keeps only the one in
+ * `language`. Other values pass unchanged.
  */
 function translateNote(value: unknown, language: Language): unknown {
   if (typeof value !== "object" || value === null || !("frenchDescription" in value)) return value;

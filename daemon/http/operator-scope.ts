@@ -1,5 +1,6 @@
-// Restricts the state and the ledger to an operator's scope, hiding the users of other sites and departments
-// with their jobs and money.
+// Limits what an operator can read from the state and the ledger to the sites and departments that they are
+// responsible for (their scope). Users of other sites and departments are hidden, along with those users'
+// jobs and money.
 import type { Accounting } from "../accounting.ts";
 import type { Core } from "../core.ts";
 import type { AlertDevice } from "../domain/alert.ts";
@@ -27,8 +28,9 @@ export function restrictToScope(core: Core, user: User, permission: Permission):
 }
 
 /**
- * Filters each query by the `scope` that its definition declares. Commands pass through, because their scope
- * is checked when they execute.
+ * Limits query results to the operator's sites and departments, in the way that the `scope` field of each
+ * query's definition declares. Commands pass through unchanged, because they are checked against the
+ * operator's scope when they execute.
  */
 const scopeAccounting = (accounting: Accounting, scope: OperatorScope): Accounting => ({
   execute: (command, token) => accounting.execute(command, token),
@@ -41,8 +43,8 @@ const scopeAccounting = (accounting: Accounting, scope: OperatorScope): Accounti
 });
 
 /**
- * Restricts the ledger's queries to the scope. Every member is listed instead of spreading `books`, so that a
- * new query does not compile until it is handled here.
+ * Limits ledger queries to the operator's sites and departments. Each member of `books` is written out here
+ * rather than copied with `...books`, so that a new ledger query does not compile until it is handled here.
  */
 function scopeBooks({ accounting, books }: Core, { reach, includesUser }: OperatorScope): Core["books"] {
   const isRowVisible = (row: { readonly user?: UserId }): boolean => includesUser(row.user);

@@ -5,8 +5,9 @@ import { fill, isKey, type Key, type Language } from "../words/index.ts";
 const maxShown = 1000;
 
 /**
- * Describes the first thousand refused rows of an imported spreadsheet. Each reason's message is looked up
- * under the translation key `prefix`, or else under the general key `import.why`.
+ * Describes the first thousand refused rows of an imported spreadsheet. The message that explains each
+ * refusal is looked up among the translations under `prefix`, or else among the general ones under
+ * `import.why`.
  */
 export const describeRefusedRows = (
   language: Language,

@@ -16,8 +16,9 @@ type RouteAccess =
   /** A signed-in user, for themselves. `account-or-visit` also admits people who print without an account. */
   | { readonly who: "person"; readonly permission: "account" | "account-or-visit" }
   /**
-   * `anyone` needs no sign-in. `kiosk` is a touch screen that is bound to a terminal. `owner` works only over
-   * the Unix socket, because the request reads or writes files of the machine.
+   * `anyone`: no sign-in is needed. `kiosk`: the caller must be a touch screen that is bound to a terminal.
+   * `owner`: the request must come over the box's local Unix socket, because it reads or writes files on the
+   * box's machine.
    */
   | { readonly who: "anyone" | "kiosk" | "owner"; readonly permission: "none" };
 

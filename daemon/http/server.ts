@@ -59,7 +59,7 @@ export type Authorize = (
 
 /**
  * A stub for fastify's schema compilers, which are not needed because zod validates input and output. Without
- * it, fastify loads a hundred modules at each start.
+ * this stub, fastify loads a hundred modules at each start.
  */
 const noCompiler = (): never => {
   throw new Error("routes have no schema of fastify's");
@@ -69,8 +69,8 @@ const schemaController = {
 };
 
 /**
- * Builds the fastify instance with the routes of the contract. Errors and unknown routes are answered as
- * problem documents.
+ * Builds the fastify instance with all declared API routes. Errors and unknown routes are answered with a
+ * problem document, the API's format for errors.
  */
 export function buildServer(
   core: Core,
@@ -114,8 +114,8 @@ export function buildServer(
     async (_request, reply) =>
       void reply.headers({ "quoin-currency": core.currency, "quoin-zone": core.zone }),
   );
-  // Put the state's revision from before the handler runs into the response. A web page refetches its data
-  // when the live-update WebSocket announces a later revision.
+  // Send the state's revision number in a response header, as it was before the handler ran. A web page
+  // refetches its data when the live-update WebSocket announces a later revision.
   app.addHook(
     "onRequest",
     async (_request, reply) => void reply.header("quoin-revision", core.accounting.revision),
@@ -216,8 +216,9 @@ function mountRoute(
 }
 
 /**
- * Attaches the caller's API key or session token to the commands that the request issues. An observer box
- * forwards commands to a voting box, and has no other way to prove who sent them.
+ * Attaches the caller's API key or session token to the commands that the request issues. A box without a
+ * vote in the cluster (an observer) forwards its commands to a voting box. The token is its only proof of who
+ * sent them.
  */
 function withCallerToken(core: Core, principal: Principal, request: FastifyRequest): Core {
   if (principal.kind === "key")
@@ -271,8 +272,8 @@ function limitBodyTime({ clock }: Core, request: FastifyRequest): void {
 }
 
 /**
- * Returns the body as a stream. A client that stops sending is disconnected, which frees its space in the
- * spool.
+ * Returns the request body as a stream. A client that stops sending is disconnected, which frees the spool
+ * space taken by its unfinished upload.
  */
 function streamDocument({ clock }: Core, { raw }: FastifyRequest): AsyncIterable<Uint8Array> {
   let stop = (): void => undefined;

@@ -24,8 +24,8 @@ export interface IppCallOptions {
    */
   readonly guard?: { at(port: number): BlockList };
   /**
-   * Sent after the IPP message, and read only once the printer is ready to receive it. The iterator is always
-   * closed.
+   * The document to send after the IPP message. It is not read until the printer is ready to receive it. Its
+   * iterator is always closed.
    */
   readonly document?: AsyncIterable<Uint8Array>;
   /** Called with the total bytes sent so far, after each chunk of the document is written to the socket. */
@@ -67,8 +67,8 @@ export async function sendIppRequest(
       return document.next();
     });
   try {
-    // Retry at most twice (with TLS after 426, without Expect after 417), and never after reading from the
-    // document.
+    // Retry at most twice: with TLS after HTTP status 426, and without the Expect header after HTTP status
+    // 417. Never retry once reading of the document has begun.
     for (;;) {
       const result = await exchange(target, message, options, expectContinue, next);
       if (result.kind === "message") return result.message;
@@ -287,8 +287,8 @@ async function connect(target: Target, options: IppCallOptions): Promise<Socket>
         rejectUnauthorized: false,
       })
     : plain;
-  // Attributes and document are separate writes. Without this, the second would wait for the ACK of the
-  // first: 40 ms with delayed ACKs.
+  // Turn off Nagle's algorithm. The IPP attributes and the document are separate writes, and the second would
+  // otherwise wait for the ACK of the first. With delayed ACKs that takes 40 ms.
   socket.setNoDelay(true);
   try {
     await waitUntilConnected(socket, target.secure ? "secureConnect" : "connect", options);

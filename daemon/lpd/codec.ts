@@ -43,8 +43,8 @@ export type LpdSubcommand =
   | { readonly part: "control" | "document"; readonly name: string; readonly bytes: number | undefined };
 
 /**
- * Sizes from here up mean "unknown". Without "LPR byte counting", Windows announces 125 899 906 843 000
- * bytes; other clients announce 0.
+ * An announced file size of this many bytes or more means that the size is unknown. Windows announces 125 899
+ * 906 843 000 bytes when its option "LPR byte counting" is off. Other clients announce 0 for an unknown size.
  */
 const unknownSizeThreshold = 2 ** 40;
 

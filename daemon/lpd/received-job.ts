@@ -39,9 +39,9 @@ export class ReceivedJobs {
   /** The files listed in the last control file that have not been submitted yet, in its order. */
   #pending = new Map<string, ControlFile>();
   /**
-   * The first job created from this LPD job's documents. Once it is set, the client always gets a positive
-   * acknowledgement. Otherwise the client would resend the whole LPD job, and accepted documents would print
-   * twice.
+   * The first print job created from the documents of this LPD job. Once it exists, the client always gets a
+   * positive acknowledgement. After a negative one the client would resend the whole LPD job, and the
+   * documents already accepted would print twice.
    */
   #firstJob: JobId | undefined;
 

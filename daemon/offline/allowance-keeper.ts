@@ -1,6 +1,7 @@
 // Manages this box's allowances. An allowance is a part of a user's credit that is set aside for one box,
-// which can spend it even while cut off from the cluster. The box requests one when a user with limited
-// credit signs in or sends a job. It returns the allowance when that is unused or recalled.
+// which can spend it even while cut off from the cluster. The box requests an allowance when a user with
+// limited credit signs in or sends a job. It gives the allowance back if it goes unused, or if another box
+// asks for it back (a recall).
 import { availableCredit } from "../domain/account.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
 import { type Money, money, zero } from "../domain/money.ts";
@@ -92,8 +93,8 @@ export class AllowanceKeeper {
   }
 
   /**
-   * Records that the account is in use, and returns whether this box may now ask for more of its credit to be
-   * set aside.
+   * Notes that a user's account is in use. Returns whether this box is now allowed to ask the cluster to set
+   * aside more of that account's credit for this box.
    */
   #mayRequest(id: AccountId): boolean {
     const { clock, flows, needed } = this.#parts;
@@ -118,7 +119,7 @@ export class AllowanceKeeper {
 
   /**
    * Call this when the local replica of the state shows a change to an allowance (credit set aside for this
-   * box). If the allowance was recalled, it is given back.
+   * box). If the allowance was recalled, which means that this box is asked to return it, it is given back.
    */
   onAllowanceChanged(account: AccountId): void {
     if (!this.#parts.localCredit.record(account)?.recalled) return;
@@ -127,8 +128,9 @@ export class AllowanceKeeper {
   }
 
   /**
-   * Call this after a write to the offline journal. It tries again to give back recalled allowances, because
-   * a finished print may have freed credit.
+   * Call this after a write to the offline journal. The write can mean that a print has finished and freed
+   * credit. So this tries again to give back the allowances (credit set aside for this box) that the box was
+   * asked to return.
    */
   onJournalWritten(): void {
     for (const account of this.#recalled) this.giveBack(account);
@@ -139,15 +141,16 @@ export class AllowanceKeeper {
     void this.#exclusive(account, async () => {
       const { executor } = this.#parts;
       await executor.giveBack(account);
-      // Note locally that the recalled allowance has been given back. The local replica keeps showing the
-      // recall until the cluster has booked the return.
+      // Note locally that this box has given back the credit that it was asked to return. The local replica
+      // of the state keeps showing that request until the cluster has booked the return.
       if (executor.own.holdings.held(account) === 0) this.#recalled.delete(account);
     });
   }
 
   /**
-   * Runs one allowance operation at a time per account. A failed operation is not retried until the next
-   * occasion. A recall that arrives during an operation is handled afterwards.
+   * Runs one operation at a time on an account's allowance (credit set aside for this box). A failed
+   * operation is not retried until something triggers it again. If the box is asked to return the allowance
+   * during an operation, it does so afterwards.
    */
   async #exclusive(account: AccountId, operation: () => Promise<void>): Promise<void> {
     if (this.#busy.has(account)) return void this.#missed.add(account);
@@ -171,8 +174,9 @@ export class AllowanceKeeper {
   }
 
   /**
-   * Gives back the allowances (credit set aside for this box) that are no longer needed: those that are idle
-   * or recalled, those of users who now have unlimited credit, and those larger than a quota that has shrunk.
+   * Gives back the allowances (credit set aside for this box) that are no longer needed. That is the case if
+   * an allowance is idle, if the box was asked to return it, if its user now has unlimited credit, or if the
+   * user's quota has shrunk below it.
    */
   returnUnneeded(): void {
     const { copy, box, localCredit, executor, clock, idleMs, flows, online } = this.#parts;

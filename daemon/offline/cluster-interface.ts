@@ -48,15 +48,15 @@ export interface ProposalAnswer {
 
 /**
  * Sends a command to the cluster, with the browser's session token if any. Throws the Fault store-unavailable
- * if nothing was written, and store-ambiguous if that is unknown.
+ * if nothing was written. Throws the Fault store-ambiguous if it is unknown whether the command was written.
  */
 export type Online = (command: Command, sessionToken?: string) => Promise<ProposalAnswer>;
 
 export type ReadText = (key: string) => Text | undefined;
 
 /**
- * Decides a command's outcome by reading keys of the key-value state (see `daemon/state/decide/`). It uses
- * this box's ledger.
+ * Decides a command's outcome (see `daemon/state/decide/`). The decision is based on the key-value state,
+ * which is read through `read`, and on this box's ledger.
  */
 export type Decide = (command: Command, read: ReadText, stamp: Stamp) => DecisionOnKeys;
 

@@ -160,8 +160,9 @@ export class Offline {
   }
 
   /**
-   * Executes a command in the cluster, or locally if no voter answers. Throws the Fault store-ambiguous if a
-   * cluster-only command got no answer, and passes on journal Faults.
+   * Executes a command in the cluster, or locally if no voting box answers. Throws the Fault store-ambiguous
+   * if a command that only the cluster can execute got no answer. Faults from writing the offline journal
+   * propagate.
    */
   propose(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
     const till = receiptTillOf(command);
@@ -178,8 +179,9 @@ export class Offline {
   }
 
   /**
-   * Routes a command that issues a till receipt. Pay-outs and reversals need a voting box, and must wait
-   * until the cluster has booked the earlier receipts in the journal.
+   * Routes a command that issues a receipt at a till (cash desk). Paying out cash and reversing a payment
+   * cannot be done offline, and need a voting box. They wait until the cluster has booked the earlier
+   * receipts that are still in this box's offline journal.
    */
   async #routeReceipt(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
     const { journal } = this.#parts;
@@ -212,8 +214,9 @@ export class Offline {
   }
 
   /**
-   * Resumes a box whose journal is quarantined, at an administrator's request. The box starts a new journal
-   * in a new epoch. Old entries that the cluster never booked are kept in a subfolder. Throws a store-* Fault
+   * Resumes offline operation, at an administrator's request, after this box's journal was quarantined
+   * because it is damaged or does not match the cluster. The box starts a new journal with a new generation
+   * number (epoch). Old entries that the cluster never booked are kept in a subfolder. Throws a store-* Fault
    * if no voting box answers.
    */
   async renew(by: Actor, reason: string): Promise<Refusal | undefined> {
@@ -264,8 +267,8 @@ export class Offline {
   }
 
   /**
-   * Whether this command ends a reservation made from the credit set aside for this box. Such a command must
-   * go through the journal.
+   * Says whether this command settles or cancels a reservation of credit for a print, where the reservation
+   * was made from the credit set aside for this box. Such a command must go through the offline journal.
    */
   #endsLocalReservation(command: Command): boolean {
     if (command.name !== "settle" && command.name !== "void") return false;
@@ -333,8 +336,9 @@ export class Offline {
   }
 
   /**
-   * Catches up with how much of the journal the replica shows as booked. If a restore from backup has moved
-   * that position back, the lost entries are overlaid on the replica and uploaded again.
+   * Reads from the local replica of the state how many journal entries the cluster has booked, and catches up
+   * with that. If the cluster was restored from a backup, it can have lost entries that it had booked. Their
+   * changes are then shown on top of the replica again, and the entries are uploaded again.
    */
   async #syncWithReplica(): Promise<void> {
     const { copy, box, journal } = this.#parts;
@@ -351,8 +355,9 @@ export class Offline {
   }
 
   /**
-   * Deletes the journal if the cluster has booked all of it and its last entry is older than `before` (ms
-   * since 1970). By then, every backup that could lack those entries has expired.
+   * Deletes the offline journal if the cluster has booked all of it and its last entry is older than `before`
+   * (ms since 1970). A cluster restored from an older backup would need the entries again, but by then every
+   * such backup has expired.
    */
   async forget(before: number): Promise<void> {
     const { copy, box, journal } = this.#parts;

@@ -1,5 +1,6 @@
-// Declares a box dead when it is lost or was restored from an old disk. This ends the box's epoch (the
-// current generation of its offline journal), and frees the credit reserved or set aside for it, in batches.
+// Declares a box dead when it is lost or was restored from an old disk. This ends the current generation of
+// that box's offline journal (its epoch). The credit that was reserved or set aside for the box is freed, in
+// batches.
 
 import type { BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -24,8 +25,8 @@ export interface DeadBox {
 }
 
 /**
- * The most reservations and allowances freed by one command. Each touches up to six store keys, and a
- * transaction allows 512.
+ * The most credit reservations and allowances (credit set aside for the dead box) that one command frees.
+ * Each touches up to six keys of the key-value store, and one transaction can touch at most 512.
  */
 const entriesPerCommand = 40;
 

@@ -18,8 +18,8 @@ export class Holdings {
   #epoch = 0;
   readonly #moved = new Map<AccountId, AllowanceUse>();
   /**
-   * The prints released through the journal that have not finished yet, each with the amounts that it
-   * reserves from this box's allowances.
+   * The unfinished prints whose release was recorded in the offline journal. Each maps to the amounts that it
+   * reserves from the credit set aside for this box.
    */
   readonly #open = new Map<ReservationId, readonly Hold[]>();
 

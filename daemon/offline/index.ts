@@ -1,5 +1,6 @@
-// Entry point of offline operation: opens the journal and the pending payments, which overlay the replica of
-// the state.
+// Entry point of the code that keeps a box working while it is cut off from the cluster. It opens the offline
+// journal and the file of payments that await the cluster's answer. These are applied on top of the local
+// replica of the state.
 import { join } from "node:path";
 import type { JournalFact } from "../state/journal.ts";
 import { Offline } from "./command-router.ts";

@@ -1,6 +1,6 @@
-// The journal's file format: one line per entry, linked in a hash chain. Each line is tagged with the group
-// of entries that it was flushed to disk with. A crash can tear only the last group, so a broken line
-// followed by a later group is real damage.
+// The offline journal's file format: one line per entry, linked in a hash chain. Entries are flushed to disk
+// in groups, and each line names its group. A crash can leave only the last group half written. So a broken
+// line that is followed by a later group is real damage, not the result of a crash.
 import { createHash } from "node:crypto";
 
 /**
@@ -35,8 +35,8 @@ export const journalStart: ChainPosition = { sequence: 0, hash: "" };
 export const hashText = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /**
- * Turns facts into entries that continue the chain from `before`, each with the next sequence number and the
- * previous hash.
+ * Turns facts (what the box did while offline) into journal entries that follow the position `before`. Each
+ * entry gets the next sequence number and the hash of the previous entry.
  */
 export function chainEntries<Fact>(
   before: ChainPosition,
@@ -51,8 +51,8 @@ export function chainEntries<Fact>(
 }
 
 /**
- * Formats an entry's line. `group` is the first sequence number of its group commit; all earlier entries were
- * already durable.
+ * Formats a journal entry as a line of the file. `group` is the sequence number of the first entry that is
+ * flushed to disk together with this one. All entries before that number were already on disk.
  */
 const formatLine = ({ hash, ...entry }: Entry<unknown>, group: number, texts?: EntryTexts): string => {
   const text = JSON.stringify(entry);

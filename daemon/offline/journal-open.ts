@@ -63,8 +63,9 @@ interface Opening<Fact, S> extends JournalDisk {
 }
 
 /**
- * Reads a journal's checkpoint and all its files, adds up their entries into the running totals, and says
- * whether the journal is quarantined.
+ * Reads the offline journal's checkpoint, which records where the journal starts, and all its files. Adds up
+ * their entries into the running totals. Also says whether the journal is quarantined, that is, out of use
+ * because it is damaged or does not match the cluster.
  */
 export async function readJournalFiles<Fact, S extends { add(entry: never): void }>({
   sum: open,

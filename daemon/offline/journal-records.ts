@@ -1,5 +1,6 @@
-// The journal's auxiliary files. The checkpoint records where the journal starts. The witness records how far
-// the journal is known to have been written to disk. A third file records why the journal is quarantined.
+// The offline journal's auxiliary files. The checkpoint file records where the journal starts. The witness
+// file records how far the journal is known to have been written to disk. A third file records why the
+// journal was taken out of use (quarantined), if it was.
 import { type ChainPosition, hashText } from "./journal-lines.ts";
 
 export const checkpointName = "checkpoint.json";

@@ -1,5 +1,5 @@
-// Uploads the journal to the cluster in order and in batches, as soon as a voter answers. Its retries also
-// detect the end of an outage.
+// Uploads the offline journal to the cluster, in order and in batches, as soon as a voting box answers. The
+// upload is retried until then, so it also detects the end of an outage.
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -21,8 +21,8 @@ export interface JournalDrainParts {
 }
 
 /**
- * The most journal entries sent in one command. Each writes up to a dozen store keys, and a transaction
- * allows 512.
+ * The most journal entries sent in one command. Each writes up to a dozen keys of the key-value store, and
+ * one transaction can touch at most 512.
  */
 const maxEntriesPerCommand = 32;
 /**
@@ -96,8 +96,9 @@ export class JournalDrain {
   }
 
   /**
-   * Starts the upload loop. With `checkPosition` it contacts the cluster even if nothing is queued, which
-   * detects a cloned or restored disk.
+   * Starts the loop that uploads the journal. With `checkPosition`, it contacts the cluster even if there is
+   * nothing to upload, to compare the journal with what the cluster has booked. That detects a box whose disk
+   * was cloned or restored.
    */
   wake(checkPosition = false): void {
     if (this.#running || this.#stop.signal.aborted) return;

@@ -1,6 +1,7 @@
-// The write-ahead journal that a box keeps while it is cut off from the cluster. It is a hash chain of facts,
-// each written to disk before it is acknowledged. A torn last write is truncated on opening. Other damage, or
-// a mismatch with the cluster, quarantines the journal.
+// The write-ahead journal that a box keeps while it is cut off from the cluster. Each entry records something
+// that the box did, and is written to disk before it is acknowledged. The entries form a hash chain. A
+// half-written last entry is cut off on opening. After other damage, or a mismatch with the cluster, the
+// journal is quarantined and accepts no more entries.
 
 import { errorMessage } from "../domain/error-message.ts";
 import { Fault } from "../runtime/faults.ts";
@@ -89,8 +90,9 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * Appends facts atomically and durably. Throws the Fault disk-full if nothing was written, and
-   * store-unavailable if that is unknown until the next start.
+   * Appends entries to the journal, atomically and durably. Throws the Fault disk-full if nothing was
+   * written. Throws the Fault store-unavailable if it cannot be known, until the box next starts, whether
+   * they were written.
    */
   append(facts: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[]): Promise<readonly Entry<Fact>[]> {
     return this.#exclusive(async () => {
@@ -214,8 +216,9 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * Deletes the journal files that hold only entries up to `upTo`, which a backup covers. The running totals
-   * of the deleted entries are kept in the checkpoint.
+   * Deletes the journal files that hold only entries up to sequence number `upTo`. Those entries are covered
+   * by a backup. Their running totals are kept in the checkpoint file, which records where the journal now
+   * starts.
    */
   discardUpTo(upTo: number): Promise<void> {
     return this.#exclusive(async () => {
@@ -244,8 +247,9 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   /**
-   * Restarts the journal from the cluster's position `from`, at an operator's request. The old files move to
-   * a subfolder; `saved` is the initial sum.
+   * Starts a new journal, at an operator's request. It continues from `from`, the last position that the
+   * cluster has booked. The old files move to a subfolder. `saved` holds the running totals that the new
+   * journal starts with.
    */
   renew(from: ChainPosition, saved?: unknown): Promise<void> {
     return this.#exclusive(async () => {

@@ -17,8 +17,9 @@ export async function proposeWithRecall(
   command: Command,
   sessionToken?: string,
 ): Promise<ProposalAnswer> {
-  // These commands take the account's whole balance, so they never report a missing amount. Get back all
-  // credit set aside for boxes before sending them.
+  // These commands take an account's whole balance, so they are never refused for lack of credit, which is
+  // what normally triggers asking boxes for credit back. So get back all credit set aside for boxes before
+  // sending them.
   if (offlineRuleOf(command.name) === "never-recall-credit" && "user" in command && command.user) {
     const account = userAccount(command.user);
     await returnOwnAllowance(parts, account);

@@ -12,8 +12,9 @@ import type { OfflinePolicy } from "./overdraft-policy.ts";
 import type { OfflineOverdraft } from "./overdraft-usage.ts";
 
 /**
- * The credit set aside for this box, and the overdraft that it has granted while offline. The figures reflect
- * either the journal alone, or the journal plus the batch of commands being decided.
+ * The credit set aside for this box, and the overdraft that the box has granted to users while offline. There
+ * are two versions of these figures. One counts only what is in the journal, and the other also counts the
+ * batch of commands being decided.
  */
 export interface LocalHoldings {
   readonly holdings: Holdings;
@@ -50,8 +51,8 @@ export class LocalCredit {
   }
 
   /**
-   * Returns an account's JSON as queries should see it at this box. `isCutOff` means that no voter is
-   * reachable.
+   * Returns an account's JSON as queries at this box should see it, with only the credit that can be spent
+   * here. `isCutOff` means that no voting box is reachable.
    */
   viewAccount(text: Text, own: LocalHoldings, isCutOff: boolean): string {
     const account = JSON.parse(text.value) as Account;

@@ -1,5 +1,6 @@
-// Decides commands locally while the box is cut off, and produces journal facts. Each fact records the
-// result, so the cluster books it without deciding again.
+// Decides commands locally while the box is cut off from the cluster, and produces the facts to write to the
+// offline journal. Each fact records a command's result, so the cluster later books it without deciding the
+// command again.
 import type { Account } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
 import { computeSettlement } from "../domain/final-charge.ts";
@@ -34,8 +35,8 @@ export interface DecisionContext {
   /** The stamp, with the number of the journal entry that will record the command. */
   readonly stamp: Stamp & { readonly journal: number };
   /**
-   * True if the command was sent to a voter that did not answer, so it may have been executed or may still
-   * be.
+   * True if the command was already sent to a voting box that did not answer. The cluster might have executed
+   * the command, or might still do so.
    */
   readonly doubt: boolean;
   /** Whether the job's document is on this box and was not handed to another. */
@@ -103,8 +104,9 @@ const readRecord = <T>(read: ReadText, key: string): T | undefined => {
 };
 
 /**
- * Credits a payment. The user can spend it at this box at once, unless the cluster may have credited the same
- * payment too.
+ * Credits a payment to a user's account while the box is offline. The user can spend the money at this box at
+ * once. The exception is a payment that was already sent to the cluster without an answer, because the
+ * cluster might have credited it too.
  */
 function decideTopUp(command: Command<"top-up">, context: DecisionContext): LocalDecision {
   const { outcome, writes } = runDecision(command, context);
@@ -132,14 +134,14 @@ function decideReserve(command: Command<"reserve">, context: DecisionContext): L
   const { attempt: _attempt, ...local } = command;
   const job = readRecord<Job>(context.read, keys.job(command.job));
   if (job && !context.isHere(job) && !context.isCopied(job)) return toRefusedDecision(refuse("job-not-here"));
-  // Another box has a copy of the job and may have printed it already. So only a person may release the job
-  // here, and an automatic release is refused.
+  // Another box has a copy of the job and might have printed it already. So an automatic release is refused
+  // here, and only a person is allowed to release the job.
   if (job?.copy !== undefined && command.by.kind === "box") return toRefusedDecision(refuse("box-cut-off"));
   const { outcome, writes } = runDecision(local, context);
   const onlineId = job && onlineReservationIdOf(job, context);
   if (isRefusal(outcome)) {
-    // This release may also have been sent to the cluster without an answer. Cancel that request too, so that
-    // a release refused here is not carried out later.
+    // The request to release this job might already have been sent to the cluster without an answer. Cancel
+    // it there too, so that the cluster does not later carry out a release that was refused here.
     const facts = context.doubt && onlineId !== undefined ? [toVoidFact(local, job as Job, onlineId)] : [];
     return { outcome: toOfflineRefusal(outcome, context), facts };
   }
@@ -169,8 +171,8 @@ const toVoidFact = (
 });
 
 /**
- * Funds a reservation for a user with limited credit. It uses the credit set aside for this box first, and
- * takes the rest from the offline overdraft.
+ * Splits the amount reserved for a print, for a user with limited credit. It comes first from the credit set
+ * aside for this box. The rest comes from the overdraft that the settings allow while the box is offline.
  */
 function localHold(hold: Hold, { read, localCredit, own }: DecisionContext): Hold {
   if (!readRecord<Account>(read, keys.account(hold.account))?.limited) return hold;
@@ -179,8 +181,9 @@ function localHold(hold: Hold, { read, localCredit, own }: DecisionContext): Hol
 }
 
 /**
- * Adds to a refusal for lack of credit the amount that the user can spend at this box. A user with unlimited
- * credit gets `box-cut-off` instead, because the limit they reached is the box's offline limit.
+ * If a command was refused for lack of credit, adds to the refusal how much the user can spend at this box. A
+ * user with unlimited credit gets the refusal `box-cut-off` instead, because they only reached the limit that
+ * applies while the box is offline.
  */
 function toOfflineRefusal(refusal: Refusal, { read, localCredit, own }: DecisionContext): Refusal {
   if (refusal.refused !== "account-limit-reached") return refusal;

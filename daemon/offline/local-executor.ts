@@ -66,8 +66,8 @@ export class LocalExecutor {
   }
 
   /**
-   * Executes a command. `doubt` means that it was already sent to a voter that did not answer. If the journal
-   * throws a Fault, nothing was done.
+   * Executes a command locally. `doubt` means that the command was already sent to a voting box that did not
+   * answer. If writing the journal throws a Fault, the command had no effect.
    */
   act(command: Command, doubt: boolean): Promise<Outcome> {
     return this.#enqueue({ command, doubt }) as Promise<Outcome>;

@@ -88,7 +88,8 @@ export class Overlay {
 
   /**
    * Applies a journal entry to the draft (the changes not yet on disk), so that later decisions see it.
-   * Returns false if the entry does not follow on from the journal position that the replica has.
+   * Returns false if the entry does not continue from the last entry that the local replica of the state
+   * knows about.
    */
   applyEntry(entry: JournalEntry): boolean {
     const { box, decide } = this.#context;
@@ -126,8 +127,9 @@ export class Overlay {
       revision,
     }: { sequence: number; before?: string | undefined; after?: string | undefined; revision: number },
   ): void {
-    // The allowance belonged to an epoch that has ended, and was deleted. The replica shows the deletion once
-    // the journal entry is booked.
+    // The journal entry deleted an allowance (credit set aside for this box) from an earlier generation of
+    // the journal. The deletion is not shown here. The replica shows it once the cluster has booked the
+    // entry.
     if (after === undefined) return;
     const record = JSON.parse(after);
     const own = this.#sums.get(key) ?? { sum: new RecordDelta(record), revision };
@@ -143,8 +145,9 @@ export class Overlay {
   }
 
   /**
-   * Drops the overlaid changes of the journal entries up to sequence number `drained`, which the replica now
-   * includes. Returns the affected state keys with the values that the overlay had for them.
+   * Stops applying the journal entries up to sequence number `drained` on top of the replica, because the
+   * replica now includes their changes. Returns the affected state keys, each with the value that was shown
+   * for it until now.
    */
   uncover(drained: number): readonly { readonly key: string; readonly was: string | undefined }[] {
     const uncovered: { key: string; was: string | undefined }[] = [];

@@ -26,8 +26,8 @@ export interface OfflineParts {
   readonly clock: Clock;
   readonly log: Log;
   /**
-   * Whether a job's document has left this box, or was handed to another box for an unresolved attempt.
-   * Defaults to never.
+   * Says whether a job's document has left this box, or was handed to another box for an attempt whose
+   * outcome is not known yet. If this function is omitted, no document counts as away.
    */
   readonly isAway?: (job: JobId) => boolean;
   /** Total price of a user's held jobs. */

@@ -19,8 +19,8 @@ const prefix = "/q/allowance/";
 const recallTimeoutMs = 2_000;
 
 /**
- * Recalls the account's allowances from the other boxes. Resolves to whether at least `missing` came back in
- * time.
+ * Asks the other boxes to give back the credit of this account that is set aside for them. Resolves to
+ * whether at least the amount `missing` came back in time.
  */
 export async function recallAllowances(
   parts: RecallParts,

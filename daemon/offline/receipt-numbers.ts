@@ -1,6 +1,6 @@
-// Reserves each receipt number on this box's disk before the command goes to a voter. An unanswered request
-// may still succeed, so its number is never reused, even after a restart. Each till has at most one command
-// in flight.
+// Reserves each receipt number on this box's disk before the command that issues the receipt goes to a voting
+// box. A request that gets no answer might still succeed, so its number is never given to another receipt,
+// even after a restart. Each till (cash desk) has at most one command in flight.
 import type { TillName } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { parseReceiptSequence } from "../domain/till.ts";

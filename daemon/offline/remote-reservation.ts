@@ -1,6 +1,6 @@
-// Asks the cluster to reserve credit for printing a job. The request carries the number of the print attempt,
-// so that a request that arrives late is refused. If the user needs credit that is set aside for boxes, the
-// boxes give it back first.
+// Asks the cluster to reserve credit for printing a job. Attempts to print a job are numbered, and the
+// request carries that number, so that the cluster can refuse a delayed request from an earlier attempt. If
+// the user needs credit that is set aside for boxes, the boxes give it back first.
 import { type AccountId, type BoxId, type JobId, userAccount } from "../domain/ids.ts";
 import { isHeld, type Job } from "../domain/job.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
@@ -23,15 +23,15 @@ export interface ReservingParts {
   readonly localCredit: LocalCredit;
   readonly own: () => LocalHoldings;
   /**
-   * Returns this box's allowance to the account and waits until that is booked. Throws the Fault
-   * store-unavailable.
+   * Gives back the credit of this account that is set aside for this box, and waits until the cluster has
+   * booked that. Can throw the Fault store-unavailable.
    */
   readonly fetch: (account: AccountId) => Promise<void>;
 }
 
 /**
- * Has the cluster reserve credit for printing a job. Retries once, either after getting credit back from
- * other boxes or if the attempt number was out of date.
+ * Has the cluster reserve credit for printing a job. Retries once in two cases: after getting back credit
+ * that was set aside for other boxes, or if the request carried an outdated number for the print attempt.
  */
 export async function reserveInCluster(
   parts: ReservingParts,

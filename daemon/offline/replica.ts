@@ -22,8 +22,9 @@ import type { Overlay } from "./overlay.ts";
  */
 const revisionStep = 2 ** -20;
 /**
- * The prefix of the state keys for outbox rows and idempotency records. The journal overlay never contains
- * these keys, because they exist only once the cluster has booked the entry.
+ * The prefix of the state keys that hold ledger rows waiting to be copied to the ledger, and the records that
+ * detect repeated commands. These keys exist only once the cluster has booked a journal entry. So they are
+ * never among the journal's changes that are shown on top of the replica.
  */
 const bookedOnlyPrefix = "/k/";
 
@@ -34,9 +35,9 @@ export interface ReplicaParts extends OfflineContext {
   /** Whether no voter is reachable. */
   readonly alone: () => boolean;
   /**
-   * Callbacks for changes in the replica. `booked` is called when the booked position of this box's journal
-   * changes. `allowed` is called when one of this box's allowances changes. `reborn` is called when the
-   * cluster's metadata changes, such as its incarnation id.
+   * Callbacks for changes in the replica. `booked` is called when the number of this box's journal entries
+   * that the cluster has booked changes. `allowed` is called when the credit set aside for this box changes
+   * for an account. `reborn` is called when the cluster's metadata changes, such as its incarnation id.
    */
   readonly booked: () => void;
   readonly allowed: (account: AccountId) => void;
@@ -133,15 +134,16 @@ export class OwnReplica implements Copy {
 
   /** Notifies subscribers of the changes that the journal has just added, as of `revision`. */
   publishJournalChanges(revision: number, written: readonly KeyChange[]): void {
-    // Reserving part of an allowance changes the account's spendable credit, although the stored account
-    // stays the same.
+    // The stored account can stay the same while its spendable credit changes. That happens when a print
+    // reserves part of the credit set aside for this box.
     this.#accountViewRevision = revision;
     const changes = written.map(({ key, value }) => ({
       key,
       value: accountIdOfKey(key) === undefined ? value : this.get(key)?.value,
     }));
-    // Announce each ledger row, and then its deletion. Subscribers thus learn how a job ended, but the ledger
-    // gets the row only once the cluster has booked it.
+    // Announce each new ledger row to the listeners, and then announce its deletion. The listeners thus learn
+    // how a job ended. The deletion keeps the row out of the ledger until the cluster has booked the journal
+    // entry.
     const rows = changes
       .filter(({ key }) => key.startsWith("/k/row/"))
       .map(({ key }) => ({ key, value: undefined }));

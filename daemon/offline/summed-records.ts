@@ -1,5 +1,6 @@
-// Lays the journal's changes to accounts and allowances over the replica as differences, not as whole values.
-// Other boxes may change the same accounts while this box's journal entries wait to be booked.
+// Shows the offline journal's changes to accounts and allowances (credit set aside for this box) on top of
+// the replica of the state. They are applied as differences, not as whole values, because other boxes can
+// change the same accounts while this box's journal entries wait to be booked.
 
 /** A record whose numeric fields are integers; a missing field counts as 0. */
 type Numbers = Readonly<Record<string, unknown>>;

@@ -41,13 +41,14 @@ interface PrintingServices {
 }
 
 /**
- * How often open reservations are recovered, after a crash or once a printer answers again. Well within the
- * two minutes that recovery may take.
+ * How often the box tries to settle credit reservations that a crash left open, including those whose printer
+ * was unreachable before. The interval is well below the two minutes that are allowed for recovery.
  */
 const recoverEveryMs = 10_000;
 /**
- * How often a failed send to a printer is retried. The interval is short because a user of a direct queue is
- * waiting at the printer, and expects the job soon after switching the printer on.
+ * How often a failed send to a printer is retried. The interval is short for the sake of direct queues, which
+ * print without a card. Their user is waiting at the printer, and expects the job soon after switching the
+ * printer on.
  */
 const retryEveryMs = 5_000;
 /** Polling interval for printers. Paper and toner change slowly, and terminals show the last known state. */
@@ -104,8 +105,9 @@ export function startUpkeep(
       void retention.ended(fact.job.id, mayBeReprinted && fact.job.spoolBox === box);
     }
   });
-  // Do not await the recovery pass: watching one job at a printer can take an hour, and other reservations
-  // must not stay open that long. Overlapping passes never check the same reservation at the same time.
+  // Do not await the check of open credit reservations. It can spend an hour watching one job at a printer,
+  // and other reservations must not stay open that long. Checks can therefore overlap, but two never handle
+  // the same reservation at once.
   const recoveryTask = runEvery(recoverEveryMs, "recovery", () => void recovery.pass(), { clock, log });
   const retryTask = runEvery(retryEveryMs, "tries in vain", () => arrivals.round(), { clock, log });
   const pollTask = runEvery(printerPollMs, "ask printers", () => monitor.pollAll(), { clock, log });

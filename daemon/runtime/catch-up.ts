@@ -1,5 +1,6 @@
-// Gives clients read-your-writes consistency. The box acknowledges a change once it is durable, but records
-// jobs and ledger rows a moment later in batches, so every request first waits for the pending batches.
+// Lets clients see their own changes at once (read-your-writes consistency). The box acknowledges a change as
+// soon as it is durable, but writes jobs and ledger rows a moment later, in batches. So every request first
+// waits for the pending batches.
 import type { Clock } from "./clock.ts";
 
 /** Resolves once a component has written everything that was acknowledged before the call. Never rejects. */
@@ -9,8 +10,8 @@ export type CatchUp = () => Promise<void>;
 export const maxCatchUpMs = 2_000;
 
 /**
- * Combines several catch-up functions into one. It waits for each in turn, for at most {@link maxCatchUpMs}
- * each.
+ * Combines several catch-up functions, each of which waits for one component's pending writes. The result
+ * waits for each in turn, for at most {@link maxCatchUpMs} each.
  */
 export function createCatchUp(parts: readonly CatchUp[], clock: Pick<Clock, "after">): CatchUp {
   const waits = parts.map((part) => limitWait(part, clock));

@@ -83,8 +83,8 @@ export async function watchClock({ data, clock, log, machine = thisMachine }: Pa
     facts = { ...facts, synchronised: await machine.synchronised(clock.now()) };
     const trust = judge();
     if (trust.trusted) await saveAnchor(trust.anchor);
-    // Until the next check, judge the clock only against the anchor (the last trusted time and the uptime at
-    // that moment), so that a clock change is noticed at once.
+    // Treat the clock as not synchronised until the next check. It is then judged only by comparing it with
+    // the last trusted time plus the uptime since, so that a change to the clock is noticed at once.
     facts = { ...facts, synchronised: false };
   };
   await checkClock();

@@ -33,8 +33,8 @@ export function wallTimeOf(at: number, zone: string): number {
 }
 
 /**
- * Returns the start of a date such as `2026-11-26`, in ms since 1970. The date's noon in UTC falls within one
- * day of it in every time zone.
+ * Returns the start of a date such as `2026-11-26` in the given time zone, in ms since 1970. The search
+ * starts from noon UTC on that date, which is at most one day off in any time zone.
  */
 export function beginningOf(day: string, zone: string): number {
   const formatter = createFormatter(zone);

@@ -15,7 +15,8 @@ export interface LoopWatch {
 }
 
 /**
- * Threshold for counting a stall. Users notice 100 ms, and a request usually takes several turns of the loop.
+ * How long the event loop must be blocked for that to count as a stall. Users notice a delay of 100 ms. The
+ * threshold is lower, because a request usually takes several turns of the event loop.
  */
 const stallThresholdMs = 50;
 /** Interval of the measurement; shorter stalls may be missed. */
@@ -66,8 +67,8 @@ interface ProcessorWait {
 }
 
 /**
- * Reads the run-queue wait from schedstat: the second of three numbers, in ns (Linux,
- * Documentation/scheduler/sched-stats).
+ * Reads how long this thread has waited for a CPU. That is the second of the three numbers in the kernel's
+ * schedstat file, in ns (Linux, Documentation/scheduler/sched-stats).
  */
 function openProcessorWait(): ProcessorWait {
   let file: number;

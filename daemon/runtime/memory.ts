@@ -8,9 +8,9 @@ import type { Clock } from "./clock.ts";
 export const memoryBytes = (): number => process.memoryUsage.rss();
 
 /**
- * How far the heap may grow between full garbage collections, in percent. V8's default is about 10 %, and
- * streamed documents count as growth, so 130 small jobs (8 MB) trigger a collection. At 100 % the cost of
- * collections drops to a fifth.
+ * How far the heap is allowed to grow between full garbage collections, in percent. V8's default is about 10
+ * %. The bytes of streamed documents count as growth, so with that default 130 small jobs (8 MB) would
+ * trigger a collection. At 100 % the cost of collections drops to a fifth.
  */
 const growingPercent = 100;
 
@@ -26,8 +26,9 @@ export function growInLargeSteps(): void {
 }
 
 /**
- * Runs one full collection to release the 30 MB that start-up leaves. The "last-resort" flavour would return
- * the pages sooner, but blocks for almost a second with 10,000 users.
+ * Runs one full garbage collection to release the 30 MB of garbage that start-up leaves. V8's "last-resort"
+ * kind of collection would return the memory to the system sooner, but it blocks for almost a second on a box
+ * with 10,000 users.
  */
 export function releaseStartupMemory(): void {
   collect("major");

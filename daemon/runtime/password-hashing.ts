@@ -18,8 +18,9 @@ export interface HashCost {
 }
 
 /**
- * The scrypt cost: 177 ms and 32 MiB on the box. At that speed, an attacker with the store and the pepper
- * needs half an hour for a four-digit PIN.
+ * The scrypt cost: one hash takes 177 ms and 32 MiB on the box. At that speed, an attacker needs half an hour
+ * to guess a four-digit PIN, even with both the stored hash and the pepper (the secret key mixed into every
+ * hash).
  */
 const defaultCost: HashCost = { ln: 15, r: 8, p: 3 };
 /** The highest cost accepted in a stored hash. */

@@ -6,8 +6,8 @@ export interface Random {
 }
 
 /**
- * Pool of pre-drawn random bytes. Each draw from the system costs 10 µs regardless of size, and a job needs
- * three.
+ * Pool of random bytes fetched in advance. Each request to the system for random bytes costs 10 µs regardless
+ * of size, and a print job would need three such requests.
  */
 const pool = Buffer.alloc(4096);
 let used = pool.length;

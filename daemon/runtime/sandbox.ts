@@ -34,8 +34,8 @@ export interface Sandbox {
   /** The util-linux unshare command line that gives an empty network namespace on this machine. */
   readonly network?: readonly string[];
   /**
-   * Like `network`, but also mounts a private tmpfs, sized in `buildConfinedCommand`. Undefined if the kernel
-   * allows no such mount.
+   * Like `network`, a command prefix that cuts a helper program off from the network. This one also mounts a
+   * private tmpfs, whose size is set in `buildConfinedCommand`. Undefined if the kernel allows no such mount.
    */
   readonly scratch?: readonly string[];
   /**
@@ -102,8 +102,9 @@ const helperEnvironment = {
 export const ownNode = process.execPath;
 
 /**
- * Timeout for probing a tool. Probes take milliseconds, but can be slow on an SD card after a power cut, and
- * a failed one is not retried until restart.
+ * Timeout for testing whether a confinement tool works. The test normally takes milliseconds. The timeout is
+ * long because the test can be slow on an SD card after a power cut, and a failed test is not repeated until
+ * the next restart.
  */
 const probeTimeoutMs = 20_000;
 
@@ -275,7 +276,8 @@ export function describeSandbox(sandbox: Sandbox): readonly SandboxPart[] {
 }
 
 /**
- * Builds the command line that runs `program` within `limits`. Each wrapper except bubblewrap execs the next.
+ * Builds the command line that runs `program` within `limits`. The command line is a chain of confinement
+ * tools. Each tool except bubblewrap replaces itself (exec) with the next.
  */
 export function buildConfinedCommand(
   sandbox: Sandbox,
@@ -289,9 +291,10 @@ export function buildConfinedCommand(
   const mounts = scratchBytes !== undefined && sandbox.scratch !== undefined && sandbox.setpriv !== undefined;
   if (!options.nested && !usesBubblewrap)
     line.push(...(mounts ? [...sandbox.scratch, String(scratchBytes)] : (sandbox.network ?? [])));
-  // This must come after unshare, because a new user namespace clears the parent-death signal (prctl(2),
-  // PR_SET_PDEATHSIG). Bubblewrap sets that signal too, but later: if it is killed while creating its
-  // namespaces, it leaves a child that waits for ever.
+  // setpriv sets the signal that kills the helper when its parent dies (prctl(2), PR_SET_PDEATHSIG). It must
+  // come after unshare, because a new user namespace clears that signal. With bubblewrap, setting the signal
+  // is left to bubblewrap, which does so later. If bubblewrap were killed earlier, while creating its
+  // namespaces, it would leave a child that waits for ever.
   if (sandbox.setpriv)
     line.push(sandbox.setpriv, ...(usesBubblewrap ? [] : ["--pdeathsig", "KILL"]), "--no-new-privs");
   // drop the capabilities that mounting needed

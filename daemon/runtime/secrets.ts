@@ -1,6 +1,7 @@
 // The box's secret keys, generated at first start. Card numbers and codes are short enough to brute-force
-// from a plain hash, so the store holds HMACs under these keys, and PIN and password hashes use a pepper kept
-// here. A copy of the store alone reveals none of them.
+// from a plain hash, so the store holds only their HMACs under these keys. PIN and password hashes include a
+// secret (a pepper) that is also kept here. A copy of the store alone therefore reveals no card number, code,
+// PIN or password.
 import { createHash, createHmac, createSecretKey, type KeyObject } from "node:crypto";
 import { chmod, mkdir, open, readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
@@ -96,8 +97,9 @@ export interface SecretsParts {
 }
 
 /**
- * Loads or generates the keys. Throws a data-damaged Fault if a key is truncated, or missing on a box in use:
- * a new key would silently invalidate every card and PIN.
+ * Loads or generates the box's secret keys. Throws Fault data-damaged if a key file is truncated, or is
+ * missing on a box that is already in use. Generating a new key in that case would silently invalidate every
+ * card and PIN.
  */
 export async function openSecrets({
   directory,

@@ -52,8 +52,8 @@ export class TitleSeal {
   }
 
   /**
-   * Reverses {@link sealIn} byte for byte. Unencrypted titles are unchanged, and one that cannot be decrypted
-   * becomes empty.
+   * Decrypts the document titles in a JSON text, reversing {@link sealIn} byte for byte. Unencrypted titles
+   * are unchanged. A title that cannot be decrypted becomes empty.
    */
   openIn(json: string): string {
     if (!json.includes(sealedMark)) return json;

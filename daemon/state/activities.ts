@@ -1,5 +1,5 @@
-// Determines which activities a user may charge prints to (their own, or all of the site's), and searches
-// them.
+// An activity is an organisational unit that prints can be charged to. This module determines which
+// activities a user is allowed to charge (their own, or all of the site's), and searches them.
 
 import {
   type ActivityChoice,

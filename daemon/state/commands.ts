@@ -1,5 +1,6 @@
-// The public types and rules of commands, without the code that decides them. Every change to the replicated
-// state is a command, which carries facts and ids but never a decision.
+// The public types and rules of commands, without the code that executes them. Every change to the replicated
+// state is made by a command. A command carries only facts and ids; its outcome is decided when it is
+// executed, never by its sender.
 import type { Refusal } from "../domain/refusal.ts";
 import { type AllCommands, findCommandEntry } from "./decide/command-list.ts";
 import type { CommandOf, OfflineRule } from "./decide/command-table.ts";

@@ -3,17 +3,17 @@
 import type { Meta } from "./keys.ts";
 
 /**
- * Feature level of this code. A release that adds a command, or a field that other boxes must maintain,
- * raises it by one and gives the new command's entry that level. Later code must still understand the
- * decisions and journal entries of every released level.
+ * The feature level that this code supports. A software release raises it by one if it adds a command, or a
+ * field that other boxes must maintain. A new command is given that level in its command table. Later code
+ * must still understand the decisions and journal entries of every released level.
  */
 export const ownFeatureLevel = 3;
 
 /** From this level, ledger rows carry a salt for hashing their personal data. */
 export const saltedRowsFrom = 2;
 /**
- * From this level, copiers store trial results for colour, scans and A3, and their scan counter can be
- * ignored.
+ * From this feature level on, the stored results of a copier's setup test include colour, scans and A3. A
+ * copier's scan counter can also be set to be ignored.
  */
 export const fullCopierTrialFrom = 3;
 /** From this level, job rows carry the fields that reports aggregate. */
@@ -38,19 +38,19 @@ export const sealedTitlesFrom = 2;
 export const invitedBoxesFrom = 2;
 
 /**
- * From this level, queues that print without a card may have several printers. Older boxes would send every
- * job to the first.
+ * From this feature level on, a queue that prints without a card tap is allowed to have several printers.
+ * Older boxes would send every job to the first printer.
  */
 export const poolsFrom = 3;
 /**
- * From this level, printers may have an accounting code. Older boxes would send jobs without it, and such
- * printers delete those jobs.
+ * From this feature level on, a printer can be given an accounting code that is sent with each job. Older
+ * boxes would leave the code out, and a printer that requires the code would delete those jobs.
  */
 export const accountingCodesFrom = 3;
 
 /**
- * From this level, tickets name trays, paper types, bins and exact finishes; queues have defaults; finishes
- * and paper types have prices.
+ * From this feature level on, a job's print options can name trays, paper types, output bins and exact
+ * finishes. Queues can also have default options, and finishes and paper types can have prices.
  */
 export const printOptionsFrom = 3;
 
@@ -73,7 +73,8 @@ export const voucherEndsFrom = 3;
 export const taxedCreditFrom = 3;
 
 /**
- * From this level, accounts record granted credit that corrections removed, and debts that were written off.
+ * From this feature level on, an account records how much granted credit was removed by balance corrections,
+ * and how much debt was written off.
  */
 export const debtsFrom = 3;
 /** From this level, accounts record the days for which they received a regular grant. */
@@ -84,8 +85,8 @@ export const quotaUsageFrom = 3;
 /** From this level, refunds state a number of pages, and free jobs and print-room orders can be refunded. */
 export const pageRefundsFrom = 3;
 /**
- * From this level, boxes reserve receipt numbers, and a voter refuses a request once later numbers have been
- * issued.
+ * From this feature level on, a till's box reserves a receipt number before it sends a request to the
+ * cluster. A voting box refuses that request if later receipt numbers have already been issued.
  */
 export const reservedReceiptsFrom = 3;
 /** From this level, opening a till records the cash that the accountant added. */

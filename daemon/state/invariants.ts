@@ -23,8 +23,9 @@ export function* findViolations(state: WholeState): Generator<string> {
 }
 
 /**
- * Checks that each account's reserved totals match the open reservations and allowances. Also checks that no
- * limited account is below 0, except by a debt that a cut-off box allowed.
+ * Checks that each account's reserved totals match its open reservations and its allowances (credit set aside
+ * for boxes to spend offline). Also checks that no account with a credit limit is below 0, except by a debt
+ * that a box allowed while offline.
  */
 function* findMoneyViolations(state: WholeState): Generator<string> {
   const reserved = new Map<AccountId, number>();

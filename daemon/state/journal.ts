@@ -29,15 +29,15 @@ type OfflineCommands = CreditCommands &
 export type JournaledCommand<N extends PlainAct | JournaledWithAmounts> = CommandOf<OfflineCommands, N>;
 
 /**
- * A fact in a cut-off box's journal, with the prices and amounts at which it was decided. It is later booked
- * unchanged.
+ * An event, such as a print or a payment, that a box recorded in its journal while cut off from the cluster.
+ * It includes the prices and amounts that the box used, and is later booked with those same values.
  */
 export type JournalFact =
   | { readonly kind: "act"; readonly command: JournaledCommand<PlainAct> }
   /**
-   * If `here` is true, the payment is added to this box's allowance (the credit that it may spend offline),
-   * since the user may already have spent it at this box. It is false if the cluster may have booked the
-   * payment already.
+   * If `here` is true, the payment is added to this box's allowance (the credit that the box is allowed to
+   * spend offline), since the user might already have spent the money at this box. `here` is false if the
+   * cluster might have booked the payment already.
    */
   /** `receipt` is the receipt number that was issued. */
   | {
@@ -47,8 +47,8 @@ export type JournalFact =
       readonly receipt?: string;
     }
   /**
-   * `instead` is the reservation id that this release attempt would have had online. If the online request
-   * reaches the cluster late, that reservation is void.
+   * `instead` is the id that this reservation would have had if the box had been online. That id counts as
+   * void, in case the box's online request still reaches the cluster late.
    */
   | {
       readonly kind: "reserved";

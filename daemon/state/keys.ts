@@ -77,8 +77,9 @@ export interface Meta {
   readonly level?: number;
   readonly incarnation: string;
   /**
-   * Ids of the state's earlier incarnations, newest first. An incarnation ends when the cluster is recovered
-   * from a single box. A box that is still in an earlier incarnation switches to the current one.
+   * Ids of the state's earlier incarnations, newest first. The state gets a new incarnation id whenever the
+   * cluster is recovered from a single box. A box that still has one of these earlier ids switches to the
+   * current one.
    */
   readonly former?: readonly string[];
   /** Currency of every amount in the state and the ledger. */
@@ -99,19 +100,20 @@ export interface QueueToken {
 /** A box's epoch and the progress of its journal, as recorded by the cluster. */
 export interface Epoch {
   /**
-   * Raised when the box is declared dead, so that work it did earlier but reports later is recognised as
-   * belonging to an old epoch.
+   * A number that goes up each time the box is declared dead. If the box later reports work that carries a
+   * lower number, that work is known to date from before the declaration.
    */
   readonly epoch: number;
   /**
-   * `drained` is the last booked entry of the box's journal, `head` that entry's hash. Absent until an entry
-   * is booked.
+   * `drained` is the sequence number of the last entry that was booked from the box's offline journal. `head`
+   * is that entry's hash. Both are absent until an entry is booked.
    */
   readonly drained?: number;
   readonly head?: string;
   /**
-   * `held` is the last journal entry in the latest backup, `safe` the last in the backup before it. The box
-   * may discard entries up to `safe`.
+   * Positions in the box's offline journal. `held` is the last entry that the latest backup covers. `safe` is
+   * the last entry that the backup before that one covers. The box is allowed to discard entries up to
+   * `safe`.
    */
   readonly held?: number;
   readonly safe?: number;
@@ -146,8 +148,8 @@ export const keys = {
   /** The users who share this login across directories; stored only if there are several. */
   namesakes: (login: string) => `/q/namesake/${login}` as const,
   /**
-   * Maps the id that a directory would give a person to the existing user, for users who existed before the
-   * directory listed them.
+   * A user from a directory normally has an id derived from the directory entry. If the user existed before
+   * the directory listed them, this key maps the derived id to the user's real id.
    */
   linked: (id: UserId) => `/q/linked/${id}` as const,
   delegation: (from: UserId, to: UserId) => `/q/delegation/${from}/${to}` as const,
@@ -248,8 +250,8 @@ export const keys = {
 export interface Records {
   "/q/meta": Meta;
   /**
-   * For each feature level, the number of boxes whose highest supported level it is. Only boxes that an
-   * upgrade waits for are counted.
+   * For each feature level, the number of boxes that support that level and no higher one. Only boxes that
+   * can hold back an upgrade of the cluster are counted.
    */
   "/q/levels": Readonly<Record<string, number>>;
   "/q/config": number;
@@ -289,8 +291,8 @@ export interface Records {
   "/q/factor/": SecondFactor;
   "/q/cloud/": Readonly<Partial<Record<CloudKind, CloudAccess>>>;
   /**
-   * Index of cards. `ends` (the card's last characters) and `addedAt` are absent in old records. `endsAt` is
-   * when a lent card expires.
+   * Finds a user by the keyed hash of a card number. `ends` (the number's last characters) and `addedAt` are
+   * absent in old records. `endsAt` is when a lent card expires.
    */
   "/q/card/": {
     readonly user: UserId;
@@ -299,8 +301,9 @@ export interface Records {
     readonly endsAt?: number;
   };
   /**
-   * Finds a user by their sign-in code. `digits` is the code's length: a site that grows requires longer codes,
-   * and users with a shorter one are warned. Old records lack it.
+   * Finds a user by their sign-in code. `digits` is the code's length, and is absent in old records. The
+   * required length grows with the number of users, so `digits` is used to warn users whose code no longer
+   * meets it.
    */
   "/q/code/": { readonly user: UserId; readonly digits?: number };
   "/q/lock/": Lock;
@@ -369,8 +372,9 @@ export interface Records {
   "/k/row/": OutboxRow;
   "/k/receipt/": IdempotencyRecord;
   /**
-   * `/k/ack/`: the store revision up to which a box has copied new rows from the outbox into its ledger.
-   * `/k/trimmed`: the revision up to which rows have been deleted from the outbox.
+   * New ledger rows wait in the store's outbox until each box has copied them into its own ledger. `/k/ack/`
+   * is the store revision up to which one box has done so. `/k/trimmed` is the revision up to which rows have
+   * been deleted from the outbox.
    */
   "/k/ack/": { readonly incarnation: string; readonly revision: number };
   "/k/trimmed": { readonly incarnation: string; readonly revision: number };

@@ -34,9 +34,9 @@ export function quotaUsageOf(
 }
 
 /**
- * Builds a usage record from the quota accounts of an earlier version. Those accounts do not record on which
- * days pages were printed, so their usage counts in every current quota period that has no account of its
- * own.
+ * Builds a quota usage record from the quota accounts that an earlier software version kept. Those accounts
+ * do not record on which days pages were printed. Their usage is therefore counted in every current quota
+ * period that has no account of its own.
  */
 function carryUsageOver(view: Records, today: number, owner: QuotaOwner, day: string): QuotaUsage {
   const firstDays = [...new Set(spans.map((span) => firstDayOfSpan(span, day)))];

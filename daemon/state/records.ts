@@ -3,8 +3,8 @@ import type { Prefix, Records } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
 
 /**
- * Size of the cache. It pays off because one job reads its queue, printers and prices about six times, while
- * the state changes a few times a second.
+ * Maximum number of records in the cache. Caching pays off because one job reads its queue, printers and
+ * prices about six times, while the state changes only a few times a second.
  */
 const maxCachedRecords = 1_000;
 

@@ -1,5 +1,6 @@
-// Computes a user's quotas and what is left of them. Used by command decisions, by queries, and by boxes that
-// take allowances. It reads only individual records, because decisions cannot scan the state.
+// Computes a user's quotas and what is left of them. Used when deciding commands, when answering queries, and
+// when pages are set aside for a box's offline use. It reads only individual records, because the code that
+// decides commands cannot scan the state.
 import { availableCredit, spendableCredit } from "../domain/account.ts";
 import { firstDayOfPreviousSpan } from "../domain/calendar.ts";
 import type { AccountId } from "../domain/ids.ts";
@@ -27,8 +28,8 @@ import type { View } from "./transaction-view.ts";
 type Records = Pick<View, "get">;
 
 /**
- * Finds the quota of an owner. All group quotas share one record, so a release reads one key however many
- * groups its user is in.
+ * Finds the quota of a user, group, department or activity. All group quotas share one record, so releasing a
+ * job reads one store key for them, however many groups the user is in.
  */
 export function quotaOf(view: Records, { kind, name }: QuotaOwner): Quota | undefined {
   return kind === "group"
@@ -122,9 +123,9 @@ export function quotaAccountOf(
 }
 
 /**
- * Returns the quota account that a cut-off box takes pages from. That is the current period's account or else
- * the previous period's, from which pages were set aside for the box. It never opens a new account, because
- * every cut-off box would then get a whole quota.
+ * Returns the quota account that a box takes pages from while cut off from the cluster. That is the account
+ * from which pages were set aside for the box: the current period's, or else the previous period's. A new
+ * account is never opened, because every cut-off box would then get a whole quota of its own.
  */
 export function lentAccountOf(
   view: Records,

@@ -72,8 +72,9 @@ export class View {
   }
 
   /**
-   * Runs one part of a command in a sub-view, which has its own time and its own numbering of ledger rows.
-   * The part's writes are discarded if `act` throws or `done` returns false for its result.
+   * Runs one part of a command in a nested view, which has its own timestamp `at` and numbers its ledger rows
+   * separately. The part's writes are discarded if `act` throws, or if `done` returns false for the result of
+   * `act`.
    */
   part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (result: T) => boolean = () => true): T {
     const stamp = { ...this.#stamp, at };
@@ -91,9 +92,9 @@ export class View {
   }
 
   /**
-   * Adds a ledger row to the outbox, from which it is copied to the ledger. `act` identifies the operation,
-   * so that the operation can never be booked twice. Rows are numbered separately for each `act`, so a row's
-   * id is predictable whatever else the command did.
+   * Adds a ledger row to the outbox, from which it is copied to the ledger. The row's id is made of `act`,
+   * which identifies the operation, and a running number. The same operation therefore can never be booked
+   * twice. Each `act` has its own running number, so the id is predictable whatever else the command wrote.
    */
   append(act: string, row: NewRow): RowId {
     const nth = this.#rowsByAct.get(act) ?? 0;
@@ -134,8 +135,8 @@ export interface Stamp {
   /** The command is a retry; the first attempt may still arrive, however late. */
   readonly again?: boolean;
   /**
-   * Keeps personal data out of ledger rows' hashes and ids. If absent, rows get no salt, and their ids
-   * contain the operation id (`act`) unchanged.
+   * Provides the salts and tokens that keep personal data out of the hashes and ids of ledger rows. If
+   * absent, rows are hashed without a salt, and their ids contain the operation id (`act`) unchanged.
    */
   readonly secrecy?: Secrecy;
 }

@@ -1,5 +1,5 @@
-// State transitions for a visitor who buys a card: they insert coins, confirm with one key, and the dispensed
-// card becomes theirs. Pure.
+// State transitions for a visitor who buys a card at a terminal: they insert coins, confirm with one key
+// press, and the dispensed card becomes theirs. Pure.
 import { money } from "../domain/money.ts";
 import type { SignedInState, State, StateNamed } from "./states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
@@ -9,8 +9,8 @@ type Sale = StateNamed<"card-sale">;
 const paidIn = ({ visit }: Sale): number => visit.coins?.amount ?? 0;
 
 /**
- * Says whether the coins cover the price. Even a free card needs a coin, which becomes its first credit;
- * otherwise one key could empty the dispenser.
+ * Whether the inserted coins cover the price of a card. Even a free card needs one coin, which becomes the
+ * card's first credit. Otherwise anyone could empty the dispenser just by pressing a keypad key.
  */
 export const isSaleCovered = (sale: Sale): boolean => paidIn(sale) > 0 && paidIn(sale) >= sale.price;
 
@@ -18,8 +18,8 @@ export const isSaleCovered = (sale: Sale): boolean => paidIn(sale) > 0 && paidIn
 export const isSale = (state: SignedInState): state is Sale => state.name === "card-sale";
 
 /**
- * Says whether a sale is in progress, so that a card tap must be ignored: it would abandon the inserted
- * coins, or be mistaken for the card being dispensed.
+ * Whether the sale of a card is in progress. Card taps are ignored during a sale: a tap would abandon the
+ * inserted coins, or the tapped card would be mistaken for the one being dispensed.
  */
 export const isSaleInProgress = (state: State): boolean => {
   const current = state.name === "countdown" ? state.under : state;

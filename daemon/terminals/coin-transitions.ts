@@ -1,5 +1,5 @@
-// State transitions of a signed-in screen when coins are inserted or returned, or pages are copied at the
-// copier beside it. Both count as user activity, like a key press. Pure.
+// State transitions for a signed-in user who inserts coins, gets coins back, or makes copies at the copier
+// beside the terminal. All of these count as user activity, like a key press. Pure.
 import { defined } from "../domain/defined.ts";
 import { money } from "../domain/money.ts";
 import type { UserSession } from "./job-selection.ts";
@@ -33,8 +33,8 @@ const busyStates: ReadonlySet<StateName> = new Set<StateName>([
 ]);
 
 /**
- * Applies a coin, change or copied pages to a signed-in state, and cancels its sign-out countdown. Other
- * states are unchanged.
+ * Updates a signed-in terminal state after a coin was inserted, change was paid out or pages were copied.
+ * Also cancels the sign-out countdown. If nobody is signed in, the state is returned unchanged.
  */
 export function applyCoinInput(turn: Transition, state: State, input: CoinInput): State {
   const current = state.name === "countdown" ? state.under : state;
@@ -59,8 +59,8 @@ export function applyCoinInput(turn: Transition, state: State, input: CoinInput)
 }
 
 /**
- * Handles the end of paying out change. A voucher code for unpaid change is worth money, so it is shown
- * whatever the screen showed before.
+ * Handles the end of paying out change. Change that could not be paid in coins becomes a voucher code. That
+ * code is worth money, so it is shown no matter which screen the user was on.
  */
 function handleChangeGiven(
   turn: Transition,

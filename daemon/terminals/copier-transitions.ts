@@ -1,5 +1,5 @@
-// State transitions for choosing the activity that copies at the adjacent copier are charged to: a digit
-// chooses one, and * continues without copying. Pure.
+// State transitions for the screen that asks which activity to charge for copies made at the copier beside
+// the terminal. A digit key chooses an activity, and the * key continues without copying. Pure.
 import { withFoundActivities } from "./found-activities.ts";
 import type { UserSession } from "./job-selection.ts";
 import { toListState } from "./list-keys.ts";

@@ -15,8 +15,8 @@ export interface TerminalPlan {
   /** Profile of each reader that has one. */
   readonly profiles: ReadonlyMap<string, string>;
   /**
-   * Readers whose profile is missing. They are not opened, because without the profile a card could be
-   * mistaken for another user's.
+   * Card readers whose profile (the format of their card numbers) is missing. They are not opened, because a
+   * number read in the wrong format could match another user's card.
    */
   readonly withoutProfile: readonly { readonly name: string; readonly profile: string }[];
 }

@@ -1,5 +1,6 @@
-// Runs the effects of a terminal session: requests to the service, and releases with their progress. Every
-// result is fed back to the session as an input.
+// Runs the side effects that a terminal's state machine asks for, such as calling the terminal service or
+// releasing a job to a printer. Every result and progress report is fed back to the state machine as an
+// input.
 import { unreachable } from "../domain/bug.ts";
 import { defined } from "../domain/defined.ts";
 import type { JobId } from "../domain/ids.ts";
@@ -225,8 +226,8 @@ export class EffectRunner {
   }
 
   /**
-   * Stops a release, or tells it that its user has left. If the release has not started yet, because its
-   * reservation is not committed, the request is remembered.
+   * Stops the printing of a job, or signals that its user has left the terminal. If printing has not started
+   * yet, because its price is still being reserved, the signal is remembered.
    */
   #signalRelease(id: number, action: "stop" | "leave"): void {
     const release = this.#releases.get(id);

@@ -8,9 +8,9 @@ interface SearchState {
 }
 
 /**
- * Returns the state with the activities that a search found. The result of an older search is ignored. The
- * first list of activities appears without the user asking, so digit keys are accepted only after a moment
- * for reading it. After a typed search they are accepted at once.
+ * Returns the state with the activities that a search found. The result of an outdated search is ignored. The
+ * first list of activities appears without the user asking for it, so digit keys are ignored for a moment to
+ * let the user read it. After a search that the user typed, digit keys work at once.
  */
 export function withFoundActivities<S extends SearchState>(
   state: S,

@@ -138,8 +138,8 @@ function askBeforePrinting(turn: Transition, visit: UserSession): State {
     return acceptSelection(turn, { name: "basket", visit: preselected }, chosenRows(preselected), {
       byCard: true,
     });
-  // With several jobs, show the basket, where digit keys still select jobs. On a single job's screen, digits
-  // would change that job's options.
+  // With several jobs, show the basket (the summary of the selected jobs), where digit keys still select
+  // jobs. On the screen of a single job, digit keys would change that job's options instead.
   return preselected.rows.length === 1 ? toReviewState(preselected) : { name: "basket", visit: preselected };
 }
 
@@ -150,8 +150,8 @@ function selectAutomaticJobs(visit: UserSession): UserSession {
 }
 
 /**
- * Says whether a second card tap prints what is on the screen: the user was asked to confirm, and has changed
- * nothing since.
+ * Whether a second card tap counts as confirming the print on the screen. It does if the terminal asked the
+ * user to confirm, and the user has changed nothing since.
  */
 export function confirmsByCard(visit: UserSession): boolean {
   const unchanged = visit.rows.map(({ at: _, ...row }) => ({ ...row, ticket: row.job.ticket }));
@@ -162,8 +162,8 @@ export function confirmsByCard(visit: UserSession): boolean {
 }
 
 /**
- * Returns what a second card tap would confirm in this state, or undefined if the user was not asked or has
- * had no time to read.
+ * Returns the selection of jobs that a second card tap would confirm for printing. Returns undefined if the
+ * terminal has not asked for confirmation, or the user has had no time to read the question.
  */
 export function pendingConfirmationOf(state: State, now: number): TerminalSession["yes"] {
   const current = state.name === "countdown" ? state.under : state;

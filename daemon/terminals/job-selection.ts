@@ -154,9 +154,9 @@ export const newUserSession = (person: Person, now: number): UserSession => ({
 });
 
 /**
- * Updates the session's job list from these jobs. It lists only held jobs that are not in `busy`, the user's
- * own before other people's, newest first. Jobs that are already shown keep their order, so that none moves
- * just as the user presses its digit key.
+ * Updates the job list of a terminal session from `jobs`. Only held jobs that are not in `busy` are listed.
+ * The user's own jobs come before other people's, newest first. Jobs that are already shown keep their order,
+ * so that no job moves just as the user presses its digit key.
  */
 export function withJobs(
   visit: UserSession,
@@ -196,8 +196,8 @@ export const listPriceQueries = (visit: UserSession, printers: readonly PrinterN
   visit.rows.flatMap(({ job, ticket }) => printers.map((printer) => ({ job: job.id, printer, ticket })));
 
 /**
- * Replaces the price offers of every listed job, and the printer away from this terminal that is proposed for
- * the job.
+ * Replaces the prices of every job in the job list with those in `priced`. `elsewhere` gives, for each job, a
+ * printer away from this terminal to propose instead.
  */
 export function withPrices(
   visit: UserSession,
@@ -264,9 +264,9 @@ export type NearestPrinter = OtherPrinter & {
 };
 
 /**
- * Finds an alternative printer for a listed job. If the job's own printer has stopped or refuses the job,
- * this is any working printer, preferably at this terminal. Otherwise it is a cheaper printer, so that nobody
- * unknowingly pays more than the price that the web portal showed.
+ * Finds another printer to propose for a job in the job list. If the job's current printer has stopped or
+ * refuses the job, returns any working printer, preferably one at this terminal. Otherwise returns a cheaper
+ * printer, if there is one, so that nobody unknowingly pays more than the price that the web portal showed.
  */
 export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
   const own = offerOf(row);

@@ -7,8 +7,8 @@ import { choicesOnPage } from "./states-and-timeouts.ts";
 import { priceText, type Viewer } from "./viewer.ts";
 
 /**
- * Returns the hint that keypad keys choose a document, for screens (such as a message) that are shown in
- * front of the job list. Empty if the user has no jobs.
+ * Returns a hint that tells the user to press keypad keys to choose a job. It is for screens that appear
+ * before the job list, such as a message. Empty if the user has no jobs.
  */
 const listKeys = ({ jobs }: { readonly jobs: number }, { language }: Viewer): string =>
   jobs > 0 ? `   ${say(language, "keys.choose")}` : "";

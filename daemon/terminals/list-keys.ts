@@ -26,8 +26,9 @@ const selectAll = (visit: UserSession): UserSession =>
 export const toListState = (visit: UserSession): StateNamed<"list"> => ({ name: "list", visit });
 
 /**
- * Returns the state in which the user reviews their selection before printing: the job's own screen if one
- * document is selected, the basket if several are, and the job list if none is.
+ * Returns the state in which the user reviews the selected jobs before printing. For one job, that is the
+ * job's own screen. For several, it is a summary of them (the basket). If no job is selected, it is the job
+ * list.
  */
 export function toReviewState(visit: UserSession): State {
   const [first, ...others] = chosenRows(visit);
@@ -36,10 +37,10 @@ export function toReviewState(visit: UserSession): State {
 }
 
 /**
- * Returns the document that the `#` key opens when nothing is selected, which is the user's only document.
- * With several documents it returns undefined, because a missed digit key would otherwise make the user pay
- * for all of them (the `0` key selects all). If every document is marked as sent twice, it returns the first,
- * whose screen says that it was sent twice.
+ * Returns the job that the `#` key opens when nothing is selected: the user's only job. With several jobs it
+ * returns undefined, so that a user who missed a digit key does not pay for all of them (the `0` key selects
+ * all). Jobs marked as sent twice do not count. If there are only such jobs, it returns the first, whose
+ * screen warns of the duplicate.
  */
 function onlyRow({ rows, ...visit }: UserSession): Row | undefined {
   const selectable = selectableRows({ rows, ...visit });
@@ -78,8 +79,8 @@ function handleDigit(visit: UserSession, digit: TerminalKey): StateNamed<"list">
 }
 
 /**
- * On a screen that does not use digits itself, a digit returns to the list and starts a new selection.
- * Returns undefined for other keys, or if no jobs are waiting.
+ * Handles a digit key on a screen that has no use for digits: goes back to the job list and starts a new
+ * selection with that digit. Returns undefined for other keys, or if no jobs are waiting.
  */
 export const restartSelection = (visit: UserSession, key: TerminalKey): StateNamed<"list"> | undefined =>
   isDigit(key) && visit.rows.length > 0 ? handleDigit(clearSelection(visit), key) : undefined;

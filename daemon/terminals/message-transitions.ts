@@ -16,8 +16,8 @@ import type { Transition, TransitionTable } from "./transition.ts";
 export const isNews = ({ event, notice }: Message): boolean => event !== "printed" || notice === "confirm";
 
 /**
- * Returns the first state after sign-in. It shows the user's messages if there are any, otherwise the
- * question which activity copies are charged to if that is needed, and otherwise the job list.
+ * Returns the first state after sign-in. If the user has messages, it shows them. Otherwise, if the copier
+ * needs to know which activity to charge for copies, it asks that. Otherwise it shows the job list.
  */
 export function toWelcomeState(turn: Transition, visit: UserSession): State {
   const messages = (visit.messages ?? []).filter(isNews);

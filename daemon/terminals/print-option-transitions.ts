@@ -1,5 +1,5 @@
-// State transitions for changing how a document is printed: a key for each option, and typed numbers for
-// copies and pages. Each change is priced again. Pure.
+// State transitions for changing a job's print options at a terminal. Each option has its own keypad key; the
+// number of copies and the pages are typed as digits. The job is priced again after each change. Pure.
 import {
   layoutOf,
   maxTicketCopies,
@@ -108,8 +108,8 @@ function withPageRange(
 }
 
 /**
- * Returns the ticket with the option that belongs to this keypad key set to its next value. Returns undefined
- * if the key changes nothing.
+ * Each print option has a keypad key that steps through its values. Returns the job's print options (its
+ * ticket) after a press of `key`, or undefined if that key changes nothing.
  */
 function cycleOption(row: Row, key: TerminalKey): Ticket | undefined {
   const { ticket } = row;
@@ -130,8 +130,8 @@ function cycleOption(row: Row, key: TerminalKey): Ticket | undefined {
 }
 
 /**
- * Toggles a job between black and colour. If a print rule forces the document to black, toggles whether that
- * rule is overridden, provided that the user may override it.
+ * Toggles a job between black and colour. If a print rule forces the job to black, this instead switches the
+ * override of that rule on or off. That works only for a user who is allowed to override the rule.
  */
 function toggleColor(row: Row): Ticket | undefined {
   const { asSent, ...ticket } = row.ticket;

@@ -185,8 +185,8 @@ function nextActivities(
 type ReleaseInput = Extract<Input, { readonly name: "progress" | "ended" | "failed" }>;
 
 /**
- * Applies a release's progress, end or failure to a print run (one user's jobs, printed in turn). Returns
- * undefined if the input is not about the release that is currently printing.
+ * Updates a print run (one user's jobs, printed in turn) when one of its jobs reports progress, ends or
+ * fails. Returns undefined if the input is not about the job that is currently printing.
  */
 function applyReleaseInput(run: PrintRun, input: ReleaseInput): PrintRun | undefined {
   const { current } = run;
@@ -250,14 +250,14 @@ function handleReleaseInput(
 }
 
 /**
- * Says whether the user may cancel a print. The code that sends jobs to printers decides when a printer has
- * been stopped long enough to offer cancelling.
+ * Whether to offer the user the option of cancelling a print. It is offered once the printer has been stopped
+ * for long enough, which is decided by the code that sends jobs to printers.
  */
 export const mayStop = (run: PrintRun): boolean => run.current?.progress?.mayStop ?? false;
 
 /**
- * Says whether the terminal of a stopped printer has been idle for so long that the next key may be someone
- * else's.
+ * Whether the printer has stopped and the terminal has been idle for so long that the next key press might
+ * come from another person.
  */
 export const isDeserted = (state: State, now: number): state is StateNamed<"stopped"> =>
   state.name === "stopped" && now >= state.visit.touchedAt + inactivityMsFor(state.visit);
@@ -384,8 +384,8 @@ export const releasingMoves: TransitionTable<
     priced: (turn, state, { id, prices, elsewhere }) => {
       if (id !== state.visit.pricing) return state;
       const visit = withPrices(state.visit, prices, elsewhere);
-      // Also print jobs that were still being inspected when the card was read. Jobs that were already tried
-      // need the user's confirmation.
+      // If the card tap started printing automatically, also print the jobs that were still being analysed at
+      // the time of the tap. Jobs that were already tried are printed again only if the user confirms.
       const tried = new Set(state.run.ended.map(({ order }) => order.job));
       const fresh = state.automatic
         ? listAutomaticRows(visit).filter((row) => !tried.has(row.job.id) && !isCheaperElsewhere(row))
@@ -407,8 +407,8 @@ export const releasingMoves: TransitionTable<
 };
 
 /**
- * Passes a release's progress or result to the print runs that continue after their users have left. Returns
- * true if the input belonged to one of those runs.
+ * Users can leave the terminal while their jobs are still printing. This passes a job's progress or result to
+ * those background print runs. Returns true if the input belonged to one of them.
  */
 export function applyToBackgroundRuns(turn: Transition, input: Input): boolean {
   if (input.name !== "progress" && input.name !== "ended" && input.name !== "failed") return false;

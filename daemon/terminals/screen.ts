@@ -1,5 +1,5 @@
-// A terminal's screen as data, from which text screens, two-line displays and the browser all draw. Pure
-// JSON, with no secret and no digit of a code.
+// Describes what a terminal shows, as plain JSON. Text screens, two-line displays and the browser are all
+// drawn from it. It never contains a secret, nor any digit of a sign-in code.
 import type { ColorMode, PageLayout, Sides } from "../domain/document.ts";
 import type { Finishing } from "../domain/finishings.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
@@ -177,8 +177,8 @@ export type Screen =
       readonly from?: number;
     } & Header)
   /**
-   * A page of a job's print options; with `option`, of that option's values. The digits 1 to 4 choose an
-   * entry.
+   * One page of a job's print options. If `option` is set, the page lists the values of that option instead.
+   * The digit keys 1 to 4 choose from the page.
    */
   | ({
       readonly state: "choices";
@@ -208,14 +208,14 @@ export type Screen =
       readonly repriced: boolean;
       readonly takesCard?: true;
       /**
-       * Set if a card tap opened the basket. Digit keys then select jobs as on the job list, instead of
-       * deleting jobs or changing the printer.
+       * Set if a card tap opened this summary of the selected jobs (the basket). Digit keys then select jobs
+       * as on the job list, instead of deleting jobs or changing the printer.
        */
       readonly digitsChoose?: true;
     } & Header)
   /**
-   * The screen for giving change. `code` is the voucher code for what could not be paid in coins; without it,
-   * coins are still being paid out.
+   * The screen for giving change. `code` is the voucher code for the amount that could not be paid in coins.
+   * While `code` is absent, coins are still being paid out.
    */
   | ({
       readonly state: "change";
@@ -281,8 +281,8 @@ export type Screen =
 export interface Options {
   readonly copies: number;
   /**
-   * The colour change on offer: "color" to restore colour that a rule removed, or "black" if only colour is
-   * refused.
+   * The colour change that the screen offers. "color" restores the colour that a print rule removed. "black"
+   * is offered if the job is refused only because it is in colour.
    */
   readonly offers?: "color" | "black";
   readonly color?: ColorMode;

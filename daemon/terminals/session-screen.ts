@@ -195,8 +195,8 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
 }
 
 /**
- * Builds the screen for one job of the list. Returns undefined if it would ask for a secret that is no longer
- * needed.
+ * Builds the screen for one job in the job list. Returns undefined if the screen would ask for the secret
+ * that unlocks the job, and that secret is no longer needed.
  */
 function jobScreen(
   session: TerminalSession,

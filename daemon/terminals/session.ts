@@ -69,9 +69,10 @@ const transitions: TransitionTable = {
   ...saleMoves,
   ...releasingMoves,
   countdown: {
-    // Any key cancels the sign-out countdown. On the job list and the screens shown in front of it, the key
-    // also has its usual effect, because no single key prints there. On other screens the key is dropped,
-    // because the countdown hid the screen from the user.
+    // Any keypad key cancels the sign-out countdown. On the job list, and on screens such as messages that
+    // use the same keys, the key also has its usual effect. That is safe because no single key press starts a
+    // print there. On other screens the key has no further effect, because the countdown hid the screen from
+    // the user.
     key: (turn, { under }, input) => {
       const isListKey = input.key !== "back" && under.visit.rows.length > 0 && listKeyStates.has(under.name);
       const current: SignedInState = under.name === "told" ? { ...under, since: turn.now } : under;
@@ -133,8 +134,9 @@ const isLookingUp = ({ name }: State): boolean =>
   name === "checking" || name === "checking-pin" || name === "opening";
 
 /**
- * Replays keys that were pressed while the terminal was waiting for a look-up, applying them to the screen
- * that follows. Stops before any key could accept a price that the user has not seen yet.
+ * Replays keypad keys that were pressed while the terminal was waiting for a response, such as the result of
+ * a sign-in. They are applied to the screen that follows. Stops before a key could accept a price that the
+ * user has not seen yet.
  */
 function replayTypedAhead(turn: Transition, state: State): State {
   let next = state;
@@ -205,9 +207,9 @@ function inactivityDeadline(state: SignedInState): number | undefined {
   if (state.name === "deleting" && state.waiting.length > 0) return undefined;
   if (state.name === "result" && state.automatic && !state.visit.copied && !state.visit.asksCopies)
     return Math.max(state.since, state.visit.touchedAt) + automaticResultMs;
-  // Allow twice as long when giving change, because coin hoppers take seconds and the user writes a code
-  // down. Do the same when a secret is typed, because a web page sends nothing until the whole secret is
-  // entered.
+  // Allow twice the usual inactivity time when giving change, because paying out coins takes seconds and the
+  // user might have a voucher code to write down. Do the same while a job's secret is typed, because a web
+  // page reports no key presses until the whole secret is entered.
   if (state.name === "change")
     return Math.max(state.since, state.visit.touchedAt) + 2 * inactivityMsFor(state.visit);
   if (isSale(state) && state.waiting !== undefined) return undefined;
@@ -272,8 +274,8 @@ const recentCard = ({ session: { card }, now }: Transition, state: State): Termi
   card && now - card.at < sameCardMs && (card.lies || state.name !== "idle") ? card : undefined;
 
 /**
- * A second card tap confirms a print and signs the user in anew. This keeps the confirmation only until that
- * sign-in is complete and the user's jobs are priced.
+ * A second card tap confirms a print, but also signs the user in again. This carries the confirmation through
+ * that sign-in, and drops it once the user's jobs are listed and priced.
  */
 const carriedConfirmation = ({ session: { yes } }: Transition, { name }: State): TerminalSession["yes"] =>
   name === "checking" || name === "pin" || name === "checking-pin" || name === "opening" ? yes : undefined;

@@ -128,8 +128,8 @@ export type SignedInState =
       readonly automatic: boolean;
     }
   /**
-   * Shows the first of the user's remaining messages. `since` is when it appeared, `of` the number of
-   * messages.
+   * Shows the first of the user's remaining messages. `since` is the time when that message appeared. `of` is
+   * the total number of messages.
    */
   | { readonly name: "told"; readonly visit: UserSession; readonly of: number; readonly since: number }
   /** Asks which activity the copies at the adjacent copier are for. */
@@ -142,8 +142,8 @@ export type SignedInState =
   /** `unchosen`: print was pressed with nothing selected, and there are several documents. */
   | { readonly name: "list"; readonly visit: UserSession; readonly unchosen?: true }
   /**
-   * The screen of one job. `more` is set while a display that is too small for all options shows the
-   * remaining ones.
+   * The screen of one job. On a display that is too small for all print options, `more` is set while the
+   * options that did not fit are shown.
    */
   | { readonly name: "job"; readonly visit: UserSession; readonly job: JobId; readonly more?: boolean }
   | { readonly name: "copies"; readonly visit: UserSession; readonly job: JobId; readonly digits: string }
@@ -186,8 +186,8 @@ export type SignedInState =
       readonly since: number;
     }
   /**
-   * A visitor buys a card. `waiting` is set while it is being dispensed; `sold` is the new account that it
-   * opens.
+   * A visitor buys a card. `waiting` is set while the card is being dispensed. `sold` describes the new
+   * account that the card signs in to.
    */
   | {
       readonly name: "card-sale";
@@ -228,8 +228,8 @@ export type SignedInState =
       readonly since: number;
     }
   /**
-   * A question that must be answered before a job prints. For a rule's question `text` is its message, and #
-   * agrees.
+   * A question that must be answered before a job prints. If a print rule asks the question, `text` is the
+   * rule's message, and the # key agrees to it.
    */
   | {
       readonly name: "question";
@@ -417,8 +417,8 @@ export const countdownMs = 10_000;
 /** Multiplies the inactivity time and the countdown for users who asked for more time. */
 const extraTimeFactor = 3;
 /**
- * Returns the inactivity time in ms. It is longer while a copier is unlocked, because people who copy a book
- * press no keys.
+ * Returns how long, in ms, a user can be inactive before the sign-out countdown starts. It is longer while a
+ * copier is unlocked, because people who copy a book press no keys on the terminal.
  */
 export const inactivityMsFor = ({ person, copied }: UserSession): number =>
   (person.moreTime || copied ? extraTimeFactor : 1) * inactivityMs;
@@ -450,14 +450,14 @@ export const sameCardMs = 1_500;
  */
 export const readingMs = 700;
 /**
- * A key pressed sooner than this after a message appears was meant for the job list. The message then stays
- * unread and is shown again.
+ * A keypad key pressed sooner than this after a message appears is assumed to be meant for the job list. The
+ * message then stays unread, and is shown again later.
  */
 export const messageReadMs = 1_500;
 /**
- * After this long at a stopped printer, the user is signed out and the job is cancelled, because its pages
- * may be confidential. When the user is first offered to cancel is decided elsewhere, by the code that sends
- * jobs to printers.
+ * If a printer stays stopped this long, the user is signed out and the job is cancelled, because its pages
+ * might be confidential. The delay before the user is offered a way to cancel is separate, and is set by the
+ * code that sends jobs to printers.
  */
 export const stopGiveUpMs = 5 * 60_000;
 /** Longest code or PIN that can be typed. */

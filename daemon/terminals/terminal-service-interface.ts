@@ -18,8 +18,8 @@ import type { ActivityOwner, JobAnswer } from "./states-and-timeouts.ts";
 export interface CoinSlot {
   readonly givesBack: boolean;
   /**
-   * Returns coins. What cannot be paid in coins stays as credit; for a visitor it becomes a voucher, whose
-   * `code` and `amount` are returned.
+   * Pays `amount` back to the user in coins. What cannot be paid in coins stays as credit. For a visitor it
+   * becomes a voucher instead, and the result holds the voucher's `code` and `amount`.
    */
   giveBack(amount: Money): Promise<{ readonly code?: string; readonly amount?: Money }>;
   end(): void;
@@ -55,8 +55,8 @@ export interface TerminalService {
   /** Finds a printer of the job's queue, other than those in `here`, that could print it now. */
   elsewhere(job: JobId, ticket: Ticket, here: readonly PrinterName[]): OtherPrinter | undefined;
   /**
-   * Lists nine of the activities that a user may choose, from offset `from`, the most recently chosen first.
-   * With `field`, lists that custom field's values instead.
+   * Lists nine of the activities that a user is allowed to choose, starting at offset `from`. The most
+   * recently chosen come first. If `field` names a custom field, lists that field's values instead.
    */
   activities(of: ActivityOwner, search: string, from: number, field?: string): Answer<"activities-of">;
   /** Messages for the user, oldest first. */
@@ -107,8 +107,8 @@ export interface TerminalService {
   /** Says whether the terminal takes bank card payments. */
   takesCards?(terminalName: TerminalName): boolean;
   /**
-   * Takes a bank card payment. Resolves once it is credited; call `done` after printing, because the reader
-   * waits for the outcome.
+   * Takes a bank card payment, and resolves once the money is credited to the user. Call the result's `done`
+   * after printing, because the card reader waits to be told how the sale ended.
    */
   payByCard?(
     user: UserId,

@@ -15,15 +15,15 @@ import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
 
 export interface TerminalHandle {
   /**
-   * Reports a card. Resolves once the session needs the user again: signed in with jobs and prices loaded, or
-   * refused.
+   * Reports a card tap. Resolves once the terminal is waiting for the user again: either the user is signed
+   * in and their jobs and prices are loaded, or the card was refused.
    */
   card(number: string): Promise<void>;
   /** Shows why something that was held to a reader is not a usable card, if the terminal is idle. */
   refuseCard(problem: Refusal): void;
   /**
-   * Reports a key press. `cards` is the number of card taps (see `cards()`) when the screen that the user saw
-   * was drawn. The key is dropped if another card was tapped since.
+   * Reports a key press. `cards` is the value that `cards()`, the count of card taps, had when the user's
+   * screen was drawn. If another card was tapped since then, the key press is dropped.
    */
   key(key: TerminalKey, cards?: number): Promise<void>;
   /**
@@ -77,8 +77,8 @@ const printingStates: ReadonlySet<TerminalSession["state"]["name"]> = new Set([
 export const createTerminal = (parts: TerminalParts): TerminalHandle => new TerminalShell(parts);
 
 /**
- * Converts a key's name: `0` to `9`; `#` or Enter; `*`, Backspace or Escape. Returns undefined for any other
- * key.
+ * Converts the name of a pressed key to a terminal key. Digits stay as they are. `#` and Enter become
+ * "enter". `*`, Backspace and Escape become "back". Returns undefined for any other key.
  */
 export function toTerminalKey(name: string): TerminalKey | undefined {
   if (/^[0-9]$/.test(name)) return name as TerminalKey;
@@ -256,8 +256,8 @@ class TerminalShell implements TerminalHandle {
   }
 
   #perform(effect: Effect): void {
-    // Count card taps by the sign-in requests that they cause, because a card left lying on the reader causes
-    // none.
+    // Count card taps by counting sign-in requests. A card left lying on the reader is read repeatedly, but
+    // causes no further request and so counts only once.
     if (effect.name === "sign-in-by-card") this.#cards++;
     switch (effect.name) {
       case "signed-in": {
@@ -355,8 +355,8 @@ class TerminalShell implements TerminalHandle {
   }
 
   /**
-   * Runs the timer that turns the pages of a two-line display. It runs only while something follows the
-   * screen. On the idle screen, it also needs more than one page.
+   * Runs the timer that turns the pages of a two-line display. The timer runs only while the screen has a
+   * subscriber. On the idle screen, it runs only if there is more than one page to show.
    */
   #turnPages(): void {
     this.#cancelPage();

@@ -222,7 +222,8 @@ const questionLines = (screen: ScreenOf<"question">, viewer: Viewer): string[] =
 ];
 
 /**
- * Text of a question about a document: a rule's message, which activity it is for, or a custom field's title.
+ * Returns the text of a question that the terminal asks about a job. That is a print rule's message, a
+ * request to choose an activity, or the title of a custom field.
  */
 export const questionText = (
   { title, text, choices, copies }: ScreenOf<"question">,

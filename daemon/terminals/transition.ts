@@ -29,8 +29,8 @@ type EffectRequest<E = Effect> = E extends { readonly id: number } ? Omit<E, "id
 export const idleState: State = { name: "idle" };
 
 /**
- * Collects what one input causes: its effects with their ids, the background prints, and the keys typed
- * ahead.
+ * Collects the results of one input to a terminal's state machine: the side effects to run with their ids,
+ * the prints that continue after their users have left, and key presses that are waiting to be replayed.
  */
 export class Transition {
   readonly now: number;
@@ -96,8 +96,8 @@ export class Transition {
   }
 
   /**
-   * Requests the job list again and returns the same state. Nothing is requested for a sealed session, where
-   * someone other than the user may be at the terminal.
+   * Requests the job list again, and stays on the same screen. Nothing is requested if the session is
+   * `sealed`, which means that someone other than the signed-in user might be at the terminal.
    */
   fetch<S extends SignedInState>(state: S): S {
     if (state.visit.sealed) return state;

@@ -194,8 +194,8 @@ function secretPages({ busy, lock, digits, problem }: ScreenOf<"secret">, viewer
 }
 
 /**
- * The display pages that follow a message and explain the keypad: what * does, and that keys for choosing a
- * job already work as on the job list.
+ * Returns the display pages that follow a message and explain the keypad. They say what the * key does, and
+ * that the user can already choose a job as on the job list.
  */
 function messageKeyPages({ message, jobs }: ScreenOf<"told">, { language }: Viewer): TwoLines[] {
   const choose = jobs > 0 ? say(language, "pad.list.2") : "";
@@ -453,8 +453,8 @@ function resultPages(screen: ScreenOf<"result">, viewer: Viewer): TwoLines[] {
 }
 
 /**
- * Display pages about a job that did not print as announced. Jobs that printed as announced appear only in
- * the total.
+ * Returns the display pages about a job that did not print as the terminal had told the user it would. Jobs
+ * that printed as expected get no page of their own, and appear only in the total.
  */
 function endedPages(ended: EndedView, viewer: Viewer): TwoLines[] {
   const { language } = viewer;

@@ -1,5 +1,5 @@
-// State transitions for typing the secret of a locked job: digits on a keypad, or any text on a web page.
-// Pure.
+// State transitions for typing the secret that unlocks a locked job. On a keypad the secret consists of
+// digits; on a web page it can be any text. Pure.
 import { toSecretState } from "./job-list-transitions.ts";
 import { rowOf } from "./job-selection.ts";
 import { refreshMoves } from "./refresh-transitions.ts";

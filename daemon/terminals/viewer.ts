@@ -146,8 +146,8 @@ export const countUnknownResults = (ended: readonly EndedView[]): number =>
   ended.filter(isResultUnknown).length;
 
 /**
- * Returns the amount refunded for pages that certainly did not come out. A job that is held again was never
- * charged.
+ * Returns the amount refunded for pages that are known not to have printed. Jobs that went back to being held
+ * are left out, because they were never charged.
  */
 export const knownRefund = (ended: readonly EndedView[]): Money =>
   money(

@@ -24,7 +24,8 @@ export function parseGrubEnvironment(block: Uint8Array): GrubEnvironment {
 }
 
 /**
- * Serialises an environment block. The text must fit in the first disk sector, so that the write is atomic.
+ * Serialises GRUB's environment block, the file that holds the boot loader's variables. The variables must
+ * fit in the first disk sector, so that the write is atomic.
  */
 export function formatGrubEnvironment(environment: GrubEnvironment): Buffer {
   const lines = Array.from(environment, ([name, value]) => `${name}=${value}\n`).join("");
@@ -42,8 +43,9 @@ export const withDefaultSlot = (environment: GrubEnvironment, slot: Slot): GrubE
   new Map([...environment, ["slot", slot], ["trial", ""]]);
 
 /**
- * Reads from the kernel command line which of the two system slots is running, and whether this is a one-time
- * trial boot. Undefined if this machine has no slots.
+ * Reads from the kernel command line which of the two installed systems (slot "a" or "b") is running.
+ * `onTrial` is set for a one-time boot that tests a system. Returns undefined if this machine has no such
+ * slots.
  */
 export function parseRunningSlot(
   kernelArguments: string,

@@ -1,5 +1,5 @@
-// The update file format: two header lines, their signature, then the system image for a slot. The header
-// contains the image's hash. Pure.
+// The format of an update file: two header lines, a signature of those lines, then the system image to
+// install. The header contains the image's hash. Pure.
 import { type KeyObject, sign, verify } from "node:crypto";
 
 /** Identifies a build of the system. Of two builds with the same version, the later is newer. */

@@ -3,8 +3,8 @@ import type { Key } from "./en.ts";
 import type { Values } from "./say.ts";
 
 /**
- * The steps of a copier trial (a test of the copier's setup) in which the pages made are compared with the
- * copier's counters, in order.
+ * A copier trial tests a copier's setup. These are, in order, the steps of the trial that compare the number
+ * of pages made with what the copier counted.
  */
 export const comparedParts = ["counted", "color", "scan", "a3"] as const;
 export type ComparedPart = (typeof comparedParts)[number];

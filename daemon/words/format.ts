@@ -21,8 +21,8 @@ export function readAmount(text: string): Money | undefined {
 }
 
 /**
- * Parses a factor such as 0.5 or 1,125 into ten-thousandths. Factors are small, so a separator always means
- * decimals.
+ * Parses a factor such as "0.5" or "1,125", and returns it in ten-thousandths. Factors are small, so a dot or
+ * comma is always a decimal separator, never a thousands separator.
  */
 export function readFactor(text: string): number | undefined {
   const typed = readTypedAmount(text);
@@ -47,8 +47,8 @@ export function disambiguateAmount(
 }
 
 /**
- * Formats an amount for an input field, as in 5,00 or 5.00. Three decimals are padded to four so that they do
- * not look like thousands.
+ * Formats an amount for an input field, as in 5,00 or 5.00. Three decimals are padded to four (1,1250), so
+ * that the decimal separator is not mistaken for a thousands separator.
  */
 export const formatAmount = (language: Language, amount: number): string => {
   const plain = showMoney(money(amount)).replace(/\.\d{3}$/, "$&0");

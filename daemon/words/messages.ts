@@ -63,8 +63,8 @@ export function messageSentence(
       if (problem === "card-unknown")
         return say(language, "message.card-unknown", { ends: String(facts["ends"]) });
       if (credited) return say(language, "message.credited", { title });
-      // The message's `here` value is set if the box was cut off from the cluster. That case gets the fuller
-      // refusal text below.
+      // `facts.here` is set if the box was cut off from the cluster when it refused the job. That case skips
+      // this short message and gets the fuller refusal text below.
       if (problem === "account-limit-reached" && job && facts["missing"] && !facts["here"])
         return say(language, "message.lacks-credit", { title, missing });
       if (problem === "strength-too-low" && job) return say(language, "message.named-only", { title });

@@ -11,8 +11,8 @@ export function reasonSentence(language: Language, reason: string): string | und
 }
 
 /**
- * Describes a printer's reasons. Untranslated keywords such as "printer-stopped" are shown only if no reason
- * has a translation.
+ * Describes a printer's state reasons, such as a paper jam. Keywords without a translation, such as
+ * "printer-stopped", are shown only if none of the reasons has a translation.
  */
 export function reasonsSentence(language: Language, reasons: readonly string[]): string {
   const inWords = reasons.flatMap((reason) => reasonSentence(language, reason) ?? []);

@@ -21,8 +21,9 @@ export interface RefusalEntry {
   readonly reason?: string;
   readonly http: number;
   /**
-   * The possible messages for a refusal, most detailed first. Each lists in `needs` the values that it
-   * mentions. The first message whose values the refusal provides is used; the last message needs none.
+   * The possible messages for a refusal, most detailed first. `needs` lists the placeholders that a message
+   * contains. The first message for which the refusal has all those values is used. The last message needs no
+   * values.
    */
   readonly sentences: readonly { readonly needs: readonly string[]; readonly key: Key }[];
 }
@@ -414,8 +415,8 @@ export function refusalSentence(
   const values: Record<string, PlaceholderValue> = {};
   for (const [name, fact] of Object.entries(facts))
     values[name] = formatFact(language, name, fact, currency, zone);
-  // The refusal's `field` and `detail` values are not shown directly: each names another translated text,
-  // whose placeholders are filled from the refusal's other values.
+  // The refusal's `field` and `detail` values are not shown directly. Each selects another translated text,
+  // which is inserted instead. The placeholders of that text are filled from the refusal's other values.
   for (const [name, label] of [
     ["field", `field.${values["field"]}`],
     ["detail", `detail.${values["detail"]}`],
@@ -461,8 +462,9 @@ function formatFact(
 const asMoney = (amount: number): Money => money(Math.round(amount));
 
 /**
- * Builds an entry of the refusal table. `more` lists the refusal's further messages, most detailed first: it
- * maps the suffix of each message's translation key to the values that the message needs.
+ * Builds an entry of the refusal table. `more` lists additional messages for the refusal, most detailed
+ * first. Each property name in `more` is the suffix of a message's translation key. Its value lists the
+ * placeholders that the message needs.
  */
 function entry(
   code: RefusalCode,

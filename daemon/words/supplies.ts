@@ -1,5 +1,5 @@
-// Names toner and ink supplies. Printers report them in English; generic names are translated, and specific
-// ones are kept because they may be needed for reordering.
+// Returns display names for toner and ink supplies, which printers report in English. Generic names are
+// translated. Specific product names are kept, because they might be needed for reordering.
 import { fill, isKey, type Language } from "./say.ts";
 
 const colors = ["black", "cyan", "magenta", "yellow"];

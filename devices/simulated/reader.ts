@@ -1,5 +1,5 @@
-// A simulated reader, at which commands swipe cards. Otherwise an ordinary driver, with the usual reader
-// options.
+// A simulated card reader, where a card is swiped by sending a command. In every other way it is an ordinary
+// driver, with the usual reader options.
 import { readerOptions } from "../card-options.ts";
 import { defineDriver } from "../define.ts";
 

@@ -2,6 +2,7 @@
 import type { BlockList } from "node:net";
 
 /**
- * Returns the addresses that a connection to this port must not reach, whatever host name resolved to them.
+ * Returns the IP addresses that a device connection to this network port must not reach. They are blocked no
+ * matter which host name resolved to them.
  */
 export type ClosedAddresses = (port: number) => BlockList;

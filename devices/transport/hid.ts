@@ -9,8 +9,8 @@ import { checkDeviceAccess } from "./port-path.ts";
 
 export interface FoundHidPort extends FoundPort {
   /**
-   * Whether this interface sends keyboard reports. A reader has two or three interfaces and types on only
-   * one.
+   * Whether this USB interface sends keyboard reports. A card reader has two or three USB interfaces, and
+   * types on only one of them.
    */
   readonly keyboard: boolean;
 }
@@ -90,8 +90,9 @@ async function open(
     if (!isClosed) onData(report);
   });
   return {
-    // Use only HIDAsync: node-hid's other feature calls block the whole process for up to five seconds on a
-    // slow device. Report id 0 precedes the bytes in both directions.
+    // Use only node-hid's HIDAsync, because its other calls for feature reports block the whole process for
+    // up to five seconds on a slow device. A report is prefixed with the report id 0, both when it is sent
+    // and when it is received.
     sendFeature: async (report) => void (await device.sendFeatureReport([0, ...report])),
     getFeature: async (length) => (await device.getFeatureReport(0, length + 1)).subarray(1),
     close: async () => {

@@ -19,8 +19,8 @@ type ModbusClient = InstanceType<(typeof modbus)["default"]>;
 const responseTimeoutMs = 2_000;
 
 /**
- * Returns `length` values of a response, and throws if it has fewer, so that a missing count is never taken
- * for 0.
+ * Returns the first `length` values of a Modbus response. Throws if there are fewer, so that a missing
+ * counter value is never taken for 0.
  */
 function requireLength<T>(data: readonly T[], length: number): readonly T[] {
   if (data.length < length) throw new Error(`${data.length} values instead of ${length}`);

@@ -1,6 +1,6 @@
-// The transport for serial lines. serialport is native and optional, so it is loaded only when the first
-// serial device is opened. It does not report every lost line, so the path of an open line is checked every 2
-// s.
+// The transport for devices on serial ports. The serialport library is native and optional, so it is loaded
+// only when the first serial device is opened. The library does not report every disconnection, so the device
+// path of each open port is checked every 2 s.
 import type * as serialport from "serialport";
 import type { SerialLine, SerialSettings, Timers } from "../driver-interface.ts";
 import { DeviceFault } from "../faults.ts";
@@ -20,8 +20,9 @@ export interface Serial {
 }
 
 /**
- * How often to check that a line's path still leads to the same device. If an adapter is unplugged during a
- * read, serialport may retry empty reads forever without an error (2 of 60 trials).
+ * How often to check that an open serial port's path still leads to the same device. The check is needed
+ * because, if an adapter is unplugged during a read, the serialport library can retry empty reads forever
+ * without an error (2 of 60 trials).
  */
 const identityCheckMs = 2_000;
 

@@ -29,7 +29,8 @@ export async function buildPackageList(tree: string, packageCache: string): Prom
 }
 
 /**
- * Licences of the programs in the boot partition. Their packages' copyright files cover only the signatures.
+ * Licences of the boot loader programs in the boot partition. They are listed here because the copyright
+ * files of these Debian packages cover only the signatures, not the programs.
  */
 const loaderLicences = {
   "grub-efi-amd64-signed": "GPL-3+",

@@ -1,6 +1,7 @@
-// Writes the disk image: the partition table, a boot partition with Debian's signed loader, and the system in
-// the first slot. systemd-repart creates the second slot and the data partition at first boot, to fit the
-// real disk. Needs neither root nor loop devices.
+// Writes the disk image: the partition table, a boot partition with Debian's signed boot loader, and the
+// operating system in the first of two system partitions ("slots"). At first boot, systemd-repart creates the
+// second slot and the data partition, sized to fit the real disk. Writing the image needs neither root nor
+// loop devices.
 import { execFileSync } from "node:child_process";
 import { copyFile, mkdir, mkdtemp, rm, truncate, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -34,8 +34,9 @@ export function findFolderCircles(imports: readonly Import[]): Import[][] {
 }
 
 /**
- * These imports form cycles by design: the feature lists import every feature, and clients take their types
- * from the contract.
+ * Tells whether an import counts when looking for cycles. Two kinds form cycles by design and are ignored:
+ * imports by the files that list every feature, and imports of `daemon/contract.ts`, from which clients take
+ * their types.
  */
 function countsForCircles({ from, to }: Import): boolean {
   return !new RegExp(featureLists).test(from) && to !== "daemon/contract.ts";

@@ -96,8 +96,8 @@ const noUnfinishedWork = createFileRule(
 );
 
 /**
- * Limits a function's own lines. Nested functions are measured separately, so a factory of small functions
- * counts like a class.
+ * Limits the number of lines in a function, not counting the functions nested in it, which are measured
+ * separately. So a factory made of small functions is treated like a class with small methods.
  */
 const functionLength = createNodeRule(
   "function-length",

@@ -7,8 +7,9 @@ import type { SourceText, TidyRule } from "./tidy-rule.ts";
 const isCode = ({ path }: SourceText): boolean => /\.(ts|tsx|mjs)$/.test(path);
 const isDocument = ({ path }: SourceText): boolean => path.endsWith(".md");
 /**
- * Matches the user manual, which is exempt from the no-history rule: it has dates in its examples, and
- * describes how printers are found.
+ * Tells whether a file belongs to the user manual. The manual is exempt from the rule that forbids notes
+ * about the project's history, because its harmless text would trigger that rule: it has dates in its
+ * examples, and describes how printers are found.
  */
 const isManual = ({ path }: SourceText): boolean => path.startsWith("webui/help/");
 /**
@@ -59,8 +60,9 @@ const namedFilesExist: TidyRule = {
 };
 
 /**
- * Yields the identifiers that a line attributes to a file, written either after the file name and a comma or
- * before "in" and the file name.
+ * Yields each identifier that a line of text claims to be in some file, together with that file's path. Two
+ * forms are recognised: the file name followed by a comma and the identifier, and the identifier followed by
+ * "in" and the file name.
  */
 function* findMentionedParts(text: string): Iterable<{ path: string; part: string }> {
   for (const [, path = "", parts = ""] of text.matchAll(/`([\w./-]+\.tsx?)`((?:, `\w+`)+)/g))

@@ -1,5 +1,6 @@
-// Benchmarks converting a PDF into printer formats, sealed and ready to send, against plain Ghostscript on
-// the same file. Runs alternate and the best one counts, because the machine has other load.
+// Benchmarks converting a PDF into printer formats, up to the point where the output is encrypted and ready
+// to send. The baseline is plain Ghostscript on the same file. The two take turns and the best time of each
+// counts, because the machine has other load.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createReadStream } from "node:fs";

@@ -108,8 +108,8 @@ function createSchoolWithRules(): World {
 }
 
 /**
- * Decides accept, reserve and settle for one job, applying the writes to a plain map. Returns how many ms the
- * reservation took.
+ * Takes one job through three decisions: accepting it, reserving its cost, and settling the charge. The
+ * resulting writes are applied to a plain map. Returns how many ms the reservation took.
  */
 function runJobCycle(world: World, id: string, document: ReturnType<typeof buildDocumentFacts>): number {
   const stamp = { at: world.now, box, order: 0 };

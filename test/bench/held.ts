@@ -1,5 +1,5 @@
-// Benchmarks Print-Job on a box with thousands of held jobs: first against a cupsd that holds as many, then
-// against an empty box.
+// Benchmarks the IPP Print-Job operation on a box with thousands of held jobs. The box is compared first with
+// a cupsd that holds as many jobs, then with a box that holds none.
 import {
   type BoxProcess,
   furnishBox,

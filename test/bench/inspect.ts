@@ -1,5 +1,6 @@
-// Benchmarks document inspection: many small documents on both cores, large documents against plain poppler,
-// and two large ones at once against one. Runs alternate and the median counts.
+// Benchmarks document inspection in three cases: many small documents on both cores; large documents,
+// compared with plain poppler; and two large documents at once, compared with a single one. The compared
+// variants take turns, and the median time counts.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";

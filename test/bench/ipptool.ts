@@ -1,6 +1,6 @@
 // Runs Debian's IPP conformance suites against a box with a fully capable printer, and counts the passed
-// tests of each suite. The bound is the best result of CUPS's sample printer, the reference ippserver and
-// cupsd (measured once, because each takes minutes).
+// tests of each suite. The count to match is the best one among three other servers: CUPS's sample printer,
+// the reference ippserver and cupsd. Their counts were measured once, because each takes minutes.
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -65,8 +65,9 @@ async function serveLetter(): Promise<{ readonly uri: string; close(): void }> {
 }
 
 /**
- * Enables the quality tests explicitly: ipp-1.1 looks for a "print-quality" attribute that no printer has,
- * and never defines HIGH.
+ * Variables that enable the print quality tests of the ipp-1.1 suite. The suite would not enable them itself:
+ * it looks for a "print-quality" attribute that no printer has, and it never defines the variable for high
+ * quality.
  */
 const qualities = { OPTIONAL_DRAFT_QUALITY: "1", OPTIONAL_NORMAL_QUALITY: "1", OPTIONAL_HIGH_QUALITY: "1" };
 

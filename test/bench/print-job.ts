@@ -100,8 +100,8 @@ export async function waitUntilProcessIdle(pid: number): Promise<void> {
 }
 
 /**
- * Returns the user and system time of a process and its children. Ended children are in its own counters;
- * running ones are read separately.
+ * Returns the user and system CPU time of a process and its child processes, in ms. The parent's counters in
+ * /proc already include children that have exited. Children that are still running are read separately.
  */
 async function cpuMs(pid: number): Promise<number> {
   const fields =

@@ -1,5 +1,5 @@
-// Measures how long a box takes to take over two hundred queues of a real CUPS server and to give them back,
-// excluding the time that CUPS takes to write its file.
+// Measures how long a box takes to take over two hundred print queues of a real CUPS server, and to hand them
+// back to that server. The time that CUPS itself spends writing its file is excluded.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { readSavedQueues, startPrintServer } from "../fakes/cups-server.ts";

@@ -1,6 +1,6 @@
-// Benchmarks reports on a ledger with millions of rows: the first report, which counts all rows; later
-// reports over a year; other users' latency meanwhile; and the memory that large exports need.
-// QUOIN_BENCH_ROWS sets the number of rows.
+// Benchmarks reports on a ledger with millions of rows. Measures the first report, which has to count all
+// ledger rows; later reports that cover a year; the latency that other users see while reports run; and the
+// memory that large exports need. QUOIN_BENCH_ROWS sets the number of ledger rows.
 import { spawn } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { request } from "node:http";

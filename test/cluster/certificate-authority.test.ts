@@ -142,8 +142,8 @@ test("what it signs is good for a clock that is off, renewed at two thirds of it
     [0, 240, 245, 366].map((days) => isDueForRenewal(leaf, tools.now() + days * day)),
     [false, false, true, true],
   );
-  // A signing box whose clock was reset to the distant past still issues a valid certificate, because the box
-  // knows when the CA was created.
+  // A box whose clock was reset to the distant past must still issue a valid certificate. It can, because it
+  // knows when the CA was created, and so knows that the real time cannot be earlier.
   assert.ok(await good(await signed(ca, [], false, toolsWithOffset(-50 * 365 * day)), 300 * day));
   assert.ok(await good(await signed(ca, [], false, toolsWithOffset(29 * 365 * day)), (29 * 365 + 300) * day));
   // A certificate signed by a box whose clock is a year ahead still becomes due for renewal.

@@ -21,8 +21,8 @@ const isDeclinedFor = (why: RequestDeclined["why"]) => (error: unknown) =>
   error instanceof RequestDeclined && error.why === why;
 
 /**
- * Use few voters outside sweeps, because etcd requires five seconds of stable connections before each
- * addition.
+ * Use only three voting boxes, except in the extended test run (`npm run sweeps`). Each one slows the test,
+ * because etcd requires five seconds of stable connections before it adds a member.
  */
 const voters = Array.from({ length: isSweep ? 5 : 3 }, (_, i) => `box-${i}`);
 const last = voters.at(-1) as string;

@@ -1,5 +1,5 @@
-// Tests copying one store into another: the copy is complete and equal, and not valid until its head record
-// is written.
+// Tests copying one key-value store into another. The copy must be complete and equal to the original. It
+// counts as valid only once one special record, the head record, has been written to it.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -39,8 +39,8 @@ const headOf = async (store: StateStore): Promise<unknown> =>
   JSON.parse((await store.get(metaKey))?.value ?? "null");
 
 /**
- * Creates a store whose head key sorts in the middle, with values of several lengths and scripts, a deleted
- * key, and some history.
+ * Creates a store to copy from. It has keys that sort before and after the key of the head record, values of
+ * several lengths and writing systems, a deleted key, and some older revisions.
  */
 async function createFilledStore(keys: number): Promise<EmbeddedStore> {
   const store = await openFreshStore();

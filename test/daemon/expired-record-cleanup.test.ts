@@ -1,5 +1,6 @@
-// Tests removing old records from the store. Idempotency records are deleted after a day. If a command is
-// repeated after that, the ledger still keeps it from running twice.
+// Tests removing old records from the store. The records that remember which commands have already run
+// (idempotency records) are deleted after a day. If a command is repeated after that, the ledger still keeps
+// it from running twice.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -138,8 +138,8 @@ test("badges are not taken for bank cards", () => {
   const badge = { written: "decimal" } as const;
   assert.equal(number("4111111111111112", badge), "4111111111111112", "the last digit does not check");
   assert.equal(number("411111111111", badge), "411111111111", "twelve digits");
-  // NXP's seven-byte UIDs begin with the byte 04. In decimal they therefore begin with the digit 1, as no
-  // payment network's card numbers do.
+  // The seven-byte UIDs of NXP's cards begin with the byte 04, so in decimal they begin with the digit 1. No
+  // payment network's card numbers begin with 1, so such a UID is never mistaken for a bank card number.
   fc.assert(
     fc.property(fc.bigInt({ min: 0x04000000000000n, max: 0x04ffffffffffffn }), (uid) => {
       assert.equal(number(uid.toString(), badge), uid.toString());

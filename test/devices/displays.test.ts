@@ -1,5 +1,5 @@
-// Tests two-line displays: reducing text to the characters that they have, and showing the latest text over a
-// real serial line.
+// Tests two-line displays: reducing text to the characters that a display can show, and showing the latest
+// text over a real serial line.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -27,8 +27,8 @@ test("a reader that ends with no key ends with silence, and a process that was b
   bus.plug("/dev/hidraw0");
   await pass(1000);
   bus.send("/dev/hidraw0", toKeyReports("04A1"));
-  // Simulate a stalled event loop: the silence timer fires before the reports that arrived meanwhile are
-  // read.
+  // Simulate a stalled event loop. The timer that detects a pause in the reader's input fires before the
+  // keyboard reports that arrived during the stall are read.
   clock.advance(100);
   bus.send("/dev/hidraw0", toKeyReports("B2C3"));
   await pass(99);

@@ -1,5 +1,5 @@
-// Tests that the udev rules cover the drivers' keyboard-style readers, so that no other program gets their
-// keystrokes.
+// Tests that the udev rules cover every supported card reader that acts as a USB keyboard, so that no other
+// program receives what these readers type.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

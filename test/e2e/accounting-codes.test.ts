@@ -1,5 +1,5 @@
-// Tests printers that delete jobs without an accounting code: the code is sent to the printer and exposed
-// nowhere else.
+// Tests printers that delete any job that arrives without an accounting code. The box must send the code to
+// the printer, and must not reveal it anywhere else.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// Tests adding the printer to a device: CUPS follows the page's instructions, and its jobs are reliably
-// attributed to the user.
+// Tests adding the box as a printer on a user's device. The test sets up CUPS by following the instructions
+// on the box's web page. Jobs from that CUPS must then be reliably attributed to the user.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";

@@ -36,7 +36,7 @@ async function checkScreen(window: Window, name: string): Promise<void> {
 
 /**
  * Takes a screenshot of a screen that resembles one that `checkScreen` covers elsewhere in this file. The axe
- * accessibility check runs on it only in sweeps.
+ * accessibility check runs on it only in the extended test run (`npm run sweeps`).
  */
 const checkSimilarScreen = (window: Window, name: string): Promise<void> =>
   isSweep ? checkScreen(window, name) : window.picture(name, true);
@@ -101,8 +101,8 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
 }
 
 /**
- * Checks that a box refuses to continue without the cluster while both voters are running. Then loses one
- * voter, and lets the other continue alone.
+ * Tests the action that lets one box continue without the rest of the cluster. It must be refused while both
+ * voting boxes are running. Then one voting box is lost, and the other is told to continue alone.
  */
 async function continueAlone(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;

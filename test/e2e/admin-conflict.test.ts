@@ -1,5 +1,5 @@
-// Tests two administrators editing one form: the second keeps the first one's change and continues in the
-// open form.
+// Tests two administrators editing one form at the same time. The one who saves second keeps the other's
+// change, and continues editing without reopening the form.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";

@@ -1,5 +1,5 @@
-// Tests the price form: changes scheduled for a later day are kept, and the form warns when one replaces
-// another.
+// Tests price changes that are scheduled for a later day in the price form. Two changes for the same day are
+// both kept. A change for another day replaces the scheduled one, and the form warns about that.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";

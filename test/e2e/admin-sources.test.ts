@@ -1,5 +1,5 @@
-// Tests setting up a school's directory in the console: a trial with real users, a sync, and the confirmation
-// when many users disappear.
+// Tests setting up a school's user directory in the console: a trial run that shows real users, a sync, and
+// the confirmation that is required when many users disappear from the directory.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
-// Tests DNS-SD on a private network: a neighbour running Avahi, like a Linux desktop, lists the box by name
-// until it stops.
+// Tests the box's DNS-SD announcements on a private network. Another computer runs Avahi, as a Linux desktop
+// does, and must list the box by name until the box stops.
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
-// Runs several real boxes on loopback, the voters with a real etcd, and joins them into a cluster with the
-// same commands that an operator uses.
+// Runs several real boxes on loopback, and joins them into a cluster with the same commands that an operator
+// uses. Each voting box runs a real etcd.
 import { AssertionError } from "node:assert";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -46,8 +46,8 @@ function resumeProcess(pid: number): void {
 }
 
 /**
- * Waits for a condition in a cluster. A box that refuses or does not answer is asked again: it may be
- * electing or restarting.
+ * Polls until a condition holds in a cluster. A box that refuses or does not answer is asked again, because
+ * it might be restarting or the cluster might be electing a leader.
  */
 export async function until<T>(poll: () => Promise<T | undefined | false>, description: string): Promise<T> {
   const start = systemClock.monotonic();

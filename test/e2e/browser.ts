@@ -39,7 +39,8 @@ export interface WindowOptions {
   /** Accepts the box's self-signed certificate. */
   readonly ignoreCertificate?: boolean;
   /**
-   * Also runs the service worker, as on a phone with the portal installed. This doubles the cost of the page.
+   * Whether the window also runs the portal's service worker, as a phone with the portal installed does. This
+   * doubles the cost of loading a page.
    */
   readonly worker?: boolean;
 }

@@ -3,8 +3,8 @@ import { boxProgramEnv, bundleTestBox } from "../runner/box-program.ts";
 import { removeDirectory, startBoxProcess } from "./box-process.ts";
 
 /**
- * Returns the environment for processes that start boxes. It first starts and stops one box, because Node
- * saves its compile cache only on a clean exit.
+ * Bundles the box program, and returns the environment for test processes that start boxes from that bundle.
+ * It first starts and stops one box to fill Node's compile cache, which Node saves only on a clean exit.
  */
 export async function prepareBundledBoxes(root: string): Promise<Readonly<Record<string, string>>> {
   const program = await bundleTestBox(root);

@@ -1,5 +1,5 @@
-// Tests disaster recovery: the voter is destroyed, a new box restores its backup, and a surviving cut-off box
-// rejoins with its offline work.
+// Tests disaster recovery. The cluster's only voting box is destroyed, and a new box restores its backup. A
+// surviving box that was cut off then rejoins, and brings in what it did while offline.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";

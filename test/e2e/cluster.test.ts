@@ -114,8 +114,9 @@ test("three boxes become one, know the same, keep the same books, and go on when
 });
 
 /**
- * Checks what an observer box may do. Its key, if stolen, cannot move money, and its command line explains
- * what to do instead. An administrator who is signed in at the observer can move money.
+ * Checks what an observer (a box that does not vote in the cluster) is allowed to do. A thief with the
+ * observer's private key cannot move money. The observer's command line cannot either, and explains what to
+ * do instead. An administrator who is signed in at the observer can move money.
  */
 async function checkObserverAuthority(boxes: Boxes): Promise<void> {
   const [first, second] = boxes.all as [BoxPlan, BoxPlan];

@@ -32,8 +32,9 @@ const coinsInAll = isSweep ? 250 : 20;
 const options = { skip: needs("socat"), timeout: 60_000 + coinsInAll * 6_000 };
 const coinsEach = 10;
 /**
- * Decides whether this round kills the box. Outside sweeps every second round does, so that two user sessions
- * cover both kinds of failure.
+ * Decides whether this round of the test kills the box. In the extended test run (`npm run sweeps`) the
+ * choice is random. Otherwise every second round kills the box, so that two user sessions cover both kinds of
+ * failure.
  */
 const shouldKill = (chance: Chance, round: number): boolean => (isSweep ? chance.once(2) : round % 2 === 0);
 

@@ -34,8 +34,8 @@ after(async () => {
 const runCommand = (...args: string[]): Promise<CommandResult> =>
   runQuoinInProcess([...args, "--data", box.data]);
 /**
- * Runs a command in a child process, which also covers what `main.ts` supplies: the exit code, settings,
- * restore and the daemon.
+ * Runs a command in a child process. Unlike running it in the test's process, this also covers what `main.ts`
+ * provides: the exit code, loading the settings, restoring a backup, and starting the daemon.
  */
 const runInChildProcess = (...args: string[]): Promise<CommandResult> =>
   runQuoin([...args, "--data", box.data]);

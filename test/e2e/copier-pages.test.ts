@@ -95,8 +95,9 @@ test("a copier is added, tried with three copies and locked; then a card opens i
     await small.shows("1 document à imprimer", `copied-list-${size.width}`);
   }
 
-  // Test a copier with user codes. An uploaded file of page counts is charged. An older file then raises an
-  // alarm, and is accepted once the counters are declared to have been reset.
+  // Test a copier at which users type their own codes. The pages in an uploaded file of counts per code are
+  // charged. Uploading an older file then raises an alarm. That file is accepted once the operator declares
+  // that the copier's counters were reset.
   const params = { copier: "canon" as never };
   await box.client.call("PUT /api/v1/copiers/{copier}", {
     params,

@@ -18,8 +18,8 @@ export interface CrashPoint {
   readonly call: string;
   readonly n: number;
   /**
-   * The file or network peer that the system call used in the dry run. Undefined for the extra crash point
-   * after the last call, which a run need not reach.
+   * The file or network peer that the system call used in the dry run. Undefined for the one extra crash
+   * point that is added after the dry run's last call; it is no error if a test run never reaches that point.
    */
   readonly place?: string;
 }
@@ -156,8 +156,8 @@ function placeOf(rest: string, { data }: BoxProcess, { job, printerPort }: Prepa
 }
 
 /**
- * Runs a release and kills the box at the crash point. Returns the call's file or peer, or undefined if the
- * release finished first. The box is dead in both cases.
+ * Releases a job and kills the box at the crash point. Returns the file or network peer of the system call at
+ * which the box was killed, or undefined if the release finished first. The box is dead in both cases.
  */
 export async function killAt(
   box: BoxProcess,
@@ -206,9 +206,9 @@ async function waitForRelease(box: BoxProcess, { job }: PreparedData, trace: str
 }
 
 /**
- * If no system call is traced for this long, the release counts as finished. The box collects ledger rows for
- * 50 ms before it writes them and removes them from the store, and a busy machine takes several times as
- * long.
+ * If no system call is traced for this long, the release counts as finished. The time must outlast a normal
+ * pause: the box collects new ledger rows for 50 ms before it moves them from the store to the ledger, and on
+ * a busy machine that takes several times as long.
  */
 const quietMs = 700;
 

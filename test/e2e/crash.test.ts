@@ -41,8 +41,8 @@ const promisedMs = 120_000;
  */
 const minReachedShare = 0.75;
 /**
- * Number of concurrent runs. With two, one run can start its box while the other waits for its printer.
- * Outside sweeps there are too few crash points to need two.
+ * Number of crash tests that run at the same time. With two, one test can start its box while the other waits
+ * for its printer. Only the extended test run (`npm run sweeps`) has enough crash points to need two.
  */
 const lanesAtOnce = isSweep ? 2 : 1;
 
@@ -63,8 +63,9 @@ async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite
   const box = await startBoxProcess();
   t.after(() => removeDirectory(box.data));
   await furnishBox(box, printer.uri);
-  // Calibrate the printer, so that the box trusts its report of 0 pages and holds the job again. At an
-  // uncalibrated printer, such a job ends uncharged and is listed for review.
+  // Calibrate the printer, so that the box trusts the printer's page counts. If the printer then reports 0
+  // pages for a job, the box holds that job again. At an uncalibrated printer, such a job ends uncharged and
+  // is listed for review.
   if (!printJobOnly)
     await box.client.call("POST /api/v1/printers/{printer}/calibration", {
       params: { printer: "hall" as never },
@@ -257,8 +258,8 @@ async function crashEverywhere(
       const again = findMissedPoints(group, results);
       if (again.length > 0) results.push(...(await crashAtEachPoint(t, lanes, again)));
     });
-  // Not every crash point of the dry run occurs again, because the store's page writes and the last send of a
-  // request body vary between runs.
+  // Some crash points found in the dry run do not occur in later runs. The writes to the store's database
+  // file, and the last network send of a request body, vary from run to run.
   const expected = points.filter(({ place }) => place !== undefined);
   const killed = new Set(
     results.filter((result) => result.killed !== undefined).map(({ point }) => nameOf(point)),
@@ -289,8 +290,9 @@ const oneOfEach = (points: readonly CrashPoint[]): CrashPoint[] => [
 ];
 
 /**
- * Returns the crash points worth retrying: those that no run reached, and those that concern a file or
- * network peer at which no run was killed.
+ * Returns the crash points worth retrying. A point is retried if no test run was killed at a call of the same
+ * kind on the same file or network peer. In the extended test run (`npm run sweeps`), it is also retried if
+ * no run was killed at that exact point.
  */
 function findMissedPoints(points: readonly CrashPoint[], results: readonly Result[]): CrashPoint[] {
   const died = results.filter(({ killed }) => killed !== undefined);

@@ -30,7 +30,8 @@ export async function findLeftoverProcesses(directory: string): Promise<string[]
 }
 
 /**
- * Runs the demo with its temporary files and prints in `directory`. `under` is a command prefix before `npm`.
+ * Runs the demo, which puts its temporary files and its printed pages in `directory`. `under` is a wrapper
+ * command, with its arguments, through which `npm` is run.
  */
 export async function runDemo(
   checkout: string,

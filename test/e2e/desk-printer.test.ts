@@ -1,5 +1,5 @@
-// Tests a personal desk printer: its computer's prints are counted, and a long document is redirected to the
-// shared copier if its owner agrees.
+// Tests a personal desk printer. Prints from the computer that it is attached to are counted. A long document
+// is redirected to the shared copier if the document's owner agrees.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";

@@ -1,5 +1,5 @@
-// Tests a terminal on a monitor: it shows a new box's address and setup code, then the terminal's screens,
-// also after a restart.
+// Tests a terminal that is shown on a monitor. On a new box, the monitor shows the box's address and setup
+// code. After setup it shows the terminal's screens, and does so again after a restart.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { type TestContext, test } from "node:test";

@@ -64,8 +64,8 @@ async function waitUntilLoaded(page: Page): Promise<void> {
 }
 
 /**
- * Returns the paths under `below` that the page links to; of the user pages, only the one with the malicious
- * name.
+ * Returns the paths that the page links to and that start with `below`. Links to users' account pages are
+ * left out, except for the user with the malicious name.
  */
 const listLinkedPaths = async (page: Page, below: string): Promise<string[]> =>
   (await page.evaluate(linkedPaths)).filter(

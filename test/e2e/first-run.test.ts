@@ -1,6 +1,6 @@
 // Tests a new box from its setup code to the first charged page, as a user who reads no manual, in both
-// languages on desktop and phone. Also tests wrong codes, two browsers at once, a restart midway, and that a
-// restored box cannot be claimed again.
+// languages on desktop and phone. Also tests wrong codes, two browsers at once, and a restart midway. A box
+// restored from a backup must not let anyone set up a first administrator again.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -35,8 +35,8 @@ class ActionCounter {
 }
 
 /**
- * Outside a sweep, only this page is checked in both languages and both screen sizes. Two more pages get only
- * the axe accessibility check.
+ * Except in the extended test run (`npm run sweeps`), only this page is checked in both languages and both
+ * screen sizes. The two pages in `checked` get only the axe accessibility check.
  */
 const shownWhole = "1-code-wrong";
 const checked = ["4-printer", "8-ready"];
@@ -77,8 +77,8 @@ async function newBox(t: TestContext, args: readonly string[] = []): Promise<Box
 }
 
 /**
- * Starts a printer that announces itself if this machine allows it, otherwise one whose address must be
- * typed.
+ * Starts a printer that announces itself on the network, if this machine can run one. Otherwise starts a
+ * printer whose address must be typed in.
  */
 async function startTestPrinter(
   t: TestContext,

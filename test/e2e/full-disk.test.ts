@@ -229,8 +229,8 @@ test("the disk fills while a job prints: what came out is charged once there is 
   await until("the first side", async () => printer.paper.length > 0 || undefined);
   await disk.fill();
   await until("the last side", async () => printer.paper.length === 3 || undefined);
-  // The store's file may still have enough free space to record the final charge. Otherwise the money stays
-  // reserved.
+  // Although the disk is full, the store's file might still have enough unused space inside it to record the
+  // final charge. If not, the money stays reserved. Accept both outcomes.
   const at = await until(
     "the settlement",
     async () => {

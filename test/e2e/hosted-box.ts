@@ -16,8 +16,8 @@ export interface HostedBox extends TestBox {
 
 const loopback = { host: "127.0.0.1", port: 0 };
 /**
- * A low password-hashing cost, because one hash at the normal cost takes longer than starting a hosted box.
- * Boxes in their own process use the normal cost.
+ * A low password-hashing cost for "hosted" boxes, which share one process. At the normal cost, one hash takes
+ * longer than starting such a box. Boxes in their own process use the normal cost.
  */
 const hashCost = { ln: 10, r: 8, p: 1 };
 

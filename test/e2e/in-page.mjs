@@ -104,8 +104,8 @@ export const keptPaths = async () => {
   return kept.flat().map(({ url }) => new URL(url).pathname);
 };
 /**
- * Returns the opacity of an icon's corner (0 to 255), and how far its drawing extends from the centre, as a
- * share of its side.
+ * Returns two measurements of an icon: the opacity of its corner (0 to 255), and how far its drawing extends
+ * from the centre, as a fraction of the icon's width.
  */
 export const drawnIcon = async (src) => {
   const bitmap = await createImageBitmap(await (await fetch(src)).blob());

@@ -1,5 +1,5 @@
-// Tests automatic release at a printer that is more expensive than another: the screen asks first, and says
-// that a second tap confirms.
+// Tests automatic release at a printer that is more expensive than another. The terminal's screen asks before
+// printing, and says that tapping the card a second time confirms.
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";

@@ -14,8 +14,8 @@ export interface Screen {
   /** Waits for the heading, checks the screen's legibility and accessibility, and takes a screenshot. */
   shows(heading: string | RegExp, picture: string): Promise<void>;
   /**
-   * Like `shows`, for a kind of screen that the file already checks elsewhere. The axe check runs only in the
-   * sweeps.
+   * Like `shows`, but for a kind of screen that the same test file already checks elsewhere. The axe
+   * accessibility check then runs only in the extended test run (`npm run sweeps`).
    */
   showsAgain(heading: string | RegExp, picture: string): Promise<void>;
   /** Resizes the open page, which is ten times cheaper than opening another window. */

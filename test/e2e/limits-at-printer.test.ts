@@ -1,6 +1,6 @@
-// Tests rights, print rules and activities in the three user interfaces. In the console: a group of printers.
-// In the portal: falling back to black. At the terminal: switching back to colour, a suggested printer, and
-// searching activities.
+// Tests printing rights, print rules and activities (such as projects, to which prints are charged) in the
+// three user interfaces. In the console: a group of printers. In the portal: falling back to black. At the
+// terminal: switching back to colour, a suggested printer, and searching activities.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";

@@ -1,5 +1,5 @@
-// Tests setting quotas, grants and activities on the command line of a real box, and their enforcement at its
-// printers.
+// Tests setting page or money quotas, grants of credit and activities (such as projects, to which prints are
+// charged) on the command line of a real box. Also tests that they are enforced at the box's printers.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { buildDemoPdf } from "../../daemon/demo/documents.ts";

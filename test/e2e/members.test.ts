@@ -99,8 +99,9 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   for (const i of [0, 2]) await waitForCredit(boxes, i, 70_000, 60_000);
   await waitUntilVerified(boxes, 0);
 
-  // The lost box returns with etcd data from before the other voter continued alone, so it becomes an
-  // observer. It is then promoted and becomes the only voter.
+  // The lost box returns. Its etcd data is outdated, because the other voting box has continued alone since
+  // then, so the returning box becomes an observer (a box that does not vote). It is then promoted and
+  // becomes the only voting box.
   await boxes.restart(1);
   await waitForRole(boxes, 1, "observer", 1);
   await runSuccessfully(boxes, 0, "cluster", "promote", "box2");
@@ -114,8 +115,8 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await pay(boxes, 1);
   await waitUntilVerified(boxes, 1);
 
-  // One box leaves the cluster and is reset. Another box dies while one euro of a user's credit is lent to
-  // it; that euro is freed.
+  // One box leaves the cluster and is reset. Another box dies while one euro of a user's credit is lent to it
+  // for offline use. The user must get that euro back.
   assert.match(await runSuccessfully(boxes, 0, "cluster", "leave"), /To confirm:/);
   assert.match(await runSuccessfully(boxes, 0, "cluster", "leave", "box1"), /starts as new/);
   await boxes.cutPower(2);
@@ -134,8 +135,8 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   );
   await waitForCredit(boxes, 1, 80_000);
 
-  // The reset box replaces the dead one, using a complete token. If the dead one returns later, it is
-  // rejected.
+  // The reset box replaces the dead box, using a join token that must be complete. If the dead box returns
+  // later, the cluster rejects it.
   const { token } = (await boxes.at(1).quoin("cluster", "replace", "box3")) as { token: string };
   for (const line of [token.replace(/.$/, (last) => (last === "0" ? "1" : "0")), "hello"])
     assert.match((await runCommand(boxes, 0, "cluster", "join", line)).text, /This token is incomplete/);

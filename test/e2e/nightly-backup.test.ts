@@ -1,5 +1,5 @@
-// Tests nightly backups over several nights: the backup disk is removed, filled and put back, and the last
-// file restores another box.
+// Tests nightly backups over several nights, during which the backup disk is removed, filled and put back.
+// Finally the last backup file is restored on another box.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdir, readdir, rm, writeFile } from "node:fs/promises";

@@ -1,5 +1,5 @@
-// Tests the packets that a box sends off its machine: none if it listens only on loopback, and a printer
-// search only on request.
+// Tests which network packets leave a box's machine. A box that listens only on loopback sends none. A box
+// searches the network for printers only when asked to.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { countOutgoingPackets, needsOwnNetwork, onWatchedCable } from "../setup/own-network.ts";

@@ -1,5 +1,5 @@
-// Helpers for tests of an observer box: commands sent with its stolen key, and requests of a user who signs
-// in there.
+// Helpers for tests of an observer (a box that does not vote in the cluster). They send commands with the
+// observer's private key, as a thief would, and make requests as a user who signs in at the observer.
 import assert from "node:assert/strict";
 import { request } from "node:https";
 import { readIdentity } from "../../daemon/boxes/identity-files.ts";

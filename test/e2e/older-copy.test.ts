@@ -1,5 +1,5 @@
-// Tests a cluster box whose disk was restored from an older copy. The box prints nothing, reports that in all
-// its interfaces, and resumes when an administrator allows it.
+// Tests a cluster box whose disk was restored from an older copy. The box refuses to print, and says so in
+// all its interfaces. It resumes printing when an administrator allows it.
 import assert from "node:assert/strict";
 import { cp, rename } from "node:fs/promises";
 import { join } from "node:path";

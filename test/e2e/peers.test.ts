@@ -69,8 +69,8 @@ test("ipptool's ipp-1.1 and get-printer-attributes suites: no FAIL, and more PAS
   tell("get-printer-attributes-suite, ippeveprinter", theirAttributes);
   assert.deepEqual([attributes.failed, attributes.skip], [[], 0]);
   assert.ok(attributes.pass > theirAttributes.pass);
-  // One test is wrong as shipped: it requests 'all' instead of 'media-col-database', and so contradicts
-  // another test that sends the same request.
+  // One test of CUPS's suite is wrong as shipped, and is expected to fail. It requests the attributes 'all'
+  // instead of 'media-col-database', and so contradicts another test that sends the same request.
   assert.deepEqual((await runSuite(box.ready.ipp, "get-printer-attributes-suite.test")).failed, [wrongTest]);
 });
 

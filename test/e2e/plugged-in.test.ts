@@ -1,5 +1,5 @@
-// Tests a plugged-in reader that no terminal uses: the console offers it, assigns it to a terminal, and saves
-// it in the settings.
+// Tests a card reader that is plugged in but that no terminal uses. The console offers the reader, assigns it
+// to a terminal, and saves the assignment in the settings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";

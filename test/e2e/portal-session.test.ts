@@ -1,5 +1,5 @@
-// Tests a session that expires while its page is open: the page says so, hides but keeps typed text, and
-// resumes for the same user.
+// Tests a session that expires while a portal page is open. The page says that the session has expired. It
+// hides the text that the user had typed, and shows it again if the same user signs in.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";

@@ -1,5 +1,5 @@
-// Tests that a printer class of a real CUPS server becomes a printer pool of the same name at the box.
-// Undoing the move gives the CUPS class its member queues back.
+// Tests moving a printer class (a group of queues) from a real CUPS server to the box, where it becomes a
+// printer pool of the same name. Undoing the move gives the CUPS class its member queues back.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";

@@ -301,8 +301,9 @@ test("without its driver a queue sends documents that the box reads, and gets th
   assert.deepEqual([row?.impressions, row?.login], [3, "amelie"]);
   assert.match(paper().toString("latin1"), /\x1bE\x1b&l/);
 
-  // If a queue's driver writes a proprietary printer language, the command names both ways to proceed. It
-  // replaces the driver only if the printer accepts another language.
+  // If a queue's driver writes a proprietary printer language, the `print-server` command tells the
+  // administrator both ways to proceed. The command replaces the driver only if the printer accepts another
+  // language.
   const { runQuoinInProcess } = await import("../daemon/cli/quoin.ts");
   const { stdout } = await runQuoinInProcess([
     "print-server",

@@ -38,8 +38,9 @@ test("a printer that stops taking bytes, never seen to count: after two minutes 
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box);
   await waitForScreen(box, /Sending to the printer|Printing/);
-  // Do not advance the clock yet. The kernel still accepts bytes for the stalled printer for a while. The box
-  // would take that as progress, and would sign out the unattended user.
+  // Do not advance the clock yet. For a while, the kernel still accepts bytes for the stalled printer. The
+  // box would take those bytes as a sign that the printer is working, and after a clock jump it would sign
+  // out the idle user.
   const stopped = await waitForScreen(box, /The printer has stopped: it stopped accepting the document/);
   assert.doesNotMatch(stopped, /stop and get a refund/);
   await clock.forward(box, 125);
@@ -171,8 +172,8 @@ const miscounts: readonly {
     review: "more-than-sent",
   },
   { says: "nothing at all", quirks: { counts: "none" }, impressions: 3, charged: 3000, review: "no-count" },
-  // A page count of 0 at the end of a job proves nothing. The box can use the sheet count instead, because
-  // the job is one-sided.
+  // This printer reports 0 pages at the end of the job, which does not prove that nothing was printed. The
+  // box can use the printer's sheet count instead, because the job is one-sided.
   { says: "0 at the end", quirks: { zeroAtEnd: true }, impressions: 3, charged: 3000, review: undefined },
   {
     says: "fewer than came out",

@@ -20,8 +20,8 @@ const run = promisify(execFile);
 const timeout = 600_000;
 
 /**
- * Returns an environment that sets the box's clock to the data's time, because held documents expire after a
- * year.
+ * Returns an environment that sets the box's clock to the time when the test data was made. With the real
+ * time, the held documents in that data would expire once they are a year old.
  */
 function timeOf({ madeAt }: ReleasedData): Readonly<Record<string, string>> {
   const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
@@ -85,7 +85,7 @@ async function startTestBox(
 
 /**
  * Asserts that the box has the data that the previous software release wrote. `rows` is the expected number
- * of ledger rows, or 0 if the ledger may be shorter.
+ * of ledger rows, or 0 if a shorter ledger is acceptable.
  */
 async function assertHasData(box: TestBox, { people, ended, rows, head }: ReleasedData): Promise<void> {
   for (const { login, balance } of people)

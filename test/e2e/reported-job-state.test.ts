@@ -1,5 +1,5 @@
-// Tests the job state that the box reports to a print server for a held job, which must not block the next
-// job. Sends two jobs in a row through a real CUPS.
+// Tests the state that the box reports to a print server for a job that the box is holding. That state must
+// not keep the print server from sending its next job. Sends two jobs in a row through a real CUPS.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";

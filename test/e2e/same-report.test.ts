@@ -93,8 +93,9 @@ test("three boxes make the same files of a report, and mail it once though the o
   assert.equal(server.mails.length, 0, "the day is not over");
   const nextLook = (): Promise<void> => clock.forward(boxes.at(living[0] ?? 0), lookS);
   for (let passed = 0; passed < leftS; passed += lookS) await nextLook();
-  // Wait for the mail before the last clock jump. A jump while a box is sending would make its claim on the
-  // report expire, and another box would send the report again.
+  // Wait for the mail before the last clock jump. A box claims a report for a limited time while it sends the
+  // report. A clock jump during that time would make the claim expire, and another box would send the report
+  // again.
   for (let waitedS = 0; waitedS < 20 && server.mails.length === 0; waitedS++) await systemClock.sleep(1_000);
   if (server.mails.length === 0) await nextLook();
   const { text } = await server.mail();

@@ -19,9 +19,9 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Boots an in-memory copy of this machine. The environment variables keep /proc unrestricted and reuse the
- * host's control groups. The repository clone is bind-mounted, because the copy has an empty /tmp and sees
- * only the root file system.
+ * A script that boots an in-memory copy of this machine. Its environment variables leave /proc unrestricted
+ * in the copy, and make the copy reuse the host's control groups. The repository clone is bind-mounted into
+ * the copy, which would otherwise not see it: the copy has an empty /tmp and sees only the root file system.
  */
 const boot = `set -e
 mount -t tmpfs tmpfs "$1/disk"

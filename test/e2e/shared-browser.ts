@@ -7,8 +7,8 @@ const variable = "QUOIN_TEST_BROWSER";
 const picturesVariable = "QUOIN_TEST_PICTURES";
 
 /**
- * Whether browser tests take screenshots and check contrast. False when all test files are run, because this
- * doubles the cost of each page; the sweeps do it instead.
+ * Whether browser tests take screenshots and check colour contrast. This doubles the cost of each page, so it
+ * is off when the whole test suite runs. The extended test run (`npm run sweeps`) does it instead.
  */
 export const takesPictures = process.env[picturesVariable] !== "none";
 export const withoutPictures: Readonly<Record<string, string>> = { [picturesVariable]: "none" };

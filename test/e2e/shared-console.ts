@@ -28,8 +28,9 @@ export function withPreparation(shared: SharedHall, prepare: (hall: Hall) => Pro
 }
 
 /**
- * Returns a function that reloads the console as Odile, in the light theme and without earlier tests' request
- * interceptions. Page errors fail the test file.
+ * Returns a function that reloads the admin console for the next test. The console is signed in as the test
+ * user Odile, uses the light theme, and has none of the request interceptions of earlier tests. A script
+ * error on the page fails the test file.
  */
 export function shareConsole(
   shared: SharedHall,

@@ -1,5 +1,5 @@
-// Tests that a real box survives flipped bytes, a restore elsewhere, a stop during a release, a second
-// daemon, and a kill during many submissions.
+// Tests that a real box survives: flipped bytes in its files, a restore in another place, being stopped while
+// it releases a job, a second daemon being started, and being killed while many jobs are submitted.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { cp, mkdir, open, readdir, readFile, rm } from "node:fs/promises";
@@ -66,8 +66,8 @@ const made: { directory?: string; box?: Promise<StoppedBox> } = {};
 after(async () => made.directory && removeDirectory(made.directory));
 
 /**
- * Creates a stopped box with a backup. Amélie got five euros, the box was restarted, and she got one more;
- * the backup has all six.
+ * Creates a stopped box and a backup of it. Amélie was credited five euros, then the box was restarted, then
+ * she was credited one more euro. The backup contains all six euros.
  */
 async function makeStopped(): Promise<StoppedBox> {
   const directory = (made.directory = await newDirectory());

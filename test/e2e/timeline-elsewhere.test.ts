@@ -1,4 +1,5 @@
-// Tests that a refusal appears in the user's timeline at every box, even if its box was cut off at the time.
+// Tests that a refused print appears in the user's timeline at every box, even if the box that refused it was
+// cut off from the cluster at the time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";

@@ -1,5 +1,5 @@
-// Tests that an unknown card is assigned to the user who signs in and confirms after tapping it, and then
-// opens their documents.
+// Tests enrolling a card at a terminal. A user taps an unknown card, then signs in and confirms. The card is
+// assigned to that user, and from then on opens that user's documents.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";

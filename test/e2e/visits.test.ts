@@ -1,5 +1,5 @@
-// Tests printing without an account, from the QR code at the printer to paper, with a real box, a real
-// browser and a simulated provider. Nothing of the visit may remain after an hour.
+// Tests printing by a visitor without an account, from the QR code at the printer to paper, with a real box,
+// a real browser and a simulated payment provider. After an hour, no trace of the visit must remain.
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { test } from "node:test";

@@ -1,5 +1,6 @@
-// Tests the console's steps from a Windows print server's queue list to a charged page, and importing the log
-// of its other printers. CUPS's LPR client stands in for the server.
+// Tests the console's steps for moving from a Windows print server, from the list of that server's queues to
+// a charged page. Also tests importing the server's print log for its other printers. CUPS's LPR client
+// stands in for the Windows server.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";

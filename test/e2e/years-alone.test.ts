@@ -1,5 +1,6 @@
-// Tests an unattended cluster: a PIN lock applies at every box, nothing expires in over a year, and a network
-// reader still releases jobs when its box is cut off.
+// Tests a cluster that runs unattended. A PIN that is locked at one box is locked at every box. Nothing
+// expires when more than a year passes. A network card reader still releases jobs when its box is cut off
+// from the cluster.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
@@ -54,8 +55,8 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   await lockCard(boxes);
 
   // The boxes' first certificates last 365 days and are renewed from day 243. Advance the clock in two jumps,
-  // because the observer may see a jump before the voter does. The voter would then sign the renewed
-  // certificate with the date from before that jump.
+  // of 200 and 50 days, because the non-voting box might see a jump before the voting box does. The voting
+  // box would then sign the renewed certificate with the date from before that jump.
   for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
   for (const { name, box } of boxes.all)
     await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);

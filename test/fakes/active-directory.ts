@@ -31,7 +31,8 @@ export const newestChange = 5_000;
 export const controller = "dc1.school.example";
 
 /**
- * Schema that defines the attributes with matching rules, which OpenLDAP's copy of Microsoft's schema lacks.
+ * An LDAP schema that defines the Active Directory attributes together with their matching rules. OpenLDAP's
+ * own copy of Microsoft's schema lacks the matching rules.
  */
 export const domainSchema = `
 attributetype ( 1.2.840.113556.1.4.221 NAME 'sAMAccountName' EQUALITY caseIgnoreMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.15 SINGLE-VALUE )

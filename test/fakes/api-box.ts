@@ -1,5 +1,5 @@
-// A fake box for tests of the API and the CLI: real decisions and queries over a Map, with scripted printers,
-// terminals and ledger.
+// A fake box for tests of the API and the CLI. The real code decides commands and answers queries, but keeps
+// its state in a Map. The printers, terminals and ledger are scripted.
 
 import assert from "node:assert/strict";
 import { createHash, createHmac } from "node:crypto";

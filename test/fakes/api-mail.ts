@@ -1,4 +1,5 @@
-// Builds the real mail, registration and visit services for API tests, with settings that a test can change.
+// Builds the real services for mail, self-registration and printing by visitors, for API tests. A test can
+// change their settings.
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Config, type LayeredConfig, loadLayers } from "../../config/index.ts";

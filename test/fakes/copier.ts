@@ -41,8 +41,8 @@ export async function startCopier(
   { isVersion1 = false } = {},
 ): Promise<FakeCopier> {
   const { objects, subtree } = layouts[maker];
-  // Each SNMP subtree that is served costs a process. So only the Sharp copier gets the Printer MIB, because
-  // the box also reads its lifetime page counter there.
+  // Serving an SNMP subtree costs one process. So the Printer MIB subtree is served only for the Sharp
+  // copier, whose lifetime page counter the box also reads from there.
   const subtrees = maker === "sharp" ? [subtree, printerMib] : [subtree];
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-"));
   const file = join(directory, "mib.json");

@@ -37,8 +37,8 @@ export interface ScannerModel {
   /** The feeder centres the paper, as on Canon's MF620C and HP's ScanJet 4500. */
   readonly centersPaper?: boolean;
   /**
-   * While a page is late, the scanner reports being idle with an empty feeder, as Brother's MFC-L2710DW
-   * reports its feeder.
+   * While a scanned page is not ready yet, the scanner reports that it is idle and that its feeder is empty.
+   * Brother's MFC-L2710DW reports its feeder this way.
    */
   readonly hidesLatePages?: boolean;
   /** Lists its jobs in ScannerStatus, as HP scanners do. */

@@ -1,6 +1,6 @@
-// Plugs a simulated rf IDEAS reader into a box in another process. Few test machines have /dev/uhid, so a
-// Unix socket replaces hidraw and `node-hid-main.ts` replaces the native library. Report 0 keeps its leading
-// zero in both directions, as with hidapi on Linux.
+// Plugs a simulated rf IDEAS card reader into a box that runs in another process. Few test machines have
+// /dev/uhid, so a Unix socket replaces hidraw and `node-hid-main.ts` replaces the native library. An HID
+// report with id 0 keeps that id as its first byte in both directions, as with hidapi on Linux.
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";

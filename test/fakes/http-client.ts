@@ -1,5 +1,5 @@
-// Creates the product's HTTP client for tests, with the real clock and an address guard that has no box
-// addresses configured.
+// Creates the product's HTTP client for tests, with the real clock. Its address guard, which refuses requests
+// to the box's own addresses, is given no such addresses.
 
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { Guard } from "../../daemon/runtime/outgoing/address-guard.ts";

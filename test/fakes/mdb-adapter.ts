@@ -66,8 +66,8 @@ export const readers = {
 type MasterState = "OFF" | "RESET" | "INIT" | "IDLE" | "CREDIT" | "VEND" | "RESULT";
 
 /**
- * The MDB adapter in its cashless master mode, in which it drives a bank card reader. The card is debited on
- * approval, and only the command `D,END,-1` refunds it.
+ * Simulates the MDB adapter in its cashless master mode, in which it drives a bank card reader. The card is
+ * debited as soon as the payment is approved, and only the command `D,END,-1` refunds it.
  */
 export class CardOnReader extends MdbAdapter {
   /** The card's balance, in cents. */
@@ -188,8 +188,8 @@ type SlaveState = "OFF" | "INACTIVE" | "DISABLED" | "ENABLED" | "IDLE" | "VEND" 
 export type VendOutcome = "success" | "failure" | "cancel" | "reset";
 
 /**
- * The MDB adapter in the mode in which it acts as a vending machine's card reader, together with that
- * machine.
+ * Simulates a vending machine together with the MDB adapter that is attached to it. In this mode the adapter
+ * acts as the machine's card reader.
  */
 export class VendingMachine extends MdbAdapter {
   /** Credit that the machine shows, in cents. */

@@ -32,8 +32,8 @@ export const variables = table(
 );
 
 /**
- * Variables of a model with trays and a finisher. No such printer was recorded; the values are the ones that
- * Ricoh's PPD files in Debian's openprinting-ppds set.
+ * PJL variables of a printer model with trays and a finisher. No real printer of this kind was recorded; the
+ * values are taken from Ricoh's PPD files in Debian's openprinting-ppds package.
  */
 export const finisherVariables = table(
   ["COPIES=1", "1", "999"],

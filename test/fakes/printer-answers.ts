@@ -57,7 +57,7 @@ export interface FakePrinterOptions {
   readonly urf?: readonly [string, ...string[]];
   /**
    * Attributes that override the usual ones when a client asks about one `document-format` (RFC 8011
-   * §4.2.5.1). A `copies-supported` among them is enforced.
+   * §4.2.5.1). If they include `copies-supported`, the fake printer enforces that limit for the format.
    */
   readonly byFormat?: Readonly<Record<string, readonly Attribute[]>>;
   /** If true, the printer advertises copies but always prints one. */

@@ -1,6 +1,6 @@
-// A fake of Chromium's push service, on loopback. It registers browsers, accepts messages for them (RFC 8030)
-// and forwards them over each browser's open connection. Chromium is pointed to it by command-line switches,
-// and a box reaches it through a proxy.
+// A fake of Chromium's push service, on loopback. It registers browsers, accepts push messages (RFC 8030) and
+// forwards each message over the open connection of the browser that it is for. Command-line switches make
+// Chromium use this fake. A box reaches the fake through a proxy.
 import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import { createServer as createSafeServer } from "node:https";

@@ -1,6 +1,6 @@
-// Simulates a printer's SNMP agent with Debian's snmpd, reachable only from this machine, serving a Printer
-// MIB that the test defines. Trays follow RFC 3805 and LibreNMS's walks of real printers; Brother's records
-// follow bieniu/brother.
+// Simulates a printer's SNMP agent with Debian's snmpd, reachable only from this machine. It serves a Printer
+// MIB that the test defines. The paper tray values are modelled on RFC 3805 and on LibreNMS's SNMP dumps of
+// real printers. Brother's maintenance records are modelled on the project bieniu/brother.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rename, rm, writeFile } from "node:fs/promises";
@@ -55,8 +55,8 @@ export interface FakePrinterMib {
   readonly supplies?: readonly FakeSupply[];
   readonly trays?: readonly FakeTray[];
   /**
-   * Brother's maintenance records, in hexadecimal with spaces. Served only if the agent was started with
-   * some.
+   * The maintenance records that a Brother printer reports over SNMP, as hexadecimal bytes separated by
+   * spaces. The agent serves this value only if it was started with such records.
    */
   readonly brotherRecords?: string;
   readonly count?: number;

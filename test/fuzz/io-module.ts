@@ -58,8 +58,8 @@ const findCounterOffsets = (sent: Uint8Array): number[] => {
 };
 
 /**
- * Checks that any count that is read appears in the response, and that the next valid response is read
- * correctly.
+ * Fuzzes one response of the I/O module. Checks that any counter value that the client reads really appears
+ * in that response, and that the client reads the next valid response correctly.
  */
 export async function fuzzModuleAnswers(seed: number, index: number): Promise<boolean> {
   const chance = new Chance(seed, index);

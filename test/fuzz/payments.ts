@@ -44,8 +44,8 @@ function parseEventFrame(frame: Uint8Array, check: ChecksumKind) {
 }
 
 /**
- * Fuzzes a coin acceptor's reports of inserted coins. The box trusts a report only if it reads the same one
- * twice, so the two responses are corrupted independently.
+ * Fuzzes a coin acceptor's reports of inserted coins. The box reads each report twice and trusts it only if
+ * both responses agree. The fuzzer corrupts the two responses independently of each other.
  */
 export function fuzzCoinEvents(seed: number, index: number): boolean {
   const chance = new Chance(seed, index);

@@ -69,8 +69,8 @@ function wrapInHttp(
 }
 
 /**
- * Returns an arbitrary message followed by a document or, every second time, a job that is likely to be
- * accepted.
+ * Returns a request body. About half the time it is a print request that the box is likely to accept.
+ * Otherwise it is an arbitrary IPP message followed by a document.
  */
 function bodyOf(seed: number, index: number, chance: Chance): Uint8Array {
   if (chance.once(2)) {

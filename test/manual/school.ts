@@ -28,8 +28,8 @@ export const password = "un mot de passe assez long";
 /** Login of the administrator for each language. */
 export const administratorLogins = { fr: "bernard", en: "c.martin" } as const;
 /**
- * The simulated history treats tomorrow as a Saturday, so that screenshots taken on any day show the same
- * weekdays.
+ * Day of the week that the demo school's generated printing history assigns to tomorrow. It is always
+ * Saturday, so that screenshots taken on any day show the same weekdays.
  */
 const saturday = 6;
 /** The simulated history uses the school holidays that precede this date. */
@@ -100,8 +100,8 @@ async function generateHistory(data: string, paper: string): Promise<void> {
 }
 
 /**
- * Returns a function that simulates printer problems. Like the demo's simulation bar, it sends its requests
- * as a screen that is bound to a terminal.
+ * Returns a function that gives a simulated printer a problem, such as a paper jam. The function
+ * authenticates as the kiosk screen of a print terminal, as the demo's simulation controls do.
  */
 async function createTroubleControl({ client, ready }: BoxProcess): Promise<School["setPrinterTrouble"]> {
   const { token } = await client.call("POST /api/v1/terminals/{terminal}/screens", {

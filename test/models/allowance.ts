@@ -1,7 +1,8 @@
-// Model of the protocol that lends a user's credit to a box for offline use (an allowance). It has one box,
-// one account with three units of credit, and three counters that only grow. Links are cut, and messages are
-// lost, delayed, duplicated and reordered. Invariant: the account is never overspent, whether or not the box
-// believes that it is connected.
+// Model of the protocol that sets aside part of a user's credit for one box, so that the box can spend it
+// while cut off from the cluster (an allowance). The model has one box and one account with three units of
+// credit. Three counters, which only grow, track the credit lent, spent and returned. Network links are cut,
+// and messages are lost, delayed, duplicated and reordered. Invariant: the account is never overspent,
+// whether or not the box believes that it is connected.
 import type { Model } from "./explore.ts";
 
 interface State {

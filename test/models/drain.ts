@@ -143,9 +143,10 @@ function* wireMoves(state: State, weakness: Weakness | undefined): Generator<rea
 }
 
 /**
- * The cluster books a journal entry in one transaction. The transaction succeeds only if the stored sequence
- * number and id of the last booked entry are unchanged. Entries from an epoch that has ended go to suspense,
- * but are treated like booked entries here.
+ * The cluster books an entry of a box's offline journal in one transaction. The transaction succeeds only if
+ * the stored sequence number and id of the last booked entry are unchanged. In the product, entries from an
+ * epoch that has ended are set aside ("in suspense") instead of being booked. The model treats them like
+ * booked entries.
  */
 function bookEntry(state: State, entry: Entry, weakness: Weakness | undefined): State | undefined {
   const { cluster } = state;

@@ -1,17 +1,18 @@
-// Model of handing a job's document from the box that stores it (the spool box) to one of two other boxes
-// that may release the job. Links are cut, boxes crash, and one box is declared dead. Invariant: a job
-// released once prints once, and every print is charged or put in suspense. Box c may hold a second copy of
-// the document. It prints that copy in only two cases: the spool box does not answer (c then asks the command
-// executor first), or c itself is cut off. The job may then have printed elsewhere too. So only a person may
-// request such a print, each print is charged separately, and no print undoes another.
+// Model of handing a job's document from the box that stores it (the spool box) to one of two other boxes, b
+// and c, where the user can release the job for printing. Network links are cut, boxes crash, and one box is
+// declared dead. Invariant: a job released once prints once, and every print is either charged or set aside
+// as unresolved ("in suspense"). Box c may hold a second copy of the document. It prints that copy in only
+// two cases. Either the spool box does not answer, and c then asks the cluster's command executor first; or c
+// itself is cut off. In both cases the job might have printed elsewhere too. Therefore only a person is
+// allowed to request such a print, each print is charged separately, and no print undoes another.
 import type { Model } from "./explore.ts";
 
 type OtherBox = "b" | "c";
 
 interface OtherBoxState {
   /**
-   * Number of the print attempt for which this box has a reservation that is not yet settled or voided; 0 if
-   * none.
+   * Number of the print attempt for which this box holds an open reservation of credit, meaning one that is
+   * neither charged nor cancelled yet. 0 if there is none.
    */
   readonly wants: number;
   readonly hasBytes: boolean;
@@ -43,8 +44,9 @@ interface State {
   readonly resolved: readonly ("settled" | "voided" | null)[];
   readonly ended: boolean;
   /**
-   * State of the box that stores the document: the hand-over to another box that it has fsynced, its last
-   * view of the replicated state, and what it printed while cut off.
+   * State of the box that stores the document. `handed` is the hand-over of the document to another box, as
+   * fsynced to disk. `seen` is this box's last view of the cluster's replicated state. `alone` is what this
+   * box printed while cut off.
    */
   readonly handed: { readonly to: OtherBox; readonly attempt: number } | null;
   readonly seen: { readonly resolved: readonly ("settled" | "voided" | null)[]; readonly ended: boolean };

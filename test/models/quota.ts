@@ -1,7 +1,7 @@
-// Model of quotas. Each print counts against three quotas at once: the user's, the department's and the
-// activity's. One box may be cut off, and a quota period may end meanwhile. Invariants: no quota allows more
-// than its limit per period, and the three quotas always agree. A second model covers own money and granted
-// credit.
+// Model of page quotas. Each print counts against three quotas at once: the user's, the department's and the
+// activity's. One box can be cut off from the cluster, and a quota period can end meanwhile. Invariants: no
+// quota allows more than its limit per period, and the three quotas always agree. A second model covers an
+// account that holds both the user's own money and credit granted to the user.
 import type { Model } from "./explore.ts";
 
 /** Page counts of the user, their department and the activity. */
@@ -124,8 +124,8 @@ function* cluster(state: State, weakness: Weakness | undefined): Generator<reado
 }
 
 /**
- * The box's steps in the model. It spends the pages lent to it, even after their quota period has ended, and
- * reports what it spent once it is reconnected.
+ * The box's steps in the model. The cluster lends the box part of a quota's pages. The box spends these pages
+ * even after the quota period has ended, and reports what it spent once it is reconnected.
  */
 function* boxMoves(state: State, weakness: Weakness | undefined): Generator<readonly [string, State]> {
   const { lent, spent, prints, linked, cuts, period, left } = state;

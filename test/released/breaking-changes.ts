@@ -5,8 +5,9 @@ import type { Content, Method, Operation, Parameter, Schema } from "../../daemon
 import type { Interface } from "./interface.ts";
 
 /**
- * "taken": a request or setting, which must keep accepting what it accepted. "given": a response, which must
- * keep containing what it contained.
+ * The direction in which a schema's data flows. "taken": Quoin receives it (a request or a setting), so a
+ * newer version must accept everything that the older one accepted. "given": Quoin sends it (a response), so
+ * a newer version must include everything that the older one included.
  */
 type Direction = "taken" | "given";
 type Schemas = Readonly<Record<string, Schema>>;

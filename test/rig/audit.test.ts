@@ -135,8 +135,9 @@ test("a true history passes", () => {
 });
 
 /**
- * Audits a sample run in which box 2 deducts 5.00 from a user while box 1 pays for a print from the credit
- * lent to it. `shownAt` names the box that already shows the print's charge before that charge is booked.
+ * Audits a sample run in which two boxes use one user's account at the same time. Box 2 deducts 5.00, while
+ * box 1 pays for a print from credit that was set aside for box 1. `shownAt` names the box whose displayed
+ * balance includes the print's charge before that charge reaches the ledger.
  */
 function auditUnbookedCharge(shownAt: string): string[] {
   const sample = new SampleRun();

@@ -141,8 +141,9 @@ function reasonsIn(rows: readonly Row[]): Map<string, MoneyRow[]> {
 }
 
 /**
- * Checks money movements against the ledger. An acknowledged movement must appear exactly once and as it was
- * reported. A refused one must not appear, and one with an unknown outcome may appear at most once.
+ * Checks manual balance changes, such as top-ups, against the ledger. A change that a box acknowledged must
+ * appear exactly once, and as the box reported it. A refused change must not appear. A change with an unknown
+ * outcome must not appear more than once.
  */
 function* movementViolations(movements: readonly Movement[], rows: readonly Row[]): Generator<string> {
   const byReason = reasonsIn(rows);

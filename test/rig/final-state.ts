@@ -48,8 +48,8 @@ const settledWithinMs = 180_000;
 const pollMs = 500;
 
 /**
- * Waits until no job is printing, nothing is reserved and all ledgers are equal, twice in a row. Returns the
- * final state.
+ * Waits until no job is printing, no credit is reserved and all boxes have the same ledger, in two
+ * consecutive checks. Returns the final state of the boxes.
  */
 export async function waitForFinalState(site: Site): Promise<SiteFacts> {
   const end = systemClock.monotonic() + settledWithinMs;

@@ -65,8 +65,9 @@ export class History {
   }
 
   /**
-   * Number of acknowledged money operations: manual movements, and releases with their reservation and
-   * settlement.
+   * Number of operations on money that the boxes acknowledged. It counts manual balance changes, such as
+   * top-ups, and releases of print jobs. A release counts once, together with reserving and charging its
+   * cost.
    */
   get moneyOperations(): number {
     return [...this.movements, ...this.releases].filter(({ fate }) => fate === "done").length;

@@ -1,5 +1,5 @@
-// npm run soak -- --kills N: repeatedly kills the leading voter, and measures each time how long the other
-// boxes cannot move money.
+// npm run soak -- --kills N: kills the box that leads the cluster, N times. Each time, it measures how long
+// the other boxes are unable to change balances.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import type { Chance } from "../sim/random.ts";
 import type { Movement } from "./history.ts";
@@ -11,8 +11,8 @@ import { moveMoney, people } from "./workload.ts";
 const killIntervalMs = [1_000, 2_000] as const;
 
 /**
- * Returns the time from the kill until another box first answers a request sent after it. Responses of
- * cut-off boxes do not count.
+ * Returns the length of the outage after a box was killed. The outage ends when another box first answers a
+ * request that was sent after the kill. Responses of boxes that are cut off from the cluster do not count.
  */
 export function measureOutage(
   movements: readonly Movement[],

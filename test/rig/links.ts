@@ -1,5 +1,5 @@
-// Interface of the rig's network links between boxes, which can be cut. It gives each box its listening
-// address and a command prefix.
+// Interface of the test rig's network links between boxes. Tests can cut these links. The interface gives
+// each box the address to listen on, and a prefix for the command line that starts the box.
 export interface LinkSettings {
   /** Settings text that tells the box at which address the others reach it. */
   readonly config: string;

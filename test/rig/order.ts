@@ -1,6 +1,6 @@
-// Checks two ordering rules. If one money movement was acknowledged before another was requested, it comes
-// first in the account. A box never shows a balance older than one that the same box has already
-// acknowledged.
+// Checks two ordering rules. First: if one balance change was acknowledged before another was requested, it
+// comes first among the account's ledger rows. Second: a box never shows a balance older than one that the
+// same box has already acknowledged.
 import { isMoneyRow, type Row } from "../../daemon/domain/ledger.ts";
 import type { SiteFacts } from "./final-state.ts";
 import type { BalanceReading, History, Movement } from "./history.ts";
@@ -93,10 +93,11 @@ function* current(
 }
 
 /**
- * Returns the balances that a box may correctly show. Charges and payments on the box's allowance (the credit
- * set aside for it) go through its local journal, even while it is connected. The box therefore shows them
- * before they reach the ledger, where they may come after other boxes' rows. The rig cannot see which charges
- * went through the journal, so it assumes that any of them may have.
+ * Returns every balance that it would be correct for a box to show. Part of a user's credit can be set aside
+ * for one box (its allowance). The box first writes charges and payments on that allowance to its local
+ * journal, even while it is connected to the cluster. So its displayed balance includes them before they
+ * reach the ledger, where they can end up after rows from other boxes. The test rig cannot see which charges
+ * went through the journal, so it allows for that with every charge.
  */
 function possibleBalances(
   box: string,

@@ -1,5 +1,6 @@
-// Audits documents and paper: no accepted document is lost, nothing prints without a release or more often
-// than released, and the charge matches the paper.
+// Compares the submitted documents with the printed paper. No accepted document is lost. Nothing prints
+// unless a user released it for printing, or more often than it was released. The amount charged matches the
+// paper.
 import { isMoneyRow, type JobRow, type MoneyRow, type Row } from "../../daemon/domain/ledger.ts";
 import type { PaperEntry } from "../fakes/printer.ts";
 import type { SiteFacts } from "./final-state.ts";
@@ -7,7 +8,8 @@ import type { History, Submission } from "./history.ts";
 import { sidePrice } from "./workload.ts";
 
 /**
- * With at least this many documents, some must have been released; otherwise the run did not test printing.
+ * If a run submits at least this many documents, some of them must have been released for printing. Otherwise
+ * the run did not test printing at all.
  */
 const manyDocuments = 50;
 

@@ -104,8 +104,9 @@ class ProxyLinks implements CountingLinks {
   }
 
   /**
-   * Queues a new connection, so that one read of the kernel's connection table serves a whole batch. An etcd
-   * reconnects to an absent peer faster than that table can be read.
+   * Queues a new connection for a moment before its calling box is looked up in the kernel's table of TCP
+   * connections. One read of that table then serves a whole batch of connections. This is needed because an
+   * etcd reconnects to an absent peer faster than the table can be read.
    */
   #queueArrival(arrival: Arrival): void {
     arrival.asking.on("error", () => undefined);

@@ -1,8 +1,9 @@
 // npm run soak -- [--minutes N] [--seed S] [--boxes N] [--links namespaces|proxies] [--logs DIR]: runs real
-// boxes with simulated users and faults, and exits 1 on any violation. The same seed gives the same fault
-// plan. `--planted [NAME]` builds in bugs, each of which must be found. `--kills N` only kills the leading
-// voter N times, and measures how long no money moves. `--store N` writes the changes of N jobs to an etcd,
-// whose file must not keep growing (`test/rig/store-soak.ts`).
+// boxes with simulated users and faults, and exits 1 on any violation. The same seed gives the same plan of
+// faults. `--planted [NAME]` builds deliberate bugs into the product, each of which must be found. `--kills
+// N` only kills the box that leads the cluster, N times, and measures how long balances cannot be changed.
+// `--store N` writes the changes of N jobs to an etcd, whose database file must not keep growing
+// (`test/rig/store-soak.ts`).
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";

@@ -138,8 +138,8 @@ export class Site implements AsyncDisposable {
   }
 
   /**
-   * Tells whether the box is cut off or still has unbooked journal entries, so that it shows only its local
-   * view.
+   * Tells whether the box shows only its local view instead of the cluster's state. That is the case while it
+   * is cut off, or while its local journal has entries that the cluster has not yet booked.
    */
   async isAlone(i: number): Promise<boolean> {
     const view = await this.view(i);

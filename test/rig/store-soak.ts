@@ -24,8 +24,9 @@ const quiet = { info: () => undefined, warn: () => undefined, error: () => undef
 const record = (what: string): string => what.padEnd(450, ".");
 
 /**
- * Writes the five transactions of one job, each with three etcd keys. They stand for accepting, pricing,
- * reserving, settling, and removing the job's ledger row from the outbox.
+ * Writes the five etcd transactions that one print job causes, each with three etcd keys. The transactions
+ * stand for accepting the job, pricing it, reserving credit, charging it, and removing the job's ledger row
+ * from the outbox.
  */
 async function writeJob(store: StateStore, n: number): Promise<void> {
   const job = `/q/job/${n}`;

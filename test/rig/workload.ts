@@ -24,8 +24,8 @@ const maxAttempts = 3;
  */
 const overtakeAfterMs = 2_000;
 /**
- * Maximum number of waiting users per simulated place. Without a limit, a backlog would build up on a busy
- * machine.
+ * Maximum number of users that wait for a response at once, in each stream of simulated users. Without a
+ * limit, a backlog would build up on a busy machine.
  */
 const maxWaitingUsers = 2;
 /** Pause before users try again when all boxes are down. */
@@ -57,8 +57,9 @@ interface MovementRequest {
 }
 
 /**
- * Sends a request, in rounds, until its outcome is known. The boxes of one round are asked at once, and all
- * attempts share one idempotency key.
+ * Requests a balance change, such as a top-up, and retries until the outcome is known. Each element of
+ * `turns` lists the boxes that are asked at the same time in one round. All attempts share one idempotency
+ * key.
  */
 export async function moveMoney(
   site: Site,

@@ -1,5 +1,5 @@
-// Tests the page size budgets, their report of the largest parts, and the search for texts in a page's
-// sources.
+// Tests the size limits for web pages, the report that lists a page's largest parts, and the search for texts
+// in a page's source files.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findCatalogueKeys } from "../../webui/catalogue-parts.ts";

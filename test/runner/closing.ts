@@ -17,9 +17,9 @@ export interface Step {
 const maxReportedFailures = 12;
 
 /**
- * Builds the summary of a run: one numbered line per retried test; each failure with its whole message;
- * "quoin: N passed, N failed, N skipped"; then PASS with a count per step, or FAIL with the first failure.
- * Seeds are not counted as tests.
+ * Builds the summary lines of a test run, in this order: one numbered line per retried test; each failure
+ * with its whole message; "quoin: N passed, N failed, N skipped"; then PASS with a count per step, or FAIL
+ * with the first failure. The simulator's seeded runs are not counted as tests.
  */
 export function closingLines(steps: readonly Step[], ms: number): readonly string[] {
   const tests = steps.filter(({ name }) => name !== "check" && name !== "seeds");

@@ -9,8 +9,8 @@ export class DeadlineError extends Error {
 }
 
 /**
- * Follows `cause`, because helpers wrap an error to add a log or a screen's text. A failed assertion is never
- * a deadline.
+ * Tells whether an error is a timeout. It also checks the error's `cause`, because test helpers wrap errors
+ * to add a log or a screen's text. A failed assertion never counts as a timeout.
  */
 export function isDeadline(error: unknown): boolean {
   if (!(error instanceof Error) || error instanceof AssertionError) return false;
@@ -23,8 +23,8 @@ export function isDeadline(error: unknown): boolean {
 const deaths: string[] = [];
 
 /**
- * Records it if `child` fails without the test having killed it, so that a resulting timeout is not blamed on
- * a slow machine.
+ * Records the death of `child` if that process fails without the test having killed it. A timeout that
+ * follows is then not blamed on a slow machine.
  */
 export function watchForDeath(name: string, child: ChildProcess): void {
   child.once("exit", (code, signal) => {

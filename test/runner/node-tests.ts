@@ -65,8 +65,8 @@ export async function runTests(
   };
 
   /**
-   * Runs queued files in one process, and stops at the first failure, whose leftovers could disturb the next
-   * file.
+   * Runs queued test files one after the other in one process. Stops at the first failing file, because what
+   * that file leaves behind could disturb the next one.
    */
   const runInOneProcess = async (first: string): Promise<void> => {
     const tests = new TestProcess(root, env);

@@ -1,5 +1,5 @@
-// Formats the human-readable report on a test file: counts and times, each failure in full, and the output of
-// a failed process or a sweep.
+// Formats the human-readable report on a test file: counts and times, and each failure in full. It includes
+// the process's output if the process failed or ran an exhaustive test (a "sweep").
 
 import type { TestRecord } from "./record.ts";
 import type { FileResult } from "./results.ts";

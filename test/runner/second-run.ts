@@ -3,8 +3,8 @@
 import type { FileResult } from "./results.ts";
 
 /**
- * If more files than this time out, a briefly busy machine is not the cause, and retrying them would take as
- * long as the run itself.
+ * Maximum number of timed-out test files that are retried. If more files time out, the cause is not a briefly
+ * busy machine, and retrying them would take as long as the whole test run.
  */
 const maxRepeatedFiles = 20;
 

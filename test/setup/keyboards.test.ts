@@ -1,6 +1,6 @@
-// Tests the service, run as root, that assigns the chosen keyboard-emulating card readers to the box. Only
-// USB ids may get into the rules that the service generates, whatever the box's Unix user writes into its
-// input.
+// Tests the root service that assigns the chosen keyboard-emulating card readers to the box. The service
+// generates device rules from input that the box's Unix user can write. Whatever that input contains, nothing
+// but USB ids must get into the rules.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";

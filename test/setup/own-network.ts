@@ -1,5 +1,5 @@
-// Runs a program in its own network namespace, with loopback and a dead-end interface whose counters show
-// what would have left this machine.
+// Runs a program in its own network namespace. The namespace has loopback and one network interface that
+// leads nowhere. That interface's counters show the traffic that would otherwise have left this machine.
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { needs } from "./tools.ts";

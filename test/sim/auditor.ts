@@ -58,8 +58,8 @@ export class Auditor {
   }
 
   /**
-   * Checks a refused release. A refusal is correct only if another request involved the job, or its owner may
-   * have lacked credit.
+   * Checks that the box was right to refuse to release a job for printing. A refusal is correct only if
+   * another request involved the same job, or if the job's owner possibly lacked credit.
    */
   checkRefusal(sent: SentDocument, { refused }: Refusal, { alone, paid }: RequestedRelease): void {
     const otherwiseBusy = !alone || sent.canceled !== "no";
@@ -192,8 +192,9 @@ export class Auditor {
   }
 
   /**
-   * Tells whether a job may have printed for free. A tracked queue prints without charging for unproven
-   * senders and for users who may lack credit.
+   * Tells whether it is acceptable that a job printed without a charge. That happens only on a print queue in
+   * "tracked" mode, which never refuses a job. Such a queue prints for free if the sender's identity is
+   * unproven or the user lacks credit. A possible lack of credit is enough here.
    */
   #mayBeFree(sent: SentDocument, paid: number): boolean {
     return paid === 0 && sent.mode === "tracked" && (sent.strength === "named" || !this.#mustPay(sent));
@@ -228,8 +229,8 @@ export class Auditor {
   }
 
   /**
-   * Returns the most that could ever be charged or reserved for the user. A user who has paid that much never
-   * lacks credit.
+   * Returns the highest total that could ever be charged to the user or reserved from the user's credit. A
+   * user who has paid in that much never lacks credit.
    */
   #maxCostOf(user: UserId): number {
     return [...this.sent.values()]
@@ -260,8 +261,9 @@ export class Auditor {
   }
 
   /**
-   * Checks that card releases and direct queues stayed within the department's and the activity's quotas.
-   * Tracked queues never refuse.
+   * Checks that the printed pages stayed within the department's and the activity's quotas. This covers jobs
+   * released by card and jobs on queues that print directly. Queues in "tracked" mode are left out, because
+   * they never refuse a job.
    */
   *#checkQuotas(printer: SimPrinter): Generator<string> {
     const out = [...printer.jobs.values()]

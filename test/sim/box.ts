@@ -74,8 +74,8 @@ export class SimBox {
       replica: followProjection({ store, projection: store.projection }),
       propose: own.decided.bind(own),
     });
-    // Give the cash desk a second executor: two concurrent executors may cause retries, but never wrong
-    // results.
+    // Give the cash desk its own command executor, so that two executors run concurrently. That can cause
+    // retries, but must never cause wrong results.
     const desk = executor();
     this.pay = bend(bug.pay, (command) => desk.propose(command));
     this.#fate = bend(bug.fate, (id) => this.#fateOf(id));

@@ -92,8 +92,8 @@ export const plants = {
   "SENDING is not durable": { spool: (spool) => ({ ...spool, sending: async () => {} }) },
   "the end of a job is forgotten": {
     fate: (fate) => (id) => (fate(id) === "ended" ? "unknown" : fate(id)),
-    // Also hide the outbox of ledger rows from the accept-job command, because the job's row there would
-    // reveal that the job has already ended.
+    // Also hide the newly written ledger rows (the store's outbox) from the accept-job command. Otherwise the
+    // command would see the job's ledger row there, and notice that the job has already ended.
     decide: (decide) => (command, read, stamp) => {
       const log = (key: string): boolean => command.name === "accept-job" && key.startsWith("/k/row/");
       const decision = decide(command, (key) => (log(key) ? undefined : read(key)), stamp);

@@ -13,7 +13,8 @@ import type { Chance } from "./random.ts";
 import type { StepName } from "./steps.ts";
 
 /**
- * How the printer reports its page counts. The charge must equal the printed paper only if this is "honest".
+ * How the printer reports its page counts. The amount charged is required to match the printed paper only for
+ * an "honest" printer.
  */
 export type Quirk = "honest" | "silent" | "zero-at-completed" | "forgets";
 
@@ -24,8 +25,8 @@ interface PrinterJob {
   readonly wanted: number;
   out: number;
   /**
-   * Number of document bytes received. Until the first byte has arrived, the box may retry sending on its
-   * own.
+   * Number of document bytes received. As long as it is 0, the box is allowed to resend the document without
+   * a user asking.
    */
   bytes: number;
   state: "receiving" | "printing" | "stopped" | "completed" | "aborted" | "canceled";

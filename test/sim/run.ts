@@ -10,8 +10,8 @@ import { BoxSimulation, type Outcome } from "./simulation.ts";
 import { Tally } from "./tally.ts";
 
 /**
- * With at least this many seeds, a box must have crashed at every kind of crash point. Otherwise the
- * simulation never reaches that point.
+ * A run with at least this many seeds must have crashed a box at every kind of crash point. If one kind is
+ * missing after so many seeds, the simulation cannot reach it.
  */
 const seedsForAllSteps = 2000;
 /** With at least this many money simulations, every kind of event must have occurred. */

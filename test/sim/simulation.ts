@@ -215,8 +215,8 @@ export class BoxSimulation {
 
   async #heal(): Promise<void> {
     this.#calm = true;
-    // Sometimes the printer never responds again. The reservations of its jobs must then end within a quarter
-    // of an hour after the box restarts.
+    // Sometimes the printer never responds again. The credit reserved for that printer's jobs must then be
+    // charged or freed within a quarter of an hour after the box restarts.
     this.#printer.online = !this.#chance.is(0.25);
     await this.#time.pass(120_000);
     if (!this.#printer.online) {

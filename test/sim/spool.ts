@@ -17,8 +17,9 @@ export interface Disk {
   readonly deliveries: Map<JobId, { reservation: ReservationId; handle?: string }>;
   lastNumber: number;
   /**
-   * Undo functions that run when the box crashes, newest last. Only planted bugs add any: each takes back a
-   * write that the bug wrongly treats as durable.
+   * Functions that run when the box crashes, to simulate the loss of writes that were not synced to disk. The
+   * newest is last. Only deliberately planted bugs add any: each function undoes a write that the bug wrongly
+   * treats as durable.
    */
   readonly unsynced: (() => void)[];
 }

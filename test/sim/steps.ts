@@ -21,7 +21,7 @@ export const stepNames = [
 export type StepName = (typeof stepNames)[number];
 
 /**
- * Hook that runs at every crash point. It may return a store fault to inject or, after a crash, never
- * resolve.
+ * Hook that runs at every point where the simulation can crash the box. It resolves to "go", or to a store
+ * fault to inject. After a crash it never resolves.
  */
 export type Step = (name: StepName) => Promise<"go" | "unavailable" | "ambiguous">;

@@ -19,8 +19,8 @@ export interface DurableKeys {
 export const emptyKeys = (): DurableKeys => ({ keys: new Map(), revision: 0 });
 
 /**
- * Hook that runs before and after each commit. It may return a fault to inject or, after a crash, never
- * resolve.
+ * Hook that runs before and after each commit. It resolves to "go", or to a fault to inject. After a
+ * simulated crash it never resolves.
  */
 export type CommitStep = (when: "before" | "after") => Promise<"go" | "unavailable" | "ambiguous">;
 

@@ -30,8 +30,9 @@ async function isReadable(disk: string): Promise<boolean> {
 }
 
 /**
- * Tests a computer without a TPM. The box must restart after a power cut, and its disk key must be where the
- * console says. Another box's key on the USB stick must be preserved.
+ * Tests disk encryption on a computer without a TPM. The box must report that its disk key is stored in
+ * `place`, and must restart after a power cut. If the USB stick already holds another box's key, that key
+ * must be preserved.
  */
 export async function testWithoutTpm(site: Site, place: "stick" | "disk"): Promise<void> {
   const { box, folder, say } = site;

@@ -1,9 +1,10 @@
 // `npm run test:vm [-- --cuts 20 --pictures --guide] [IMAGE]`: boots the image in a virtual machine and acts
-// as its first administrator: claims it, taps a card, prints, inserts a coin, installs good and bad updates,
-// and cuts the power while users print. `--guide` follows the manual's quick guide instead, timing each step.
-// `--keep` keeps the machine's folder, and `--kept FOLDER --steps card,coin` runs single steps on it. `--key
-// stick` and `--key disk` test a computer without a TPM. The step `vlan` waits for a network rollback, and
-// runs only if `--steps` names it.
+// as its first administrator. It creates the administrator's account, taps a card, prints, inserts a coin,
+// installs good and bad updates, and cuts the power while users print. `--guide` follows the manual's quick
+// guide instead, timing each step. `--keep` keeps the machine's folder, and `--kept FOLDER --steps card,coin`
+// runs single steps on such a folder. `--key stick` and `--key disk` test a computer without a TPM, and say
+// where its disk key is stored. The step `vlan` waits for a network change to be rolled back, and runs only
+// if `--steps` names it.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";

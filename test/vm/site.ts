@@ -113,8 +113,8 @@ export const terminals = `
 `;
 
 /**
- * Opens the queue with this host as a trusted sender, because only trusted users' documents print with a card
- * tap alone.
+ * Creates the print queue, with the test's host as a trusted computer. This is needed because only documents
+ * from a trusted sender print with nothing more than a card tap.
  */
 const openQueue = (box: RemoteBox): Promise<unknown> =>
   box.sendRequest("PUT /api/v1/queues/school", {

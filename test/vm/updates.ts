@@ -64,8 +64,8 @@ export async function tryUpdates(site: Site): Promise<void> {
 
   const trialMinutes = (minutes: string) =>
     box.sendRequest("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
-  // Extend the time that an update has to prove that it works, because an emulated box takes a minute to
-  // start, or five on a busy host.
+  // A new update is rolled back unless it proves within a time limit that it works. Extend that limit,
+  // because an emulated box takes a minute to start, or five on a busy host.
   await trialMinutes("8");
   await box.sendRequest("POST /api/v1/update", signSystem(system, later(1), key));
   await waitForUpdateResult(site, built + 1, "installed");

@@ -12,8 +12,8 @@ const root = join(import.meta.dirname, "../..");
 const source = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 
 /**
- * Collects the finding codes from the files in `daemon/features/system/findings/`. The clock has one code for
- * each reason to distrust it.
+ * Collects the codes of all problems that the box can report, from the files in
+ * `daemon/features/system/findings/`. There is a separate code for each reason to distrust the system clock.
  */
 async function codes(): Promise<string[]> {
   const folder = "daemon/features/system/findings";
@@ -51,8 +51,8 @@ test("every finding has a page of the console or a command", async () => {
     "no-engine": "apt install poppler-utils",
     "sandbox-none": "apt install util-linux",
   });
-  // Add the finding codes that this test cannot trigger, because they never occur together with other
-  // findings of the same kind.
+  // Add by hand the problem codes that this test cannot trigger. The box never reports them together with the
+  // other problems of the same kind.
   for (const code of ["no-poppler", "sandbox-limits"]) commands.set(code, "");
   const all = await codes();
   assert.ok(all.length > 35, `${all.length} codes were read`);

@@ -12,8 +12,8 @@ export interface SearchIndexEntry {
 const maxResults = 8;
 
 /**
- * Returns the entries that match all search words, best first. A match in a heading ranks above one in the
- * text.
+ * Returns the entries of the manual's search index that match all search words, best first. A match in a
+ * heading ranks above a match in the body text.
  */
 export function findBestHeadings(
   entries: readonly SearchIndexEntry[],

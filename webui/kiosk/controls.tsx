@@ -7,8 +7,8 @@ import css from "./kiosk.module.css";
 import rail from "./rail.module.css";
 
 /**
- * Props that stop a touch from taking the focus. Otherwise Enter on a keypad would press the touched button
- * again.
+ * Props that keep a button from taking the keyboard focus when it is touched. Otherwise a later Enter on a
+ * physical keypad would press that button again.
  */
 export const keepFocusProps = { onMouseDown: (event: MouseEvent) => event.preventDefault() } as const;
 

@@ -1,5 +1,5 @@
-// Header of the kiosk: the user and their credit (or the printer's name), and the language switch for this
-// session.
+// Header of the kiosk. It shows the user's name and credit, or else the printer's name. It also has a
+// language switch, which applies only to the current session.
 import { UnstyledButton } from "@mantine/core";
 import { IconArrowBackUp, IconCoins, IconFlask } from "@tabler/icons-react";
 import { callApi } from "../shared/api.ts";
@@ -57,8 +57,8 @@ export function KioskHeader({
 }
 
 /**
- * Says whether the screen already shows the number of photocopies made, as an empty job list does. The header
- * must then not repeat it.
+ * Says whether the body of the screen already shows the number of photocopies made, so that the header must
+ * not repeat that number. This is the case on the list of waiting jobs when that list is empty.
  */
 const isCopierShown = (screen: SignedInScreen): boolean => screen.state === "list" && screen.jobs === 0;
 

@@ -48,6 +48,7 @@ export default function HelpPanel({
 }
 
 /**
- * Says whether a phone could reach this host. A screen attached to the box uses localhost, which it cannot.
+ * Says whether a phone could reach this host name. A screen attached directly to the box uses localhost,
+ * which a phone cannot reach.
  */
 const isReachableByPhone = (host: string): boolean => !/^(localhost|127\.|\[::1\])/.test(host);

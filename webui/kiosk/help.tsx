@@ -12,8 +12,8 @@ export interface HelpState {
 }
 
 /**
- * State of the help panel. It closes on a key press or when the screen changes, such as after a card or a
- * printer event.
+ * State of the help panel. The panel closes when a key is pressed or when the kiosk moves to another screen,
+ * for example after a card is presented or the printer reports something.
  */
 export function useHelp(stage: string): HelpState {
   const [openStage, setOpenStage] = useState<string | undefined>();

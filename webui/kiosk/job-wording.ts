@@ -45,8 +45,8 @@ function buildJobWording(words: Words, currency: string): JobWording {
   const ink = ({ color, impressions }: ListRow): string =>
     impressions === undefined ? "" : say(color ? "screen.color" : "screen.mono");
   const amount = ({ impressions, copies }: ListRow): string => {
-    // Show the pages per copy if the total divides evenly by the copies. Two copies with 6 pages in total,
-    // shown as "6 pages × 2", would read as twelve pages.
+    // Show the pages per copy, if the total divides evenly by the number of copies. Two copies with 6 pages
+    // in total are shown as "3 pages × 2", because "6 pages × 2" would read as twelve pages.
     const pagesPerCopy =
       impressions !== undefined && impressions % copies === 0 ? impressions / copies : undefined;
     const pages = impressions === undefined ? "" : say("screen.pages", { n: pagesPerCopy ?? impressions });

@@ -14,10 +14,11 @@ export const usePress = (): Press => useContext(PressContext);
 const maxKeys = 64;
 
 /**
- * Creates the function that sends key presses to the box. It sends one request at a time to keep their order;
- * keys pressed meanwhile go in the next request. Each request includes the number of card taps seen so far,
- * which `cards` returns. On a slow network, this stops a late key press from acting on the screen that a
- * newer card opened.
+ * Creates the function that sends keypad presses to the box. It sends one request at a time to keep the
+ * presses in order; presses made meanwhile go in the next request. Each request includes the number of card
+ * taps that this page has seen, which `cards` returns. On a slow network, a press can arrive after the next
+ * card was tapped. The number lets the box recognise such a press, so that it does not act on the new card's
+ * screen.
  */
 export function createPress(cards: () => number | undefined): Press {
   let queued = "";
@@ -53,8 +54,8 @@ const keypadKeys: Readonly<Record<string, string>> = {
 };
 
 /**
- * Forwards key presses from a physical keypad or keyboard to the terminal, just as on a terminal without a
- * screen.
+ * Forwards key presses from a physical keypad or keyboard to the box. They have the same effect as on a print
+ * terminal that has a keypad but no screen.
  */
 export function useKeyboard(press: Press): void {
   useEffect(() => {

@@ -126,8 +126,8 @@ function useLanguageReset(screen: KioskScreen | undefined): void {
   useEffect(() => {
     const previousState = previousStateRef.current;
     previousStateRef.current = state;
-    // Do not reset the language when the screen returns to idle after a typed code was erased, because the
-    // same person is still there.
+    // Reset the language when the kiosk returns to its idle screen. The exception is a return from typing a
+    // sign-in code: the code was only erased, and the same person is still there.
     if (state === "idle" && previousState !== "idle" && previousState !== "code") lend(undefined);
   }, [state, lend]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a language chosen again starts its time anew

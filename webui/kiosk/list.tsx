@@ -165,15 +165,16 @@ function ListButtons({ screen }: { readonly screen: ListState }) {
 }
 
 /**
- * Says whether the document can print at this terminal now. If it can, a cheaper printer elsewhere is merely
- * mentioned to the user.
+ * Says whether the document can print at this terminal now. In that case, a cheaper printer elsewhere is only
+ * a hint for the user.
  */
 const printsHere = ({ price, stopped, refusal }: ListRow): boolean =>
   price !== undefined && !stopped && !refusal;
 
 /**
- * Says whether the review screen can be skipped: every selected document is visible, priced, affordable, and
- * prints here now without changes.
+ * Says whether the selected documents can print without the review screen being shown first. Each of them
+ * must be visible in the document list, have a price, and be printable at this terminal now without changes.
+ * The user's credit must cover them.
  */
 function mayPrintAtOnce({ rows, chosen, total, credit }: ListState): boolean {
   const ready = rows.filter(
@@ -238,7 +239,7 @@ function PrintButton({ screen }: { readonly screen: ListState }) {
 
 /**
  * Button that selects all documents and opens the screen with their total price. The button itself shows the
- * total if the current page of the document list has every document's price.
+ * total only if all documents fit on the current page of the document list and all have a price.
  */
 function PrintAllButton({ screen: { rows, jobs } }: { readonly screen: ListState }) {
   const { say, money } = useWording();

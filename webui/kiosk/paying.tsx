@@ -1,5 +1,5 @@
-// Paying by bank card when credit is short: the button, and the screen shown while the card terminal waits.
-// Also the screen that gives guests their change.
+// Kiosk components for paying by bank card when the user's credit is too low: the pay button, and the screen
+// shown while the card terminal waits. Also contains the screen that returns change to guests.
 import { Loader } from "@mantine/core";
 import { IconArrowLeft, IconArrowRight, IconCreditCard } from "@tabler/icons-react";
 import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";

@@ -36,8 +36,8 @@ export function PrintingScreen({ screen }: { readonly screen: ScreenOf<"releasin
 }
 
 /**
- * Screen for a stopped printer: shows why, with buttons to sign out and, once allowed, to wait or cancel the
- * job.
+ * Screen for a printer that has stopped during a job. It shows the reason and a button to sign out. Once the
+ * user is allowed to cancel the job, it also has buttons to keep waiting or to cancel.
  */
 export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
   const { say, count, reasons, printerName } = useWording();

@@ -1,5 +1,5 @@
-// Text of a refusal on the sign-in screen. It has its own file so that it is downloaded only after the first
-// screen is shown.
+// Shows on the sign-in screen why the box refused a sign-in. This component has its own file so that it is
+// downloaded only after the first screen is shown.
 import { useWords } from "../shared/words.tsx";
 import { useJobWording } from "./job-wording.ts";
 import type { Problem } from "./screens.ts";

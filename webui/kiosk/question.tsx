@@ -1,5 +1,5 @@
-// Asks the user something before a document prints: to confirm a print rule's question, or to pick an
-// activity, with a search for long lists.
+// Screen that asks the user something before a document prints. The user either confirms a question from a
+// print rule, or picks the activity that the job is for. A long list of activities has a search.
 import { UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
@@ -60,8 +60,8 @@ function ActivityPicker({
     mutationFn: (typed: string) => callApi("POST /api/v1/kiosk/activity", { body: { search: typed } }),
     onSuccess: () => setTexts(undefined),
   });
-  // A non-empty `screen.text` is the title of a custom job field that the question asks for. The user may
-  // type any value for such a field.
+  // If `screen.text` is not empty, the question asks for the value of a custom job field, and `screen.text`
+  // is that field's title. Such a field accepts any typed value.
   const isField = screen.text !== "";
   const question = isField
     ? screen.text

@@ -24,8 +24,8 @@ const signInStates: ReadonlySet<KioskScreen["state"]> = new Set([
 export const isSignInState = (screen: KioskScreen): screen is SignInState => signInStates.has(screen.state);
 
 /**
- * Returns a string that changes when the screen's layout changes, but not when only its data updates. It is
- * used to ignore touches meant for the previous screen.
+ * Returns a string that identifies the screen's layout. It changes when the layout changes, but not when only
+ * the displayed data does. The kiosk uses it to ignore touches that were meant for the previous layout.
  */
 export const stageOf = (screen: KioskScreen): string => {
   if (screen.state === "job" && screen.more) return "more";

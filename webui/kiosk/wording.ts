@@ -27,8 +27,8 @@ export const buildWording = (words: Words): Wording => ({
   ...words,
   title: (title) => sanitizeText(title) || words.say("screen.untitled"),
   reasons: (keywords) => {
-    // Printers report technical keywords alongside the meaningful reason for their state. So show the raw
-    // keywords only if no reason has a translation.
+    // Among the reasons for its state, a printer reports technical keywords next to the one that matters to
+    // users. So show only the reasons that have a translation, and the raw keywords only if none has.
     const meaningful = keywords.filter((reason) => reason !== "none");
     const translated = translateReasons(words.language, meaningful);
     return (

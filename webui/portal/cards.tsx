@@ -1,5 +1,5 @@
-// The user's cards: remove a lost one, add one by its number, or present one at a terminal and confirm it
-// here.
+// Section for the user's cards. The user can remove a lost card or add a card by its number. A card can also
+// be added by presenting it at a terminal and then confirming it here.
 import { Alert, Button, Group, Select, Stack, Text, TextInput } from "@mantine/core";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";

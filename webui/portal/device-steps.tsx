@@ -86,8 +86,8 @@ export function DeviceSteps({ system, uri, name, files }: StepsProps) {
 }
 
 /**
- * Operating systems that reject an unknown certificate. The others ask the user, or trust the certificate on
- * first use.
+ * Operating systems that reject a TLS certificate from an unknown issuer. Other systems ask the user, or
+ * trust the certificate on first use.
  */
 const strictSystems: readonly DeviceSystem[] = ["windows", "chromeos"];
 

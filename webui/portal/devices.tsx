@@ -1,4 +1,5 @@
-// The user's devices: creates a personal print URI for each, with setup steps for its system, and revokes it.
+// Section for the user's devices. It creates a personal print URI for each device, shows the setup steps for
+// the device's operating system, and lets the user revoke the URI.
 import { Accordion, Alert, Anchor, Button, Card, Group, Select, Stack, Text, Title } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";

@@ -189,8 +189,8 @@ function JobSummary({ job }: { readonly job: MyJobView }) {
 }
 
 /**
- * Picks the printer for this job: the one selected on the page, the only one that the job can use, or one
- * that the user picks on this card.
+ * Picks the printer for this job. It is the printer selected at the top of the page, or the only printer that
+ * the job can use, or a printer that the user picks for this job alone.
  */
 function useJobPrinter({ places }: MyJobView): {
   readonly place: PrinterPlace | undefined;

@@ -13,8 +13,8 @@ export type OptionValues = Partial<Record<OptionChoiceView["name"], string>>;
 const isStapleOrPunch = ({ name }: OptionChoiceView): boolean => name === "staple" || name === "punch";
 
 /**
- * Says whether the user can choose the positions of staples or punched holes. If not, one list of finishing
- * choices offers both stapling and punching.
+ * Says whether the user can choose where staples or punched holes go. If not, stapling and punching are
+ * offered together in one list of finishing choices.
  */
 export const hasFinishPositions = (job: MyJobView): boolean =>
   job.options.some((choice) => isStapleOrPunch(choice) && choice.values.some((value) => value.includes("-")));

@@ -1,5 +1,6 @@
-// Keeps the printer selected on this device. Only the user changes the selection. If data from the box could
-// change it, a tap could print on the wrong printer.
+// Stores the printer that the user selected in this browser. Only the user changes the selection. If updates
+// from the box could change it, it might change just before a tap, and the job would print on the wrong
+// printer.
 import { NativeSelect } from "@mantine/core";
 import { useEffect, useSyncExternalStore } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
@@ -26,7 +27,8 @@ adoptScannedPrinter();
 let selected: string | null = localStorage.getItem(printerStorageKey);
 
 /**
- * Returns the code from the scanned QR code, to send when a job is released, if it belongs to this printer.
+ * Returns the code contained in the QR code that the user scanned, provided that the QR code belongs to this
+ * printer. The code is sent along when the user releases a job for printing.
  */
 export function scannedCodeOf(printer: string): { readonly code?: string } {
   const { printer: scannedPrinter, code } = JSON.parse(sessionStorage.getItem(codeStorageKey) ?? "{}") as {
@@ -68,8 +70,8 @@ const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
   ].sort((a, b) => a.printer.localeCompare(b.printer, undefined, { numeric: true }));
 
 /**
- * Printer select at the top of the page. It defaults to the first printer that the box suggests, and keeps
- * that printer even if the suggestion changes.
+ * Drop-down for choosing the printer, at the top of the page. It defaults to the first printer that the box
+ * suggests, and keeps that printer even if the suggestion changes.
  */
 export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] }) {
   const { say, printerName } = useWords();

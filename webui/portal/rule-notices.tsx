@@ -51,8 +51,8 @@ export function PrintInBlackOffer({
 }
 
 /**
- * Lists what the rules change in a job at a printer, with buttons to keep its colour or to use a cheaper
- * printer.
+ * Lists what the print rules change about a job on a given printer. It has buttons to keep the job in colour
+ * or to use a cheaper printer.
  */
 export function RuleNotices({ job, place, move }: Props) {
   const { say, money, printerName } = useWords();

@@ -1,5 +1,5 @@
-// Two-factor authentication section of the account page. It is shown to users who have a role, and to users
-// who must use a second factor.
+// Two-factor authentication section of the account page. It is shown to users who have a role, such as
+// administrator, and to users who are required to use a second factor.
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useSession } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";

@@ -10,8 +10,8 @@ import { PrinterChoice } from "./printer-choice.tsx";
 const refreshMs = 30_000;
 
 /**
- * Lists the delegated jobs. `alone` means that the user has no jobs of their own, so the printer select is
- * shown here.
+ * Lists the jobs that other users have delegated to this user. `alone` means that the user has no jobs of
+ * their own. The drop-down for choosing the printer is then shown here, instead of above the user's own jobs.
  */
 export function SharedJobs({ alone }: { readonly alone: boolean }) {
   const { say } = useWords();

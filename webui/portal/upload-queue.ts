@@ -12,8 +12,8 @@ export interface Upload {
   readonly name: string;
   readonly file: File;
   /**
-   * `again`: the same file was already sent, so the user must confirm. `done`: the box has accepted it as a
-   * job.
+   * State of one upload. `again` means that the same file was already sent, so the user must confirm sending
+   * it again. `done` means that the box has accepted the file as a job.
    */
   readonly state:
     | { readonly is: "waits" | "again" | "empty" | "canceled" | "cut" | "done" }

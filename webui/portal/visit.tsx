@@ -1,5 +1,5 @@
-// Page of a visitor without an account: their documents with prices, the payment, and the code that releases
-// them.
+// Page for a visitor without an account. It shows the visitor's documents with their prices, the payment
+// options, and the code with which the visitor prints the documents.
 import { ActionIcon, Box, Card, Group, NumberInput, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";

@@ -46,8 +46,8 @@ export const apiHeaders = (): Record<string, string> => ({
 });
 
 /**
- * Returns the revision number that the box's state had at this page's first request. Changes after that
- * revision may not be shown on the page yet.
+ * Returns the revision number that the box's state had at this page's first request. The page might not yet
+ * show changes made after that revision.
  */
 export const firstRevision = (): number | undefined => initialRevision;
 

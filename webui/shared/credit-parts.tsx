@@ -1,5 +1,5 @@
-// Breaks a user's credit down into their own money or debt, and grants with their expiry. Renders nothing if
-// it is all their own money.
+// Breaks a user's credit down into the money that the user paid in (or owes), and the credit granted to the
+// user with its expiry dates. Renders nothing if all of the credit is paid-in money.
 import { Text } from "@mantine/core";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { formatDay } from "../../daemon/words/format.ts";
@@ -12,8 +12,8 @@ export function CreditParts({
 }) {
   const { say, money, language } = useWords();
   const { own, grants, nextGrant } = credit;
-  // For a user with no credit limit, a negative balance already shows the debt. So list the debt separately
-  // only if a grant offsets it in the balance.
+  // A user without a credit limit can have a negative balance, which already shows the debt. For such a user,
+  // list the debt separately only if granted credit offsets the debt in the balance.
   const debt = credit.limited || grants.length > 0 ? credit.debt : undefined;
   if (grants.length === 0 && !nextGrant && debt === undefined) return null;
   const formatDate = (date: string): string => formatDay(language, Date.parse(date), "UTC");

@@ -46,8 +46,9 @@ function LazyLoader<Props extends object>({
 }) {
   const [state, setState] = useState<"coming" | "here" | "lost">(source.Part ? "here" : "coming");
   useEffect(() => {
-    // A preloaded component may finish loading between the render and this effect, and then still needs
-    // another render. So check the React state here, and not `source.Part`, which would already be set.
+    // Check the React state here, not `source.Part`. A preloaded component can finish loading between the
+    // render and this effect. `source.Part` is then already set, but another render is still needed to show
+    // the component.
     if (state !== "coming") return;
     // Wait for the remaining translations first, because the component may use them.
     void whenCatalogueLoaded()

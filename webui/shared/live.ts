@@ -35,8 +35,8 @@ export function useLiveUpdates(): boolean {
       socket = new WebSocket(`${location.protocol.replace("http", "ws")}//${location.host}/api/v1/live`);
       socket.onmessage = ({ data }) => {
         const { revision } = JSON.parse(String(data)) as { revision: number };
-        // Always refetch after a reconnect, because a restarted box may return different data at the same
-        // revision.
+        // Always refetch after a reconnect. The box might have restarted, and can then have different data
+        // under the same state revision number.
         const isReconnect = failures > 0;
         failures = 0;
         setConnected(true);

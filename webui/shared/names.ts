@@ -9,7 +9,8 @@ export const sanitizeName = (name: string): string =>
   name.replace(invisibleCharacters, " ").replace(/\s+/g, " ").trim();
 
 /**
- * Sanitises and shortens a name for use inside a sentence, isolating its text direction from the sentence's.
+ * Sanitises and shortens a name for use inside a sentence. It wraps the name in Unicode isolation marks, so
+ * that a right-to-left name cannot reorder the rest of the sentence.
  */
 export const isolateName = (name: string): string => `\u2068${truncateText(sanitizeName(name), 80)}\u2069`;
 

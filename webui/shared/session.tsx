@@ -51,7 +51,8 @@ interface SignedInProps {
 
 /**
  * Shows its children to a signed-in user, and the sign-in form otherwise. After a session expires, the
- * children stay mounted but hidden. `why` is a notice above the form; `start` replaces the form.
+ * children stay mounted but hidden. `why` is a notice to show above the sign-in form. `start` is a component
+ * to show instead of that form.
  */
 export function SignedIn({ why, start: Start, children }: SignedInProps) {
   const client = useQueryClient();

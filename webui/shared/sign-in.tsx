@@ -39,8 +39,8 @@ interface Props {
   /** Notice that explains why the user must sign in. */
   readonly why?: string | undefined;
   /**
-   * Set when a session has expired. It holds that session's login, and a function that discards the page that
-   * was kept hidden for that user.
+   * Set when a session has expired. The expired session's page stays mounted but hidden, so that its user can
+   * continue after signing in again. `login` is that user's login, and `leave` discards the hidden page.
    */
   readonly ended?: { readonly login: string; readonly leave: () => void };
 }

@@ -106,8 +106,9 @@ const printerTones: Readonly<Record<string, Tone>> = {
   unreachable: "cutoff",
 };
 /**
- * Returns the colour tone of a printer's state. Pass the `uri` if known: it identifies a printer whose jobs
- * the box only counts, and such a printer's state is meaningless.
+ * Returns the colour tone for a printer's state. Pass the printer's `uri` if known. A `counted:` URI marks a
+ * printer whose jobs the box counts but does not send itself. The state of such a printer is meaningless, so
+ * its tone is "unknown".
  */
 export const toneOfPrinter = (state: string, uri?: string): Tone =>
   (uri?.startsWith("counted:") ? undefined : printerTones[state]) ?? "unknown";

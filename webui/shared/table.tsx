@@ -70,8 +70,8 @@ export interface TableProps<Row> {
   readonly tools?: ReactNode;
   readonly selection?: Selection;
   /**
-   * Set this if the box filters, sorts and pages the rows. `all` fetches every row, `more` the next page, and
-   * `total` counts the matches.
+   * Set this if the table's rows are filtered, sorted and paged by the box instead of the browser. `all`
+   * fetches every row, `more` fetches the next page, and `total` is the number of matching rows.
    */
   readonly partial?: {
     readonly all: () => Promise<readonly Row[]>;
@@ -160,8 +160,8 @@ export function DataTable<Row>(props: TableProps<Row>) {
 const smallScreen = "(min-width: 701px) and (max-width: 900px)";
 
 /**
- * On a small screen, also hides by default the columns that are marked `spare`. It does so by setting their
- * `seldom` flag.
+ * Adapts the table's columns to the screen size. On a small screen, each column marked `spare` gets the
+ * `seldom` flag, which hides it by default.
  */
 function useResponsiveColumns<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[] {
   const isSmall = useMediaQuery(smallScreen, false, { getInitialValueInEffect: false });

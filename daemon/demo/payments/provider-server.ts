@@ -42,8 +42,9 @@ export interface ProviderPayment {
 }
 
 /**
- * Returns all refunds of a payment. `succeeded` is this provider's word for a successful refund; it becomes
- * the status of the refund that the `refunded` field stands for.
+ * Returns all refunds of a payment: those in its `refunds` list, plus one for the amount in its `refunded`
+ * field, if any. That extra refund gets the status `succeeded`, which is the provider's word for a successful
+ * refund.
  */
 export const refundsOf = (
   { refunded, refunds = [] }: ProviderPayment,

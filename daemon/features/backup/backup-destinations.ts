@@ -103,8 +103,8 @@ export function createLocalBackupFolder({
     remove: ({ name, box: maker }) =>
       rm(join(folder, basename(name))).then(
         () => true,
-        // A missing file counts as deleted only if this box made it. In a cluster, the same path may lead to
-        // a different disk on each box.
+        // Treat a missing backup file as deleted only if this box made that backup. In a cluster, the same
+        // path can lead to a different disk on each box.
         (error: NodeJS.ErrnoException) => error.code === "ENOENT" && maker === box,
       ),
     // Nothing to do: `daemon/features/privacy/backup-files.ts` maintains the list of erased users for all

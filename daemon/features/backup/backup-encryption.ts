@@ -17,8 +17,8 @@ interface SealHeader {
 
 const format = 1;
 /**
- * The scrypt cost: 64 MiB and about 250 ms per guess of a user-chosen passphrase. It is not read from the
- * file, because a malicious file could demand far more.
+ * The scrypt cost. For a passphrase that a user chose, each guess takes 64 MiB and about 250 ms. The cost is
+ * not read from the backup file, because a malicious file could demand far more.
  */
 const scryptCost = { chosen: 2 ** 16, drawn: 2 ** 10 } as const;
 export const saltBytes = 16;

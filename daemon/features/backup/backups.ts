@@ -28,8 +28,8 @@ interface Parts extends Pick<BackupContext, "data" | "log"> {
 }
 
 /**
- * Maximum number of boxes whose backup progress one command records. Each box needs one write, and a
- * transaction takes at most 512.
+ * Maximum number of boxes for which one command records how far they have been backed up. Each box needs one
+ * write, and a transaction allows at most 512 writes.
  */
 const boxesPerCommand = 200;
 
@@ -82,9 +82,9 @@ export const createNightlyBackups = (parts: NightlyParts): NightlyBackups =>
   });
 
 /**
- * Records that a backup was stored. Boxes may then drop the offline journal entries that the backup covers,
- * and a local backup file is deleted when its retention ends. Downloads are not recorded, because they may
- * never have arrived.
+ * Records that a backup was stored. This allows boxes to drop the offline journal entries that the backup
+ * covers. A local backup file is also noted, to be deleted when its retention period ends. Downloaded backups
+ * are not recorded, because the download might never have arrived.
  */
 async function recordStoredBackup(
   { data, accounting, log, clock }: Omit<Parts, "backup">,
@@ -111,9 +111,9 @@ async function recordBackedUpJournals(
 }
 
 /**
- * Opens the finished backup file and unlinks it, so that nothing remains however the download ends. A file is
- * used because streaming straight from the store would let a slow client keep the store's old pages from
- * being freed.
+ * Opens the finished backup file and unlinks it, so that no file remains however the download ends. The
+ * backup is not streamed straight from the store, because a slow client would then keep the store from
+ * freeing its old database pages.
  */
 async function openAndUnlink(file: string, signal: AbortSignal): Promise<Readable> {
   const input = createReadStream(file);

@@ -55,8 +55,8 @@ export async function saveBackupPlan(
 }
 
 /**
- * Builds the backup plan. Refuses a folder that cannot be written, and a change of file server without a new
- * password.
+ * Builds the settings for nightly backups. Refuses a backup folder that cannot be written to. Also refuses a
+ * change of file server that comes without a new password.
  */
 async function buildPlan(
   core: Core,

@@ -43,8 +43,8 @@ export interface RestoreParts {
  */
 const maxUploadBytes = 4 * 1024 ** 3;
 /**
- * Free space needed, as a multiple of the upload: a store and a ledger are unpacked from it while printing
- * continues.
+ * Free disk space needed for a restore, as a multiple of the uploaded backup's size. A store and a ledger are
+ * unpacked from the backup while printing continues.
  */
 const diskSpaceFactor = 3;
 const minFreeBytes = 256 * 1024 ** 2;

@@ -1,5 +1,5 @@
-// Decides which copier functions a user may still use, given their credit and quotas less the pages not yet
-// charged. Pure.
+// Decides which copier functions a user is still allowed to use, given their credit and quotas. Pages that
+// the user has made but not yet been charged for are deducted first. Pure.
 import type { CopierFunction, CopierTerms } from "../../domain/copier.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";

@@ -1,5 +1,5 @@
-// Attributes the pages made between two readings of a copier's counters to the only user who can have made
-// them, and lists all other pages for review. Pure.
+// Works out who made the pages counted between two readings of a copier's counters. If only one user can have
+// made them, they are attributed to that user. Otherwise they are listed for review. Pure.
 import {
   type CopierControl,
   type CopierReview,
@@ -33,8 +33,9 @@ const reviews = { nobody: "copied-by-nobody", two: "copied-by-two" } as const sa
 >;
 
 /**
- * Returns the copier's record updated with a counter reading. A reading that went down or jumped does not
- * become the baseline, because the counters may recover.
+ * Returns the copier's record updated with a new reading of its counters. If the counters went down or jumped
+ * implausibly, later readings are still compared with the last trusted one, because the counters might
+ * recover.
  */
 export function applyCounterReading(record: CopierRecord, look: CounterReading): CopierRecord {
   const { at, counts, lateMs, control } = look;
@@ -43,8 +44,8 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
   const next = { ...rest, look: { at, counts }, visits: filterUnsettledSessions(record.visits, at, lateMs) };
   if (!before) return next;
   const made = pagesMadeBetween(toComparableCounts(before.counts, counts), counts, sizeRuleOf(look));
-  // Until the copier has passed a trial, the earlier reading may be from another machine. An implausible
-  // difference then raises no alarm.
+  // Until the copier has passed its trial (the operator's test copies), the earlier reading might be from
+  // another machine. An implausible difference between the readings then raises no alarm.
   if (typeof made === "string")
     return control === "none" ? next : { ...next, ...raiseCounterAlarm(record, { before, look, why: made }) };
   if (look.hasPrinted) return next;
@@ -52,8 +53,8 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
 }
 
 /**
- * Returns the record after the operator's trial has confirmed the counters. Pages counted while the counters
- * were in doubt are listed for review.
+ * Returns the copier's record after the operator's test copies have confirmed that the counters work. Pages
+ * counted while the counters were not trusted are listed for review.
  */
 export function applyCounterTrial(
   { doubt, alarm: _cleared, ...record }: CopierRecord,
@@ -66,9 +67,10 @@ export function applyCounterTrial(
 }
 
 /**
- * Makes an old counter reading comparable with a new one. Quoin's second release stored readings without
- * naming their SNMP layout, and read some values from other counters. Only the counters that are still read
- * from the same place are compared; the others start at their current values.
+ * Makes an old counter reading comparable with a new one. The second release of Quoin did not store which set
+ * of SNMP counters (layout) a reading came from, and it read some values from different counters than this
+ * version does. Only the counters that both versions read from the same place are compared. The others start
+ * at their current values.
  */
 function toComparableCounts(before: Counts, counts: Counts): Counts {
   if (before.layout !== undefined || counts.layout === undefined) return before;
@@ -123,8 +125,8 @@ function ownerOf(
 }
 
 /**
- * Adds pages to those waiting to be booked. Pages with the same owner are merged into one job, until the
- * booking of that job starts.
+ * Adds copier pages to those waiting to be charged. Pages with the same owner are merged into one job, until
+ * the box starts to record that job in the ledger.
  */
 export const addUnbookedPages = (
   all: readonly UnbookedPages[],

@@ -38,8 +38,8 @@ const neededFeatures: Readonly<Partial<Record<TrialPart, CounterFeature>>> = {
 };
 
 /**
- * For each part of the trial, the price categories whose counters its test pages must advance. No other
- * category's counter may advance.
+ * For each part of a copier trial (such as colour copies or scans), the price categories whose counters the
+ * operator's test pages must advance. The counters of all other categories must stay unchanged.
  */
 const expectedPrices: Readonly<Record<TrialPart, readonly TrialPrice[]>> = {
   counted: ["copy"],
@@ -124,8 +124,9 @@ function judgePart(part: TrialPart, moved: PriceMovements): Omit<TrialResult, "a
 }
 
 /**
- * Adds the result of one trial part to the copier's earlier trial results. The other parts' results are kept,
- * except that a new result for black copies discards the result of the lock test.
+ * Adds the result of one part of a copier trial (such as colour copies) to the results of the other parts.
+ * Those are kept, with one exception: a new result for black copies discards the result of the test that the
+ * copier can be locked.
  */
 export function mergeTrialPart(
   before: CopierTrial | undefined,

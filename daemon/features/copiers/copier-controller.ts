@@ -1,5 +1,5 @@
-// Runs one copier next to a terminal of this box: polls its counters, unlocks it for the signed-in user, and
-// books the pages made.
+// Controls one copier that stands next to a terminal of this box. Polls the copier's counters, unlocks the
+// copier for the signed-in user, and records the pages made in the ledger.
 import type { Accounting } from "../../accounting.ts";
 import {
   type Copier,
@@ -78,8 +78,8 @@ const idlePollMs = 30_000;
 const jobGapMs = 1_500;
 const responseTimeoutMs = 3_000;
 /**
- * If the counters keep rising for this long, they are processed without waiting for them to settle. This
- * keeps the user signed in during a long copy job.
+ * The box normally waits for the copier's counters to stop rising before it processes them. If they keep
+ * rising for this long, it processes them anyway. This keeps the user signed in during a long copy job.
  */
 const maxSettleMs = 5_000;
 /** How often an ongoing session is recorded on disk. */
@@ -158,8 +158,8 @@ export class CopierPoint {
   }
 
   /**
-   * Records that a print job started or ended on the same machine, since a whole job can fall between two
-   * readings.
+   * Records that a print job started or ended on the machine that is also this copier. Polling alone could
+   * miss the print job, since a whole job can fall between two counter readings.
    */
   notePrint(): void {
     if (!this.#parts.meter.countsPrints) return;
@@ -201,8 +201,8 @@ export class CopierPoint {
   }
 
   /**
-   * Records that these users' codes were exported for the copier. Users exported for the first time start at
-   * 0 pages.
+   * Records that these users' codes were exported for the copier. For a user whose code is exported for the
+   * first time, the copier's counters are taken to start at 0 pages.
    */
   listCodes(people: readonly UserId[]): Promise<void> {
     return this.#enqueue(async () => {
@@ -256,8 +256,8 @@ export class CopierPoint {
 
   get #isBusy(): boolean {
     const { file, clock, meter } = this.#parts;
-    // The counters lag behind the printed pages, so keep polling until one reading is taken after that lag
-    // has passed. Pages counted later belong to no session.
+    // A copier's counters lag behind the pages that it makes, so keep polling until one reading has been
+    // taken after that lag has passed. Pages counted later than that belong to no user's session.
     const last = this.#silentSince === undefined ? this.#processedAt : clock.now();
     return (
       this.#session !== undefined ||

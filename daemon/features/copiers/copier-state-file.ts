@@ -18,8 +18,8 @@ export interface UnbookedPages extends MadePages {
   /** Time of the last page among them, ms since 1970. */
   readonly at: number;
   /**
-   * The job under which these pages are booked, assigned just before booking. From then on, new pages are no
-   * longer merged with these.
+   * The job under which these pages are recorded in the ledger. It is assigned just before they are recorded.
+   * From then on, new pages are no longer merged with these.
    */
   readonly job?: { readonly id: JobId; readonly number: number };
 }
@@ -37,8 +37,8 @@ export interface CounterDoubt {
   /** The first implausible counter values. */
   readonly first: Counts;
   /**
-   * Set if a session ended or a job printed while the counters were not trusted. The pages counted in that
-   * time then cannot be attributed to a user.
+   * Set if a user's session ended or a print job ran while the copier's counters were not trusted. The pages
+   * counted in that time then cannot be attributed to a user.
    */
   readonly isMixed?: true;
 }
@@ -50,8 +50,9 @@ export interface CopierRecord {
   /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
   readonly printedAt?: number;
   /**
-   * The copier's `movedAt` at the time these counters were read. If the copier now has a different value,
-   * another box has read its counters in the meantime.
+   * The copier's `movedAt` (when another box last took over reading its counters), as it was when these
+   * counters were read. If the copier has a different `movedAt` now, another box has read its counters in the
+   * meantime.
    */
   readonly movedAt?: number;
   readonly visits: readonly CopierSession[];
@@ -65,9 +66,9 @@ export interface CopierRecord {
 }
 
 /**
- * A copier's record as stored on disk. Readings that name an SNMP layout are stored under `current`, which
- * Quoin's second release ignores. That release reads different counters, so after a rollback it would
- * otherwise compare unrelated values and charge the difference.
+ * A copier's record as stored on disk. Readings that name their set of SNMP counters (layout) are stored
+ * under `current`, where the second release of Quoin does not see them. That release reads different
+ * counters. After a rollback to it, it would otherwise compare unrelated values and charge the difference.
  */
 interface StoredRecord extends CopierRecord {
   readonly current?: Pick<CopierRecord, "look" | "doubt">;
@@ -79,8 +80,9 @@ function toStored(record: CopierRecord): StoredRecord {
 }
 
 /**
- * Converts the stored form to a `CopierRecord`. A counter reading in the top-level `look` wins over one under
- * `current`: Quoin's second release wrote it after a rollback, so it is newer.
+ * Converts the stored form to a `CopierRecord`. If there is a counter reading both in the top-level `look`
+ * and under `current`, the top-level one is newer and wins. It was written by the second release of Quoin,
+ * after a rollback to that release.
  */
 const fromStored = ({ current, ...record }: StoredRecord): CopierRecord =>
   record.look ? record : { ...record, ...current };

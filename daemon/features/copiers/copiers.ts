@@ -1,5 +1,5 @@
-// Runs a CopierPoint for each copier that this box counts, and restarts it when the copier's configuration
-// changes.
+// Runs a controller (`CopierPoint`) for each copier whose counters this box reads. A controller is restarted
+// when its copier's configuration changes.
 import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
@@ -86,8 +86,8 @@ export class Copiers {
   }
 
   /**
-   * Unlocks a terminal's copiers for the user who signed in. Returns undefined if this box counts no copier
-   * there.
+   * Unlocks the copiers at a terminal for the user who signed in there. Returns undefined if this box reads
+   * the counters of no copier at that terminal.
    */
   visit(terminal: TerminalName, visitor: CopierUser): CopierSessionHandle | undefined {
     for (const copier of this.#copiersOfOtherBoxes())

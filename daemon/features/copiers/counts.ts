@@ -6,8 +6,9 @@ export const counterNames = ["copy", "copy-color", "scan", "fax", "fax-in"] as c
 export type CounterName = (typeof counterNames)[number];
 
 /**
- * The counters that exist per paper size. Three count copies: black, colour and all; these pages are also in
- * the basic counters. Three more count the same for everything the machine outputs, prints included.
+ * The names of a copier's counters for each paper size. `copy`, `copy-color` and `copies` count black, colour
+ * and all copies of that size. Those pages are also included in the counters that have no size. The three
+ * `machine` counters count the same way, but cover everything that the machine outputs, prints included.
  */
 export type SizeCounter =
   `${"copy" | "copy-color" | "copies" | "machine-black" | "machine-color" | "machine"}:${CountedSize}`;
@@ -18,8 +19,8 @@ export type AnyCounter = CounterName | SizeCounter | "machine";
 /** Counter values. A counter that the copier lacks is absent rather than 0. */
 export type Counts = Readonly<Partial<Record<AnyCounter, number>>> & {
   /**
-   * The name of the SNMP counter layout that the values were read with. Readings stored by Quoin's second
-   * release have none.
+   * The name of the layout (the set of SNMP counters) from which the values were read. Readings stored by the
+   * second release of Quoin have none.
    */
   readonly layout?: string;
 };

@@ -27,8 +27,9 @@ export interface MadePages extends Sides {
 }
 
 /**
- * How far one side of large paper advances the copier's counters. `isAssumed` means that no trial has
- * measured this. "unused" means that a trial showed the paper-size counters to be wrong.
+ * How far one side of large paper advances the copier's counters. `isAssumed` means that this has not been
+ * measured with test copies. "unused" means that test copies showed the copier's paper-size counters to be
+ * wrong.
  */
 export type SizeRule = (LargeSteps & { readonly isAssumed?: true }) | "unused";
 
@@ -48,8 +49,8 @@ export function pagesMadeBetween(
   const color = moved("copy-color");
   if (black + color < 0 || counterNames.some((name) => name !== "copy" && moved(name) < 0))
     return "backwards";
-  // A copier counts a side before it counts its colour, so the black count can drop as the colour count
-  // rises.
+  // A copier first counts a colour side as black and corrects that later, so the black count can drop as the
+  // colour count rises.
   const copies = { mono: Math.max(0, black), color: color + Math.min(0, black) };
   const made: readonly MadePages[] = [
     { service: "copy", ...applySizeRule(copies, sizeCounterDeltas(before, after), rule) },
@@ -89,9 +90,9 @@ export function sizeCounterDeltas(before: Counts, after: Counts): readonly SizeD
 }
 
 /**
- * Works out the paper sizes of the copies from the size counters. If the counts per large side are only
- * assumed, they are used only when they explain the counters exactly, since they give the lowest possible
- * number of sides.
+ * Works out the paper sizes of the copies from the copier's paper-size counters. `rule` says how far one
+ * large side advances the counters. A rule that is only assumed gives the lowest possible number of sides, so
+ * it is used only if it explains the counters exactly. Otherwise each large side is taken to count once.
  */
 function applySizeRule(copies: Sides, movements: readonly SizeDelta[], rule: SizeRule): Sides {
   if (rule === "unused" || movements.length === 0) return copies;
@@ -100,8 +101,8 @@ function applySizeRule(copies: Sides, movements: readonly SizeDelta[], rule: Siz
 }
 
 /**
- * Assigns paper sizes to the counted copies without ever increasing the total. Sides of unknown colour are
- * taken from the black ones first.
+ * Assigns paper sizes to the counted copies, without ever increasing the total number of sides. If a
+ * paper-size counter does not tell black from colour, its sides are matched to the black copies first.
  */
 function assignSizes(
   copies: Sides,

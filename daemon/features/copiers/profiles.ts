@@ -1,5 +1,5 @@
-// Lists the profiles of all copier interfaces with what each can count and how well that is verified, and
-// computes the same for one copier.
+// Lists the copier profiles for every way of connecting a copier. For each profile, says what it can count
+// and how well that has been verified. Also computes this information for a single copier.
 import {
   type Copier,
   type CopierInterface,
@@ -42,8 +42,8 @@ function evidenceOf({ interface: interfaceKind, profile, found }: Setup): Eviden
 }
 
 /**
- * Returns what a copier can count: as detected on the machine, or before detection what its profile counts on
- * most models.
+ * Returns what a copier can count. Once the machine's counters have been detected, the answer is based on
+ * them. Until then, it is what the copier's profile can count on most models.
  */
 export function counterSupportOf(copier: Setup): CounterSupport {
   const { proof, proofs } = evidenceOf(copier);

@@ -21,8 +21,9 @@ export interface ReadingInterval {
 }
 
 /**
- * Finds the only session that can have made the pages. Returns "nobody" if none can, and "two" if several
- * users or someone not signed in could have.
+ * Finds the user session during which the copier's pages must have been made. Returns "nobody" if no session
+ * fits. Returns "two" if the pages could have been made by several users, or by someone who was not signed
+ * in.
  */
 export function findSessionForPages(
   sessions: readonly CopierSession[],

@@ -5,8 +5,9 @@ import type { PersonCredit } from "../../state/queries/credit.ts";
 import { type Language, say } from "../../words/index.ts";
 
 /**
- * Returns the reason to show for a movement: the typed reason or the document's title, or a standard text for
- * write-offs, regular grants and expired grants.
+ * Returns the reason to show for a money movement in the ledger. That is the reason that somebody typed, or
+ * the title of the printed document. Write-offs, regular grants of free credit and expired grants get a
+ * standard text.
  */
 export function describeMovementReason(language: Language, row: MoneyRow): string | undefined {
   const { title, reason = title, kind, grants, legs } = row;

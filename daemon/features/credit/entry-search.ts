@@ -31,8 +31,8 @@ function toEntryView(language: Language, { seq, row }: Entry): EntryView {
 type EntrySearch = Call<(typeof entryRoutes)["GET /api/v1/ledger/entries"]>;
 
 /**
- * Finds one page of matching entries. It yields to the event loop while it reads, and stops if the caller is
- * gone.
+ * Finds one page of the ledger entries that match a search. It yields to the event loop while it reads, and
+ * stops if the request is aborted.
  */
 export async function searchEntries(
   core: Core,

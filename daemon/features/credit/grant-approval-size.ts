@@ -8,8 +8,9 @@ import { foldForSearch } from "../../domain/search-text.ts";
 import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
 
 /**
- * Measures a group's new regular grant by its yearly total. Returns undefined, so that no approval is needed,
- * if it gives no more than before.
+ * Computes the yearly total of a group's new recurring free credit (regular grant), to decide whether the
+ * change needs approval. Returns undefined, meaning that no approval is needed, if the new grant gives no
+ * more per year than the old one.
  */
 export function measureGrantRaise(
   { accounting }: Core,

@@ -1,5 +1,5 @@
-// Books recurring grants and grant expiries for users who have not printed or paid since these fell due, so
-// that the ledger is up to date.
+// Books recurring grants of free credit, and their expiry, on a timer so that the ledger stays up to date.
+// This is needed for users who have not printed or paid since the grant or expiry fell due.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, UserId } from "../../domain/ids.ts";

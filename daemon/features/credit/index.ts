@@ -1,5 +1,5 @@
-// Credit: the ledger, top-ups, grants, refunds, pay-outs, transfers and debts. Its handlers need only the
-// core.
+// The credit feature: the ledger, top-ups, grants, refunds, pay-outs, transfers and debts. Its API handlers
+// need only the shared services in `Core`.
 import type { StartupCore } from "../../core.ts";
 import { startBookingDueGrants } from "./grant-timer.ts";
 

@@ -16,8 +16,8 @@ interface MistakeFinding {
 }
 
 /**
- * How long a request waits for the ledger review. The first review of a large ledger continues in the
- * background, and a later request gets its result.
+ * How long an API request waits for the check of the ledger for mistakes. The first check of a large ledger
+ * takes longer and continues in the background, and a later request gets the result.
  */
 const reviewWaitMs = 1_000;
 const maxNamed = 5;
@@ -45,8 +45,8 @@ export async function mistakeFindings(core: Core, language: Language): Promise<r
 }
 
 /**
- * Returns the ledger's mistakes, or undefined if the review takes longer than `ms`. A damaged ledger yields
- * none, because it is reported separately.
+ * Returns the mistakes found in the ledger, or undefined if the check takes longer than `ms`. For a damaged
+ * ledger no mistakes are returned, because the damage is reported separately.
  */
 function reviewWithin({ books, clock }: Core, ms: number): Promise<readonly BookMistake[] | undefined> {
   return new Promise((resolve, reject) => {

@@ -9,7 +9,8 @@ import type { VatMonthView } from "./routes/receipts.ts";
 const twoDigits = (n: number): string => String(n).padStart(2, "0");
 
 /**
- * Adds a row's VAT to the totals, including any correction, which counts in the month of the corrected row.
+ * Adds the VAT of a ledger row to the totals, together with any later correction of that VAT. A correction
+ * thus counts in the month of the row that it corrects.
  */
 function addRow(totals: Map<number, VatTotal>, row: MoneyRow, books: Core["books"]): void {
   for (const vat of listVat(row)) addVat(totals, vat);

@@ -86,7 +86,7 @@ export class ImportedPins {
   }
 
   /**
-   * Removes the PINs set by an import, except those that their user has changed since. Returns, for each
+   * Removes the PINs that an import set. A PIN is kept if its user has changed it since. Returns, for each
    * user, whether the PIN was removed.
    */
   async takeBack(from: string, by: Actor): Promise<ReadonlyMap<UserId, boolean>> {
@@ -116,7 +116,8 @@ export class ImportedPins {
   }
 
   /**
-   * The file listing the PINs that an import set. It lies next to the import's record and is deleted with it.
+   * The path of the file that lists the PINs set by one import. The file is stored next to that import's undo
+   * record, and the two are deleted together.
    */
   #assignedPinsFile = (from: string): string => join(this.#parts.data, "imports", `${from}.pins`);
 

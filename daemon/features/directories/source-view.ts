@@ -67,8 +67,8 @@ const codeOf = (problem: string | undefined): SourceProblemCode | undefined =>
   sourceProblems.find((each) => each === problem);
 
 /**
- * Returns the sentence for a run's problem, or a generic one if a newer box reported a code that this box
- * does not know.
+ * Returns the message for a problem in a synchronisation run. Returns a generic message if a box with newer
+ * software reported a problem code that this box does not know.
  */
 export const describeSourceProblem = (language: Language, problem: string, detail = ""): string =>
   say(language, `source.problem.${codeOf(problem) ?? "broken-off"}`, { detail });

@@ -49,8 +49,9 @@ export async function chooseActivity(
 }
 
 /**
- * Says whether a job may be released from where the caller is. That is allowed from the site's network, with
- * the code shown on the printer's screen, or from anywhere if the settings say so.
+ * Says whether the caller is allowed to release a job for printing from where they are. It is allowed in
+ * three cases: the caller is on the site's network, the caller gives the code shown on the printer's screen,
+ * or the settings allow printing from anywhere.
  */
 export const mayReleaseFrom = (
   core: Core,
@@ -69,8 +70,8 @@ const isDelegatedTo = ({ accounting }: Core, me: User, job: Job): boolean =>
     .some(({ from, to }) => from === job.sender.user && to === me.id);
 
 /**
- * Finds a job that the user owns or may release for its owner. Ended jobs are found too, because the request
- * may be a retry.
+ * Finds a job that the user owns, or is allowed to release on its owner's behalf. Ended jobs are found too,
+ * because the request could be a retry of a release that already succeeded.
  */
 export function findReleasableJob(core: Core, me: User, ref: JobRef): Job | undefined {
   const live = findLiveJob(core, ref);

@@ -42,8 +42,9 @@ export async function changeOwnJob(
 }
 
 /**
- * Picks a queue that serves a printer: the job's current queue if it does, else a pull queue, else any
- * untracked one.
+ * Picks a queue from which a job can be printed at `printer`. The job's current queue is preferred, then a
+ * pull queue (where jobs wait to be released), then any other. Tracked queues, which only record jobs, are
+ * never picked.
  */
 export function chooseQueue({ accounting }: Core, job: Job, printer?: PrinterName): QueueName | Refusal {
   if (printer === undefined) return refuse("bad-input", { field: "queue", detail: "too-short", n: 1 });

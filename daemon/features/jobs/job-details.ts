@@ -1,5 +1,5 @@
-// Builds the detailed view of a job: with its possible printers while it waits, and with its charges once it
-// has ended.
+// Builds the detailed view of a job. For a waiting job, the view lists the printers that it can go to. For an
+// ended job, it lists the charges.
 
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName } from "../../domain/ids.ts";
@@ -28,8 +28,8 @@ export async function describeJob(
   }
   const id = resolveJobId(context, ref);
   const just = id && context.accounting.query({ name: "ended-job", id });
-  // Wait for the ledger to catch up: the job may have ended after this request arrived, and only the ledger
-  // knows how much of its charge can be refunded.
+  // Wait for the ledger to catch up, since the job might have ended after this request arrived. Only the
+  // ledger knows how much of the job's charge can be refunded.
   if (just) await context.catchUp();
   const ended = id && context.books.endedJob(id);
   if (just)

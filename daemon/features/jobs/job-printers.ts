@@ -17,8 +17,8 @@ import { refusalSentence } from "../../words/refusals.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 
 /**
- * Lists a job's printers, best first: those that can print it now and unchanged, by price. Printers that
- * cannot print it come last, with the reason.
+ * Lists the printers of a job's queue, best first. First come those that can print the job now and exactly as
+ * requested, cheapest first. Printers that cannot print the job come last, each with the reason.
  */
 export function printersForJob(
   core: Core,

@@ -42,7 +42,8 @@ export function quoteJobs(context: JobsContext, user: UserId, refs: readonly Job
 }
 
 /**
- * Leaves out the jobs that the printer refuses. The quote for a single job includes a breakdown of its price.
+ * Prices each of the jobs at one printer, leaving out the jobs that would be refused there. If there is only
+ * one job, the result includes a breakdown of its price.
  */
 function quoteAtPrinter({ accounting }: Core, jobs: readonly Job[], printer: PrinterName) {
   return jobs.flatMap((job) => {

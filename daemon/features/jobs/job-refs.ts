@@ -29,8 +29,9 @@ export function boxLabelOf({ accounting, box }: Core, spoolBox: BoxId): { box?: 
 }
 
 /**
- * Returns a box's name, or the end of its id if the name is empty or ambiguous. If a removed box and a
- * current box have the same name, the current box keeps it.
+ * Returns the label that identifies a box in a job reference. This is the box's name, or the end of its id if
+ * the name is empty or shared with another box. If a removed box and a current box have the same name, the
+ * current box is still labelled by that name.
  */
 function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]): string {
   const isShared = boxes.some(
@@ -57,8 +58,8 @@ function findBoxByLabel({ accounting, box }: Core, label: string | undefined): B
 }
 
 /**
- * Finds the ended jobs with a number in the ledger, newest first. There are several if the box's numbering
- * has restarted.
+ * Finds in the ledger the ended jobs that have the given job number, newest first. There can be several if
+ * the box has restarted its job numbering.
  */
 export function findEndedByNumber(core: Core, ref: JobRef): readonly JobRow[] {
   const box = "id" in ref ? undefined : findBoxByLabel(core, ref.box);
@@ -79,8 +80,8 @@ export function resolveJobId(core: Core, ref: JobRef): JobId | undefined {
 }
 
 /**
- * Resolves a reference to one ended job. An ambiguous number is refused, because the wrong user could be
- * refunded.
+ * Finds the id of the ended job that a job id or number refers to. A number that several ended jobs share is
+ * refused, because the wrong user could be refunded.
  */
 export function resolveEndedJobId(core: Core, ref: JobRef): JobId | Refusal {
   if ("number" in ref && findEndedByNumber(core, ref).length > 1)

@@ -45,8 +45,9 @@ interface Deletion {
 }
 
 /**
- * Deletes a held job after `undoS` seconds, so that the deletion can be undone. A job that is printing, or
- * whose box is unreachable, is handled at once, because a delayed deletion might fail.
+ * Deletes a held job after a delay of `undoS` seconds, during which the deletion can be undone. There is no
+ * delay if the job is printing or the box that stores it is unreachable, because a delayed deletion might
+ * then fail.
  */
 export async function deleteSoon(
   context: JobsContext,
@@ -56,8 +57,8 @@ export async function deleteSoon(
 ): Promise<StoppedView | Refusal> {
   const { job: id, by } = deletion;
   const job = context.accounting.query({ name: "job", id });
-  // A job that no user has claimed is also deleted at once: its deletion may be refused, and the caller needs
-  // to learn that now.
+  // A job that does not belong to any user yet is also deleted at once. Deleting such a job can be refused,
+  // and the caller needs to learn that now.
   const isAtOnce =
     undoS === undefined ||
     job?.sender.user === undefined ||

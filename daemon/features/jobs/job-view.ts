@@ -19,7 +19,8 @@ import type { JobView } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
 
 /**
- * Returns the job as if it were stored on the box that prints it, because only that box knows its progress.
+ * Returns the job with `spoolBox` set to the box that is printing it, instead of the box that stores its
+ * document. Only the printing box knows the job's progress.
  */
 function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
   const settler = job.reservation && accounting.query({ name: "reservation", id: job.reservation })?.settler;
@@ -27,8 +28,8 @@ function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
 }
 
 /**
- * Builds the API's view of a live job, with its price at `printer` or else at the cheapest printer of its
- * queue.
+ * Builds the API's view of a job that has not ended. The price shown is the one at `printer`, or by default
+ * the one at the cheapest printer of the job's queue.
  */
 export function buildJobView(
   context: Core & Pick<JobsContext, "unreachableBox" | "deletions" | "printers">,
@@ -91,8 +92,8 @@ function countImpressions({
 }
 
 /**
- * Builds the view of a job that has ended but is not in the ledger yet. The activity is omitted, because only
- * the ledger row says which one was charged.
+ * Builds the view of a job that has ended but is not in the ledger yet. The view omits the activity that the
+ * job was charged to, because only the job's ledger row records that.
  */
 export const buildJustEndedView = (
   core: Core,

@@ -55,8 +55,9 @@ export async function printMail(
   const scanner = await findSendingScanner(context, mail, origin, verifySender);
   if (scanner === "unknown") return "later";
   if (scanner === "forged") return "done";
-  // A mail that a scanner delivers directly reaches only this box. It therefore need not be claimed against
-  // the other boxes, and is processed even while this box is cut off from the cluster.
+  // A mail that a scanner delivers directly reaches only this box, so there is no need to agree with the
+  // other boxes on who processes it. Such a mail is therefore processed even while this box is cut off from
+  // the cluster.
   if (scanner && origin) return takeMailedScans(context, mail, scanner);
   if ((mail.isAutomatic && !scanner) || mail.from === undefined) return "done";
   const proof = scanner ? "proven" : await verifySender();
@@ -122,8 +123,8 @@ async function submitAttachments(
 }
 
 /**
- * Converts a fault to a refusal, so that the mail's other documents are still submitted and the reply
- * mentions this one.
+ * Converts a Fault thrown for one attachment into a refusal of that attachment. The mail's other attachments
+ * are then still submitted, and the reply mentions the one that failed.
  */
 function faultAsRefusal(error: unknown): Refusal {
   if (!isFault(error)) throw error;

@@ -66,8 +66,8 @@ function customFieldsOf({ accounting }: Core): Pick<MyJobView, "extras"> {
 }
 
 /**
- * Returns what the owner must answer before a release: the activity, required fields, and any confirmation
- * that a rule demands.
+ * Returns the questions that a job's owner must answer before the job is printed: which activity to charge,
+ * any required fields, and any confirmation that a print rule demands.
  */
 function findOpenQuestions({ accounting }: Core, job: Job): Pick<MyJobView, "asked"> {
   const user = job.sender.user && accounting.query({ name: "user", id: job.sender.user });

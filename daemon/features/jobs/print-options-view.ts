@@ -23,8 +23,8 @@ export const listJobOptions = (context: Pick<Core, "accounting">, job: Job): Opt
   listOptionChoices(job.ticket, queueCapabilitiesOf(context, job));
 
 /**
- * Returns the job's ticket with these option values. Refuses a value that no printer of the job's queue
- * supports.
+ * Returns the job's print settings (its ticket) with these option values applied. Refuses a value that no
+ * printer of the job's queue supports.
  */
 export const changeJobOptions = (
   context: Pick<Core, "accounting">,

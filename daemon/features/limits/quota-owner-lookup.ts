@@ -6,7 +6,8 @@ import type { Refusal } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
 
 /**
- * Runs `act` on a quota's owner, converting a user's login (used by the API) to their id (used by the state).
+ * Runs `act` on the owner of a quota. If the owner is a user, the login that the API uses is first converted
+ * to the user id that the stored state uses.
  */
 export function withOwner<A>(
   core: Core,

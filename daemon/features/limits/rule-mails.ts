@@ -10,8 +10,8 @@ import { formatMoney } from "../../words/format.ts";
 import { languageOf, say } from "../../words/index.ts";
 
 /**
- * How many job releases are remembered as already reported by mail, so that a later change to the job does
- * not send the mail again.
+ * How many released jobs the box remembers having sent a print rule's mail for. They are remembered so that a
+ * later change to such a job does not send the mail again.
  */
 const maxRemembered = 1_000;
 

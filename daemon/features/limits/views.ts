@@ -35,8 +35,8 @@ export const toQuotaLineViews = (core: Core, lines: readonly QuotaLine[]): Quota
   }));
 
 /**
- * Marks the parts of a quota that are reserved for unreachable boxes, because those boxes may already have
- * used them.
+ * Marks the parts of a quota that are set aside for boxes that are now unreachable. Those boxes might already
+ * have used these parts.
  */
 export async function flagCutOffBoxes(
   { cluster }: LimitsContext,

@@ -12,8 +12,9 @@ export interface ExpectedService {
 }
 
 /**
- * What is wrong with the DNS records. "browse" means that the domain's browse record is missing, and "silent"
- * that the name server does not respond. The other values concern the records of a single print queue.
+ * What is wrong with the DNS records. "browse" means that the domain lacks the DNS-SD record with which
+ * devices start to browse for services. "silent" means that the name server does not respond. The other
+ * values concern the records of a single print queue.
  */
 export type ZoneProblem = "silent" | "browse" | "missing" | "port" | "path" | "host";
 

@@ -37,8 +37,8 @@ interface PendingChange {
 /** The result of changing the network settings. */
 export interface AppliedNetwork {
   /**
-   * Present if the change must be confirmed: the new address (unknown with DHCP), the token to send there,
-   * and the deadline.
+   * Present if the change of network settings must be confirmed by a request to the box's new address. Holds
+   * that address (unknown with DHCP), the token to send in the request, and the time allowed.
    */
   readonly confirm?: { readonly address?: string; readonly token: string; readonly withinMs: number };
 }

@@ -93,7 +93,8 @@ export const formatTimeFile = ({ timeServers }: NetworkPlan): string =>
   timeServers.length === 0 ? fileHeader : `${fileHeader}[Time]\nNTP=${timeServers.join(" ")}\n`;
 
 /**
- * Parses the files written by `formatLinkFile` and `formatTimeFile` back into a plan. Empty files mean DHCP.
+ * Parses the files written by `formatLinkFile` and `formatTimeFile` back into network settings. Empty files
+ * mean DHCP.
  */
 export function parseNetworkPlan(link: string, time: string): NetworkPlan {
   const values = (text: string, key: string): string[] =>

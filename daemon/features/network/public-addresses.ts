@@ -6,9 +6,9 @@ import { type Addresses, pageAddress } from "../../runtime/addresses.ts";
 import { replaceUrlHost } from "./certificates/host-names.ts";
 
 /**
- * Returns the box's addresses as shown to users. If the web server listens on all interfaces, the machine's
- * current IP address is used, which DHCP may assign or change after startup. If the cluster has a
- * `publicName`, it replaces the host in every address.
+ * Returns the box's addresses as shown to users. If the web server listens on all interfaces, the address
+ * shown is the machine's IP address at the time of the call, since DHCP can assign or change it after
+ * startup. If the cluster has a `publicName`, that name replaces the host in every address.
  */
 export function publicAddresses(
   listening: Readonly<Addresses>,

@@ -35,15 +35,16 @@ export function addTrustRoutes(app: FastifyInstance, { certificates }: NetworkCo
 }
 
 /**
- * The Strict-Transport-Security value. It lasts only thirty days and is never sent while the box uses its
- * self-issued certificate, because HSTS would lock users out if the box went back to that certificate. It is
- * sent only on the default HTTPS port; otherwise browsers would also try TLS on the plain HTTP port.
+ * The value of the Strict-Transport-Security (HSTS) header. HSTS would lock users out if the box went back to
+ * its self-issued certificate. So the header is valid for only thirty days, and is never sent while that
+ * certificate is in use. It is sent only on the default HTTPS port; otherwise browsers would also try TLS on
+ * the plain HTTP port.
  */
 const hstsValue = "max-age=2592000";
 
 /**
- * Adds Strict-Transport-Security to HTTPS answers on the usual port, for host names that the certificate
- * vouches for.
+ * Adds the Strict-Transport-Security header to HTTPS responses on the default HTTPS port, if an uploaded or
+ * ACME certificate covers the requested host name.
  */
 export function addHstsHeader(app: FastifyInstance, { certificates }: NetworkContext): void {
   app.addHook("onRequest", async (request, reply) => {

@@ -15,8 +15,9 @@ import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
 import type { NotificationsContext } from "./service.ts";
 
 /**
- * How often to look for mails to send. A mail's cause must be seen twice before a box claims the mail; this
- * interval still lets the mail leave within ten seconds.
+ * How often to look for mails to send. A box claims a mail (reserves it, so that no other box sends it) only
+ * after it has seen the mail's cause twice. This interval is short enough for the mail to leave within ten
+ * seconds all the same.
  */
 const claimEveryMs = 2_000;
 

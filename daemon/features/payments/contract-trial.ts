@@ -14,8 +14,8 @@ import type {
 } from "./provider-interface.ts";
 
 /**
- * A request to test a payment contract. If it comes from a box running an older version, it has only
- * `contract`.
+ * A request to test a payment contract (the site's account with a payment provider). A request from a box
+ * running an older version has only the `contract` field.
  */
 export interface TrialRequest {
   readonly contract: ContractName;

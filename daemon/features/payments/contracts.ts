@@ -44,8 +44,9 @@ function validateCredentials(
   if (unknown !== undefined) return refuse("bad-input", { field: unknown, detail: "unknown" });
   for (const { name, pattern, optional, secret } of fields) {
     const value = credentials[name];
-    // On an observer box, which cannot read secrets, an existing contract seems to lack them. So a missing
-    // secret is accepted for an existing contract.
+    // An observer box (a box that does not vote in the cluster) cannot read secrets, so there an existing
+    // payment contract appears to have none. A missing secret is therefore accepted if the contract already
+    // exists.
     if (value === undefined && !optional && !(secret && contractExists))
       return refuse("bad-input", { field: name, detail: "missing" });
     if (value !== undefined && !pattern.test(value))
@@ -103,8 +104,8 @@ export async function saveContract(
       name,
       provider: of,
       fields: plainFields(provider, account),
-      // The mode (test or live) is derived from the secrets. An observer box lacks them, so it keeps the
-      // previous mode.
+      // Whether a payment contract is in test or live mode is derived from its secrets. An observer
+      // (non-voting) box does not have the secrets, so it keeps the contract's previous mode.
       mode: hasAllSecrets(provider, account) ? provider.modeOf(account) : (before?.mode ?? "test"),
     },
     ...(Object.keys(secrets).length > 0 ? { secrets } : {}),

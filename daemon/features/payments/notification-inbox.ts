@@ -18,13 +18,13 @@ export type CheckedContent = Exclude<NotificationResult, string> | LoggedReport;
 export interface InboxEntry {
   readonly contract: ContractName;
   /**
-   * The contract's version stamp when the notification arrived. Absent in entries written by earlier
-   * versions.
+   * The version stamp that the payment contract had when the notification arrived. Absent if the notification
+   * was stored by an earlier version of Quoin.
    */
   readonly contractStamp?: string;
   /**
-   * Set if this box verified the signature itself, so that a later change of the secret does not invalidate
-   * the entry.
+   * Set if this box verified the notification's signature itself. The stored notification then stays valid
+   * even if the payment contract's secret is changed later.
    */
   readonly checked?: CheckedContent;
 }
@@ -76,8 +76,8 @@ export class NotificationInbox {
   }
 
   /**
-   * Stores a notification and resolves once it is on disk. Returns false if the inbox is full. `share` is the
-   * fraction of the inbox that this kind of entry may fill.
+   * Stores a notification and resolves once it is on disk. Returns false if the inbox is full. `share` lowers
+   * the limit: with 0.5, the notification is turned away once the inbox is half full.
    */
   async keep(entry: InboxEntry, notification: PaymentNotification, share = 1): Promise<boolean> {
     await this.#ready;

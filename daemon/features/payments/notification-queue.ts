@@ -1,5 +1,6 @@
-// Receives payment notifications and processes them, locally or through a voting box. An acknowledged
-// notification leaves the inbox only once it is booked, recorded as a finding or proven forged.
+// Receives notifications from payment providers and processes them, on this box or through a voting box. Once
+// acknowledged, a notification stays in the inbox until it is booked, recorded as a problem for an
+// administrator (a finding), or proven forged.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { ContractName } from "../../domain/ids.ts";
@@ -44,8 +45,8 @@ const maxRetryMs = 10 * 60_000;
 /** Stop retrying a notification after its provider has failed for this long. Its finding remains. */
 const giveUpAfterMs = 7 * 24 * 60 * 60_000;
 /**
- * The fraction of the inbox that may be filled by unsigned notifications, and by logged payment reports that
- * are replayed after a backup is restored.
+ * The fraction of the inbox that two kinds of message are allowed to fill: unsigned notifications, and
+ * payment reports that are replayed from this box's log after a backup is restored.
  */
 const secondaryShare = 0.5;
 
@@ -137,8 +138,8 @@ export class PaymentNotifications {
   }
 
   /**
-   * Returns the latest logged report of each payment, if it is missing from the replicated state. Reports
-   * whose totals were superseded are skipped.
+   * Returns each payment's latest status report from this box's log, if that report is missing from the
+   * replicated state. A report is skipped if newer totals have superseded the ones in it.
    */
   async #findLost(): Promise<LoggedReport[]> {
     const lost = new Map<string, LoggedReport>();
@@ -156,8 +157,9 @@ export class PaymentNotifications {
 
   #isRecorded(entry: LoggedReport): boolean {
     const { accounting, records, observes } = this.#parts;
-    // Voting boxes do not trust the reports in an observer box's log. Such a report only tells them which
-    // payment's status to fetch from the provider.
+    // Voting boxes do not trust the payment reports that an observer (non-voting) box has logged. They use
+    // such a report only to learn which payment is concerned, and fetch that payment's status from the
+    // provider.
     if (!("report" in entry))
       return observes() || accounting.query({ name: "payment-finding", id: entry.finding.id }) !== undefined;
     const payment = records.find(paymentIdFor(entry.contract, entry.report.payment), entry.payment?.user);

@@ -30,7 +30,8 @@ export interface ForwardedNotification {
 }
 
 /**
- * Calls to a contract's provider. A refusal means that the contract no longer exists or the provider failed.
+ * The calls that can be made to the payment provider behind a contract. A call returns a refusal if the
+ * contract no longer exists or the provider failed.
  */
 export interface ProviderAccess {
   /** Verifies a notification's signature as of time `at` (ms since 1970). */
@@ -80,8 +81,9 @@ export class NotificationHandler {
   }
 
   /**
-   * Verifies and handles a notification that was acknowledged without verification. Observer boxes do that
-   * because they lack the secrets.
+   * Verifies and handles a notification that was acknowledged to the payment provider without being verified.
+   * Observer (non-voting) boxes acknowledge without verifying, because they lack the secrets needed to
+   * verify.
    */
   async handleUnchecked({
     contract,
@@ -89,8 +91,9 @@ export class NotificationHandler {
     arrival,
   }: ForwardedNotification): Promise<"heard" | "forged" | Refusal> {
     const { accounting, records, bookkeeper, check, clock } = this.#parts;
-    // The signature must have been recent when the notification arrived. Try the recorded arrival time, then
-    // the same moment by this box's clock, in case the receiving box's clock was wrong.
+    // A signature is valid only if it was recent when the notification arrived. First check it against the
+    // arrival time that the receiving box recorded. That box's clock may have been wrong, so then try this
+    // box's current time minus how long the notification has waited.
     for (const at of arrival ? [arrival.at, clock.now() - arrival.waitedMs] : [clock.now()]) {
       const result = check(contract, notification, at);
       if (result === "nothing") return "heard";
@@ -110,8 +113,9 @@ export class NotificationHandler {
   }
 
   /**
-   * Handles a verified notification. If a call to the provider fails, the refusal is returned so that the
-   * caller retries, and a finding stays open until a retry succeeds.
+   * Handles a verified notification. If a call to the payment provider fails, the refusal is returned so that
+   * the caller retries. Until a retry succeeds, the problem is listed for an administrator as an open
+   * finding.
    */
   async handleChecked(
     contract: ContractName,
@@ -155,8 +159,9 @@ export class NotificationHandler {
   }
 
   /**
-   * Handles an unsigned notification. Anyone can send one, so it cannot create a finding by itself. Only the
-   * provider's own response about one of our payment ids can.
+   * Handles an unsigned notification. Anyone can send one, so it is never enough to record a problem for an
+   * administrator (a finding). A finding is recorded only from what the provider itself answers when asked
+   * about one of our payment ids.
    */
   async #handleUnsigned(contract: ContractName, reference: string): RecordResult {
     const { records, bookkeeper, fetchReport } = this.#parts;

@@ -1,5 +1,6 @@
 // Online payments: sends users to a provider's checkout page, handles the provider's notifications and polls
-// all open payments. Observer boxes have no secrets, so they delegate to a voter.
+// all open payments. Observer (non-voting) boxes do not have the providers' credentials, so they delegate
+// this work to a voting box.
 import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
 import { errorMessage } from "../../domain/error-message.ts";
@@ -51,8 +52,8 @@ export interface PaymentStart {
   readonly contract: ContractName;
   readonly amount: Money;
   /**
-   * The URL origin of the boxes, as reached by the user's browser (`origin`) and by payment providers
-   * (`notified`).
+   * The scheme, host and port at which the boxes are reached. `origin` is the one for the user's browser, and
+   * `notified` is the one to which payment providers send notifications.
    */
   readonly origin: string;
   readonly notified: string;
@@ -164,8 +165,9 @@ export class OnlinePayments {
   }
 
   /**
-   * Lists the payment contracts that a user can pay with: those of the user's site or, if it has none, those
-   * tied to no site. If `trials` is true, contracts in test mode are included.
+   * Lists the payment contracts that a user can pay with. These are the contracts of the user's site. If that
+   * site has no contracts, they are the contracts that are tied to no site. If `trials` is true, contracts in
+   * test mode are included.
    */
   offers({ site }: Pick<User, "site">, trials = false): readonly PaymentContract[] {
     const { accounting, config } = this.#parts;

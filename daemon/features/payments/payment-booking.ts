@@ -101,8 +101,9 @@ export class Bookkeeper {
     const order = report.payment || subject;
     const id = paymentIdFor(contract, order);
     const payment = records.find(id);
-    // Two contracts can share one provider account, so a report may arrive through the wrong contract. Only
-    // the payment's own contract is trusted, so fetch the status through it.
+    // Two payment contracts can share one account at the provider, so a payment's status report can arrive
+    // under the wrong contract. Only the contract that the payment was made with is trusted, so fetch the
+    // status again using that contract.
     if (
       payment &&
       payment.contract !== contract &&
@@ -237,8 +238,8 @@ export class Bookkeeper {
     if (verdict.doubt)
       return this.#markDoubtful(payment, report, { ...verdict, doubt: verdict.doubt }, source);
     if (isPaymentUndone(payment, report)) return this.#reverse(payment, payment.amount, source);
-    // A payment in the state "doubt" can change only by being credited, and a paid payment only by being
-    // reversed.
+    // A payment in the state "doubt" (one that an administrator must review) can change only by being
+    // credited. A paid payment can change only by being reversed.
     if (payment.state === "paid" || payment.state === "doubt") return undefined;
     if (verdict.state !== "open" && verdict.state !== "pending") return this.change(payment, verdict);
     if (payment.endedAt !== undefined) return undefined;
@@ -260,8 +261,9 @@ export class Bookkeeper {
       buildFinding(payment, doubt === "account" ? "account" : "mismatch", { doubt, ...amounts }),
       source,
     );
-    // During a cluster upgrade, a finding may be refused. The payment is already marked as "doubt", and its
-    // finding is recorded once every box supports findings.
+    // While the cluster is being upgraded, recording a problem for an administrator (a finding) can be
+    // refused. That is not an error here: the payment is already in the state "doubt", and its finding is
+    // recorded once every box supports findings.
     return source === "question" && unrecorded?.refused === "upgrade-under-way" ? undefined : unrecorded;
   }
 
@@ -293,8 +295,8 @@ export class Bookkeeper {
 
   /**
    * Determines how much of a payment has been reversed in total. Notifications can arrive out of order, so
-   * the current total is fetched from the provider. If that fails, the notification's total is accepted only
-   * if it is higher than the recorded one and no reversal was ever undone.
+   * the current total is fetched from the provider. If that fails, the total in the notification is accepted
+   * on two conditions: it is higher than the recorded total, and no reversal of this payment was ever undone.
    */
   async #confirmReversed(payment: Payment, notified: Money): Promise<Money | Refusal> {
     const booked = payment.reversed ?? 0;
@@ -336,8 +338,9 @@ export class Bookkeeper {
     ] as const;
     for (const [kind, applies] of causes) {
       if (!applies) await this.withdrawFinding(findingId(id, kind));
-      // Providers often never report a reversal that an operator booked by hand. So a provider total below
-      // the amount reversed by hand becomes a finding only after a notification, not after a routine poll.
+      // An operator can book a reversal by hand, and providers often never report such a reversal. The
+      // provider's reversed total is then lower than ours. So a total below the amount reversed by hand is
+      // flagged for an administrator only after a notification, not after a routine poll.
       if (!applies || (kind === "reinstated" && source === "question")) continue;
       const refusal = await this.recordFinding(buildFinding(payment, kind, { amount, reversed }));
       if (refusal) return refusal;
@@ -363,8 +366,9 @@ export class Bookkeeper {
   }
 
   /**
-   * The reason shown on statements. It must be identical on every box because it is part of the idempotent
-   * command.
+   * Returns the reason text shown for this payment on account statements: the provider's name, or else the
+   * contract's. Every box must produce the same text, because the text is part of a command that must be
+   * identical when it is repeated.
    */
   #reasonFor({ contract }: Payment): string {
     return (

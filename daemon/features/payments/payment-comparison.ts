@@ -47,8 +47,8 @@ async function compareWithPayments(
 }
 
 /**
- * Finds the payments that the statement's lines name, first refreshing the status of any that is not paid in
- * the box's records.
+ * Finds the payments that are listed in a provider's statement. If the box does not have one of them recorded
+ * as paid, it first fetches that payment's current status from the provider.
  */
 async function findListedPayments(
   context: PaymentsContext,
@@ -56,7 +56,9 @@ async function findListedPayments(
   lines: readonly StatementLine[],
 ): Promise<ReadonlyMap<string, Payment>> {
   const { accounting, payments, clock } = context;
-  // Older ledger rows name no payment contract, and a contract may have been set up again under another name.
+  // A payment also counts as this payment contract's in two other cases. It names no contract, as in older
+  // ledger rows. Or it names a contract that no longer exists, which might have been set up again under
+  // another name.
   const isOurs = ({ contract: own }: Payment): boolean =>
     own === contract || own === noContract || !accounting.query({ name: "payment-contract", contract: own });
   const listed = new Map<string, Payment>();

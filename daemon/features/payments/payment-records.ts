@@ -45,8 +45,8 @@ export class PaymentRecords {
   }
 
   /**
-   * Finds a payment by id. If `user` is given, also finds a payment that was just credited and is not in the
-   * ledger yet.
+   * Finds a payment by id. If `user` is given, also finds a payment that was credited to that user so
+   * recently that it is not in the ledger yet.
    */
   find(id: PaymentId, user?: UserId): Payment | undefined {
     const { accounting, books } = this.#parts;
@@ -67,8 +67,8 @@ export class PaymentRecords {
   }
 
   /**
-   * Finds a payment by our id or the provider's, as typed by a user. Older ledger rows lack the provider's
-   * id, so the last resort is a scan of the store.
+   * Finds a payment from an id that a user typed, which can be our id or the provider's. Older ledger rows
+   * lack the provider's id, so the last resort is to scan all payments in the replicated store.
    */
   search(text: string): Payment | undefined {
     const found = this.find(text.toUpperCase() as PaymentId) ?? this.findByReference(text);

@@ -5,8 +5,8 @@ import type { ContractName } from "../../domain/ids.ts";
 import type { PaymentsContext } from "./service.ts";
 
 /**
- * Says whether a request is a provider's notification or a return from its page. Both may be posted
- * cross-site.
+ * Says whether a request is a payment provider's notification, or a browser returning from the provider's
+ * checkout page. Both are allowed to be cross-site POST requests.
  */
 export const isPaymentCallback = ({ method, url }: Pick<FastifyRequest, "method" | "url">): boolean =>
   method === "POST" && /^\/payments\/[\w.-]+\/(notification|return)(\?|$)/.test(url);
@@ -35,8 +35,8 @@ export function addPaymentCallbacks(app: FastifyInstance, context: PaymentsConte
         url: "/payments/:contract/notification",
         handler: (request, reply) => handleNotification(context, request as ContractRequest, reply),
       });
-      // A browser returning from the checkout page does not prove that it paid, so only redirect it to the
-      // account page. That page then makes the box ask the provider.
+      // A browser's return from the checkout page does not prove that the user paid, so only redirect the
+      // browser to the account page. That page then makes the box ask the provider for the payment's status.
       scope.route({
         method,
         url: "/payments/:contract/return",

@@ -134,8 +134,8 @@ export interface PaymentProvider {
     notification: PaymentNotification,
   ): NotificationResult;
   /**
-   * Fetches the current report of the payment that a notification's `subject` belongs to. Returns undefined
-   * for a payment created by other software.
+   * Fetches a payment's current status, given the `subject` of a notification (an event such as a refund or
+   * dispute of that payment). Returns undefined for a payment created by other software.
    */
   fetchSubject?(
     tools: ProviderTools,
@@ -150,8 +150,8 @@ export interface PaymentProvider {
   /** Cancels an unpaid checkout. Absent if the provider does not support that. */
   cancel?(tools: ProviderTools, credentials: ProviderCredentials, payment: StartedPayment): Promise<void>;
   /**
-   * Checks whichever settings can be read from the provider. `address` is the notification URL, if the boxes
-   * have a public one.
+   * Checks the merchant account's settings at the provider, as far as the provider lets them be read.
+   * `address` is the URL at which the boxes receive notifications, if they have a public one.
    */
   checkSetup(
     tools: ProviderTools,
@@ -173,8 +173,8 @@ export class ProviderRefused extends Error {
 }
 
 /**
- * Thrown when a provider's response is not understood. The payment is left unchanged, and the message is
- * shown on the contract.
+ * Thrown when a provider's response is not understood. The payment is left unchanged, and the error message
+ * is displayed with the payment contract.
  */
 export class UnreadableResponse extends ProviderRefused {
   readonly what: string;

@@ -19,7 +19,8 @@ interface RemoteAct {
 }
 
 /**
- * Serves observers' requests to payment providers. An operation that this version does not know is refused.
+ * Serves the requests in which observer (non-voting) boxes ask this box to call a payment provider for them.
+ * An operation that this version does not know is refused.
  */
 export function servePayments(peers: CallServer, payments: Pick<OnlinePayments, "actHere">): void {
   peers.serve(path, async ({ body }) => {

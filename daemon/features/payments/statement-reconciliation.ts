@@ -32,8 +32,8 @@ export function compareStatement(
 ): readonly StatementDifference[] {
   const creditedById = new Map(credited.map((payment) => [payment.id as string, payment]));
   const linesById = new Map(lines.map((line) => [line.payment, line]));
-  // Work out the days covered from payments only, since a refund can appear in a later statement than its
-  // payment.
+  // Work out which days the provider's statement covers. Use only the payments in it, not the refunds,
+  // because a refund can appear in a later statement than the payment it refunds.
   const days = new Set(
     credited.filter(({ id }) => linesById.get(id)?.amount !== undefined).map(({ at }) => dateAt(at, zone)),
   );

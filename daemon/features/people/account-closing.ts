@@ -42,8 +42,8 @@ export async function closeUser(
 const closeEveryMs = 60_000;
 
 /**
- * Starts the task that closes users who left or expired, once nothing of theirs is printing. Their remaining
- * money is kept and listed.
+ * Starts the task that closes the accounts of users who have left or expired, once none of their jobs is
+ * printing. Any money left in such an account is kept and listed.
  */
 export const startClosingEndedUsers = (parts: {
   accounting: Store;

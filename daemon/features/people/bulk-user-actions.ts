@@ -104,8 +104,8 @@ async function actOnUser(
 }
 
 /**
- * Returns the change that adds a user to a unit or removes them from it, or undefined if nothing would
- * change.
+ * Returns the change that adds a user to a unit (such as a site, department or group) or removes the user
+ * from it. Returns undefined if nothing would change.
  */
 function unitChange(
   user: User,

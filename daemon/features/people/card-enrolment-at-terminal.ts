@@ -29,7 +29,8 @@ interface TappedCard {
 }
 
 /**
- * Tracks unknown cards and offers. They are kept in memory only, since an unconfirmed card belongs to nobody.
+ * Tracks unknown cards that were tapped at terminals, and the users to whom they were offered for
+ * registration. This is kept in memory only, since a card belongs to nobody until a user confirms it.
  */
 export class CardBinding {
   readonly #parts: BindingParts;

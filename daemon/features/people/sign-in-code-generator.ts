@@ -9,8 +9,8 @@ import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
 /**
- * The most attempts to find a free code. At most one code in ten is taken, so this many misses indicate a
- * bug.
+ * The most attempts to draw a random sign-in code that nobody has yet. At most one possible code in ten is in
+ * use, so this many failed attempts indicate a bug.
  */
 const maxAttempts = 20;
 

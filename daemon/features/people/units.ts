@@ -71,8 +71,8 @@ export async function setUnit(
   };
   const expectedVersion = version === undefined ? {} : { version };
   const before = core.accounting.query({ name: "unit", kind, unit: name })?.unit;
-  // Changing the title or closed state detaches the unit from its directory, whose next sync would otherwise
-  // overwrite the change.
+  // A unit (such as a group or department) can come from a user directory. Changing its title or closed state
+  // detaches it from that directory, because the next sync would otherwise overwrite the change.
   const isOwn = (["title", "closed"] as const).some(
     (field) => rest[field] !== undefined && rest[field] !== (before?.[field] ?? fieldDefaults[field]),
   );

@@ -1,5 +1,5 @@
-// Visits let people print without an account. Anyone may start one if the settings allow it, so they are
-// rate-limited per address and per box.
+// A visit lets a person print without an account. If the settings allow visits, anyone can start one, so
+// starting them is rate-limited per network address and per box.
 import { createHash } from "node:crypto";
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
@@ -37,8 +37,8 @@ export interface Visitor {
 }
 
 /**
- * The most attempts to find a free code. At most 9 codes in 10,000 are taken, so this many misses indicate a
- * bug.
+ * The most attempts to find a visitor code that nobody has yet. At most 9 possible codes in 10,000 are in
+ * use, so this many failed attempts indicate a bug.
  */
 const maxAttempts = 20;
 const maxCodeDigits = visitDigits(maxVisits);

@@ -70,8 +70,8 @@ export async function offerCheaperPrinter(
 }
 
 /**
- * Says whether a live job is an ordinary one, rather than one held as an offer of a cheaper printer. A print
- * server's API key must not be able to delete ordinary jobs.
+ * Says whether a job that has not ended is an ordinary job, as opposed to a copy held only to offer its owner
+ * a cheaper printer. This matters because a print server's API key must not be able to delete ordinary jobs.
  */
 export function isOrdinaryJob({ accounting }: Core, id: JobId): boolean {
   const job = accounting.query({ name: "job", id });
@@ -135,8 +135,8 @@ interface Offer {
 }
 
 /**
- * Notifies the owner of the offer. Once the job prints on the cheaper printer, the difference is reported as
- * a saving.
+ * Tells the document's owner that a cheaper printer is on offer. Once the job prints on the cheaper printer,
+ * the difference in price is reported as a saving.
  */
 async function sendOffer({ accounting, box }: Core, { job, desk, other, user, saved }: Offer): Promise<void> {
   const by = { kind: "box", name: box } as const;

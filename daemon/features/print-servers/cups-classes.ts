@@ -70,7 +70,8 @@ export interface Forwarder {
 }
 
 /**
- * Adds or reconfigures a forwarding queue. Only root may print to it directly, so the class controls access.
+ * Adds or reconfigures the CUPS queue that forwards the jobs of a CUPS class to the box. Only root is allowed
+ * to print to this queue directly, so other users must go through the class and its access rules.
  */
 export async function addForwarder(socket: string, { name, address, ppd }: Forwarder): Promise<void> {
   // Do not wait for jobs to finish: a CUPS queue sends one job at a time, so one jam would block the whole

@@ -29,8 +29,9 @@ interface PageLine extends LoggedPrint {
 }
 
 /**
- * Returns one print per job. CUPS logs a cumulative total after each attempt, and older versions log one line
- * per page; the last total is used, or else the sum of the pages.
+ * Returns one print per job in a CUPS page_log. CUPS logs a job's cumulative page total after each attempt,
+ * so the last total is used. Older CUPS versions log one line per page; if a job has no total, those lines
+ * are added up.
  */
 export function readPageLog(text: string): PrintLog {
   const jobs = new Map<string, PageLine[]>();
@@ -121,8 +122,9 @@ function parseLine(source: LogLine): PageLine | undefined {
 }
 
 /**
- * Extracts the title from `%{job-billing} %{job-originating-host-name} %{job-name}`. Only the host name shows
- * where a billing code with spaces ends.
+ * Extracts the job title from the log fields `%{job-billing} %{job-originating-host-name} %{job-name}`. The
+ * billing code can contain spaces, so the only way to tell where it ends is to recognise the host name that
+ * follows it.
  */
 function extractTitle(fields: string): string {
   const words = fields.split(" ");

@@ -37,8 +37,8 @@ const requestedAttributes = keyword(
 );
 
 /**
- * Says whether these attributes are a class's. CUPS lists classes among its queues, with the device
- * `file:///dev/null`.
+ * Says whether these IPP attributes describe a CUPS class (a set of queues that share jobs). CUPS lists
+ * classes among its queues, with the device `file:///dev/null`.
  */
 export const isClass = (group: Group): boolean => ((numberOf(group, "printer-type") ?? 0) & 1) === 1;
 

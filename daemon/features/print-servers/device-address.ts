@@ -28,9 +28,9 @@ const languagesByFormat: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the address that a box would use for a CUPS device URI. `writes` is the format that the queue's
- * driver produces (`none` for a raw queue). It shows which language the printer accepts if the printer cannot
- * report that itself.
+ * Converts a CUPS device URI to the address that a box would use for that printer. `writes` is the format
+ * that the CUPS queue's driver produces (`none` for a raw queue). If the printer cannot report which printer
+ * language it accepts, that format tells the box.
  */
 export function addressOfDevice(device: string, writes?: string): DeviceAddress {
   const uri = URL.parse(device);

@@ -1,5 +1,6 @@
-// Switches a redirected queue to a driverless (IPP Everywhere) PPD generated from the box, so that pages are
-// counted instead of estimated, and can restore the original driver.
+// Switches a CUPS queue that prints through the box to a driverless (IPP Everywhere) PPD generated from the
+// box. The box can then count the pages of its jobs instead of estimating them. The original driver can be
+// restored.
 import { execFile } from "node:child_process";
 import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,8 +15,8 @@ const systemPath = "/usr/sbin:/usr/bin:/sbin:/bin";
 
 export interface DriverChanges {
   /**
-   * Replaces the driver; `to` is the queue's URI at the box. Returns false, with the old driver restored, if
-   * CUPS could not generate one.
+   * Replaces a CUPS queue's driver with a driverless one. `to` is the URI of the matching queue on the box.
+   * If CUPS could not generate the new driver, restores the old driver and returns false.
    */
   replace(name: string, to: string): Promise<boolean>;
   restore(name: string): Promise<void>;

@@ -28,8 +28,8 @@ const twoSided = [
 ].join("|");
 
 /**
- * A shell fragment that sets `defaults` to the driver's duplex and colour defaults, and `sides` as
- * `withCupsOptions` would.
+ * A shell fragment that sets two variables. `defaults` gets the driver's default duplex and colour options.
+ * `sides` says whether the job is one- or two-sided, by the same rules as `withCupsOptions`.
  */
 const sidesAndDefaults = String.raw`defaults=$(sed -n 's/^\*\(Default[A-Za-z0-9]*\): *\([A-Za-z0-9&]*\).*/\1=\2/p' "$PPD" 2> /dev/null |
   grep -iE '^default(${duplex}|${colorOptions})=' | tr '\n' ' ')
@@ -41,7 +41,8 @@ sides=one-sided
 { option '${duplex}' || option sides || option 'default(${duplex})'; } | grep -qE '=(${twoSided})$' && sides=two-sided-long-edge`;
 
 /**
- * The wrapper backend. CUPS runs it as root for each document, and it exits with the real backend's status.
+ * The CUPS backend script that wraps a queue's real backend and tells the box what was printed. CUPS runs the
+ * script as root for each document. The script exits with the real backend's status.
  */
 const backendScript = String.raw`#!/bin/sh
 # Quoin: hands documents on to the printer that the queue had before, and tells the box what came out.
@@ -116,7 +117,7 @@ exit $code`.replaceAll("\\${", "${");
 
 /**
  * Builds the install script, which first checks that the box responds. `authority` is the box's CA
- * certificate in PEM, if it uses its own.
+ * certificate in PEM, if the box uses its own CA.
  */
 export const buildLinuxCountingScript = (address: string, authority = ""): string =>
   `#!/bin/sh

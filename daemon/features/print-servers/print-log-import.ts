@@ -1,4 +1,5 @@
-// Counts the print logs of other servers and computers, and tells their sender which lines were not counted.
+// Counts the prints in logs uploaded by other servers and computers, and tells the uploader which log lines
+// were not counted.
 import { createHash } from "node:crypto";
 import {
   type CountedPrint,
@@ -112,8 +113,8 @@ async function findOrAddPrinter(
   const known = printers.find((printer) => printer.uri === uri);
   if (known) return { name: known.name, isNew: false };
   const name = suggestUnusedName(title, new Set(printers.map((printer) => printer.name))) as PrinterName;
-  // Version 0 means create only, so a printer that another log has just added under this name is not
-  // overwritten.
+  // `version: 0` makes the command create a printer but never update one. So if the import of another log has
+  // just added a printer with this name, that printer is not overwritten.
   const added = await accounting.execute({
     name: "set-printer",
     by,

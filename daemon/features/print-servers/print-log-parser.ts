@@ -13,14 +13,15 @@ export function readPrintLog(bytes: Uint8Array): PrintLog {
   const text = decodeLog(bytes);
   if (/^\s*</.test(text) && /<Events?[\s/>]/.test(text)) return readEventLog(text);
   const log = readPageLog(text);
-  // Event Viewer puts text before a copied event. Try page_log first, because a job title could look like an
+  // An event copied from Windows Event Viewer has text before its XML, so it is recognised by its closing
+  // tag. The text is parsed as a CUPS page_log first, because a job title in a page_log could look like an
   // event.
   return log.prints.length === 0 && text.includes("</Event>") ? readEventLog(text) : log;
 }
 
 /**
- * Decodes line by line if needed: CUPS logs titles as clients sent them, and one in Latin-1 must not garble
- * the other lines.
+ * Decodes a print log, line by line if it is not valid UTF-8 or UTF-16. CUPS logs job titles as clients sent
+ * them, and one title in Latin-1 must not garble the other lines.
  */
 function decodeLog(bytes: Uint8Array): string {
   const text = decodeText(bytes);

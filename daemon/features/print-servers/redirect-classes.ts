@@ -137,8 +137,8 @@ export async function redirectSelection(
 }
 
 /**
- * Redirects one class. `estimated` lists the queues whose driver output only their own printer model can
- * print.
+ * Redirects one CUPS class to a printer pool on the box. `estimated` lists the CUPS queues whose driver
+ * produces output that only that queue's own printer model can print.
  */
 async function redirectClass(
   context: ClassDeps,
@@ -241,8 +241,8 @@ async function chooseDriver(
 }
 
 /**
- * Restores classes and queues, even if the box is unreachable. Members that were redirected only for a class
- * are restored with it.
+ * Undoes the redirection of the named CUPS classes and queues, even if the box is unreachable. A queue that
+ * was redirected only because it is a member of a class is restored together with that class.
  */
 export async function restoreSelection(
   context: RedirectDeps,

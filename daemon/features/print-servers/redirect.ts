@@ -204,7 +204,7 @@ async function planRedirects(
 }
 
 /**
- * Finds an existing printer on the box that has the same address, and that reports support for the format
+ * Finds an existing printer on the box that has the given address and reports that it supports the format
  * which the CUPS driver produces.
  */
 const findPrinterAccepting = (
@@ -300,8 +300,8 @@ interface RedirectOffer extends Pick<RedirectPlan, "writes" | "passing" | "uri">
 }
 
 /**
- * Returns why a queue cannot be redirected. This is checked beforehand, because a job that the box rejects is
- * lost.
+ * Returns the reason why a CUPS queue cannot be redirected through the box, if there is one. This is checked
+ * before redirecting, because a job that the box rejects is lost.
  */
 function findKeepReason({ writes, passing, formats, taken, uri }: RedirectOffer): KeepReason | undefined {
   if (taken === undefined) return "box-unreachable";
@@ -312,8 +312,8 @@ function findKeepReason({ writes, passing, formats, taken, uri }: RedirectOffer)
 }
 
 /**
- * Says whether a printer reports a format that the box can produce. PDF counts only over IPP, because with
- * other protocols it is merely the default assumption.
+ * Says whether a printer reports a format that the box can produce. PDF counts only for a printer reached
+ * over IPP. With other protocols, PDF is listed merely because it is assumed by default.
  */
 const acceptsConvertedFormat = (uri: string, formats: readonly string[]): boolean =>
   producibleFormats.some(
@@ -342,8 +342,9 @@ export async function isHandingOver(
 }
 
 /**
- * Removes from the box the queue and printer that were created for a CUPS queue. If held jobs or an
- * unreachable box prevent that, the redirect record is kept so that the next run of the command retries.
+ * Removes from the box the queue and printer that were created for a CUPS queue. Held jobs or an unreachable
+ * box can prevent that. The CUPS queue then stays in the record of redirected queues, so that running the
+ * command again retries the removal.
  */
 async function removeFromBox({ record }: RedirectDeps, box: BoxRemovals, name: string): Promise<boolean> {
   const entry = record.queues.get(name);
@@ -404,8 +405,8 @@ export async function restoreQueues(
 export type DriverOutcome = Pick<CupsQueue, "name"> & { readonly driverless: boolean };
 
 /**
- * Switches redirected queues to driverless PPDs. For a raw queue, `endRawMode` first makes the box parse its
- * documents.
+ * Switches CUPS queues that print through the box to driverless PPDs. If the matching queue on the box is raw
+ * (it passes documents on unchanged), `endRawMode` first makes the box parse that queue's documents.
  */
 export async function replaceDrivers(
   context: RedirectDeps,

@@ -7,8 +7,8 @@ import { isPageCount, type LoggedPrint, type PrintLog, type SkippedLine } from "
 const quoinPortPattern = /^Quoin_/;
 
 /**
- * Returns one print per event 307 and skips other events. Each event is parsed separately, so a damaged one
- * does not affect the rest.
+ * Parses a Windows event log. Returns one print for each event with id 307 (a document was printed) and skips
+ * other events. Each event is parsed separately, so a damaged one does not affect the rest.
  */
 export function readEventLog(text: string): PrintLog {
   const events = text

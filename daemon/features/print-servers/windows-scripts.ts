@@ -79,8 +79,8 @@ export function buildUndoScript(printers: readonly RedirectedPrinter[]): string 
 }
 
 /**
- * Enables and enlarges the print log. By default it holds 1 MB and overwrites the oldest events; if set to
- * retain them, it drops new ones instead.
+ * PowerShell code that enables and enlarges the Windows print log. By default that log holds 1 MB and
+ * overwrites its oldest events when full. If it is set to retain old events, it drops new events instead.
  */
 const prepareLog = `$log = 'Microsoft-Windows-PrintService/Operational'
 wevtutil set-log $log /enabled:true /quiet:true

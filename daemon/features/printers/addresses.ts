@@ -9,8 +9,9 @@ import { printAddress } from "../../runtime/addresses.ts";
 import type { PrintersContext } from "./service.ts";
 
 /**
- * The most personal queue addresses per user, more than the devices that anyone prints from. There is a limit
- * because each address lets its holder print on the user's account.
+ * The maximum number of personal queue addresses per user. It is higher than the number of devices that
+ * anyone prints from. There is a limit because anyone who knows such an address can print on the user's
+ * account.
  */
 const maxAddresses = 20;
 

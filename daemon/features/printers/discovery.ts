@@ -59,8 +59,8 @@ export const searchPrinters = (
 type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;
 
 /**
- * Adds a name to each discovered printer. Drops addresses that are not allowed, such as the queues that this
- * box announces itself.
+ * Suggests a name for each discovered printer. Leaves out those whose address is not allowed for a printer,
+ * such as the queues that this box announces itself.
  */
 export function suggestNames(
   context: PrintersContext,

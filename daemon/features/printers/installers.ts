@@ -1,6 +1,6 @@
-// Serves the files that install a print queue on one computer or on a managed fleet. They need no sign-in,
-// because a device opens them from a QR code shown on another screen. That is safe, because whoever has the
-// token in the URL can already print as that user.
+// Serves the files that install a print queue on one computer or on a managed fleet. Downloading them needs
+// no sign-in, because a device opens them from a QR code shown on another screen. That is safe: the URL of a
+// user's personal installer contains a token, and whoever has that token can already print as that user.
 import { createHash } from "node:crypto";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { defined } from "../../domain/defined.ts";
@@ -88,7 +88,8 @@ const sharedInstallers: typeof scripts = {
 };
 
 /**
- * Adds the routes under `/add/`: installers of a personal queue, reached by its token, and of a shared queue.
+ * Adds the routes under `/add/`, which serve the files that install a print queue on a device. They cover
+ * shared queues, and users' personal queue addresses, whose URL contains the address's secret token.
  */
 export function addInstallers(
   app: FastifyInstance,

@@ -59,8 +59,8 @@ export async function announceBox(parts: AnnouncementParts): Promise<() => Promi
 }
 
 /**
- * Keeps the announced services in step with the box's queues. A queue whose name another box already
- * announces gets a number appended.
+ * Keeps the mDNS announcements in step with the box's queues. If another box already announces a queue with
+ * the same name, a number is appended to the announced name.
  */
 function announceQueues(
   responder: Responder,
@@ -142,8 +142,9 @@ async function claimHostname(
 }
 
 /**
- * Advertises an mDNS service and says whether it got the requested name. On a name conflict the library would
- * add brackets to the name, which a certificate cannot contain.
+ * Advertises an mDNS service and says whether it got the requested name. The caller needs to know, because on
+ * a name conflict the mDNS library adds brackets to the name, and a host name in a TLS certificate cannot
+ * contain brackets.
  */
 async function tryAdvertise(service: CiaoService): Promise<boolean> {
   let free = true;

@@ -118,7 +118,8 @@ function parsePriceRow(
 }
 
 /**
- * The ratio of the A3 price to the A4 price in permille. Undefined if there is no A3 price or both are free.
+ * The ratio of the A3 price to the A4 price, in permille. Undefined if there is no A3 price or both prices
+ * are zero.
  */
 const sizeFactorOf = (large: Money | undefined, small: Money): number | undefined =>
   large === undefined || (large === money(0) && small === money(0))
@@ -126,8 +127,8 @@ const sizeFactorOf = (large: Money | undefined, small: Money): number | undefine
     : Math.round((large * 1000) / small);
 
 /**
- * Parses a VAT rate, or returns undefined. A bare value up to 0.3 is a fraction, since spreadsheets store 20
- * % as 0.2.
+ * Parses a VAT rate, or returns undefined. A value of up to 0.3 without a percent sign is read as a fraction,
+ * since spreadsheets store 20 % as 0.2.
  */
 function parseVatPermille(cell: string, currency: string): number | undefined {
   const parsed = parseAmountCell(cell.replace("%", ""), currency);

@@ -1,5 +1,5 @@
-// Converts a printer's accounting code from its API form to its stored, sealed form. The API never returns a
-// code.
+// Converts a printer's accounting code (a code sent to the printer with each job) from its API form to its
+// stored, encrypted form. The API never returns the code.
 import {
   type CodeMake,
   type CodeSecret,

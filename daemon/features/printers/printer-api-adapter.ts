@@ -26,8 +26,8 @@ export interface Printers extends Pick<PrinterMonitor, "condition" | "conditions
   /** Returns a device's page counter readings of the last days, or undefined if it reports no counter. */
   readonly counted: PageCounts["of"];
   /**
-   * Queries a newly set up printer, trusting the certificate that it presents now, and records its
-   * capabilities. Throws Fault printer-failed.
+   * Queries a newly set up printer and records its capabilities. Whichever TLS certificate the printer
+   * presents now is trusted. If the query fails, throws a `Fault` with the code "printer-failed".
    */
   readonly probe: PrinterMonitor["probeAnew"];
   /** Prints the calibration pages and records how the device counts. */

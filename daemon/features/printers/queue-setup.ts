@@ -42,9 +42,9 @@ function toStoredDriver(
 }
 
 /**
- * Builds a queue's `pausedSince` field. A queue that is already paused keeps its original pause time. If it
- * holds back only the jobs sent after that time, editing the queue therefore does not change which jobs those
- * are.
+ * Builds a queue's `pausedSince` field. A queue that is already paused keeps its original pause time. This
+ * matters for a paused queue that holds back only the jobs sent after that time: editing the queue must not
+ * change which jobs are held back.
  */
 const buildPauseField = (paused: boolean, before: Queue | undefined): Pick<Queue, "pausedSince"> => ({
   pausedSince: paused ? before?.pausedSince || 0 : false,

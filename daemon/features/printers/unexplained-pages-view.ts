@@ -37,8 +37,8 @@ export async function findUnexplainedPages(
   const [first] = counted.stretches;
   if (first === undefined) return [];
   const days = lastDays(context.clock.now(), shownDays, context.zone);
-  // Look further back in the ledger, because a job locked at the printer may have been sent days before it
-  // was printed.
+  // Read the ledger from before the first day shown. A job can wait, locked, in the printer itself, so the
+  // box may have sent it days before its pages were printed and counted.
   const printedJobs = await context.books.printed(
     listLedgerNames(context, device),
     Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs,

@@ -23,8 +23,8 @@ async function readBackupList(data: string): Promise<readonly WrittenBackup[]> {
 }
 
 /**
- * Records a backup, replacing any earlier entry for the same file, and writes the list of erased users next
- * to it.
+ * Adds a backup file to this box's list of backups, replacing any earlier entry for the same file. Also
+ * writes the list of erased users next to the backup file.
  */
 export async function rememberBackup(data: string, backup: WrittenBackup, erased: ErasedList): Promise<void> {
   const file = resolve(backup.file);
@@ -66,8 +66,8 @@ export async function expireBackups(data: string, until: number): Promise<readon
 }
 
 /**
- * Writes the list of erased users next to every backup, so that a restore on another machine finds it. An
- * unavailable disk gets it on a later call.
+ * Writes the list of erased users next to every backup file, so that the list is found even when a backup is
+ * restored on another machine. If a backup's disk is unavailable, a later call writes the list there.
  */
 export async function saveErasedListBesideBackups(data: string, erased: ErasedList): Promise<void> {
   const places = new Set((await readBackupList(data)).map(({ file }) => dirname(file)));

@@ -24,8 +24,9 @@ export interface ErasureInput {
   /** The user's earlier logins, taken from the ledger. */
   readonly formerLogins: readonly string[];
   /**
-   * The salt for the hashes by which each box finds the erased user's names in its ledger. All erasures made
-   * on one box share the salt, so that each word in the ledger is hashed only once.
+   * The salt for hashing the erased user's names. Each box finds those names in its ledger by hashing the
+   * ledger's words and comparing the hashes. All erasures made on one box share the salt, so that each word
+   * needs to be hashed only once.
    */
   readonly salt: string;
   /** The current time in ms since 1970. */
@@ -52,8 +53,8 @@ export async function eraseUser(
           .query({ name: "payments", user: user.id })
           .filter((payment) => isOpenPayment(payment, now));
   const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: user.id }) ?? {};
-  // Check for unsettled money before closing the account. Credit set aside for individual boxes is taken back
-  // after the account is closed.
+  // Check for unsettled money before closing the account. Credit that was set aside for individual boxes is
+  // ignored here (`lent: 0`), because it is taken back from those boxes once the account is closed.
   const open = checkNoOpenMoney(
     user.name || user.login || user.id,
     { own: own - debt, reserved, lent: 0, payments: findPayments() },
@@ -63,8 +64,8 @@ export async function eraseUser(
   if (!user.closed) {
     const closed = await closeUser(accounting, user, by, "erased");
     if (isRefusal(closed)) return closed;
-    // If this box's copy of the state does not show the account as closed yet, it may also lack a payment
-    // that began just before the closing.
+    // This box's copy of the state can lag behind. If it does not show the account as closed yet, it might
+    // also be missing a payment that began just before the account was closed, so refuse the erasure for now.
     if (!accounting.query({ name: "user", id: user.id })?.closed)
       return refuse("changed-meanwhile", { kind: "user", name: user.login });
   }
@@ -124,8 +125,8 @@ export async function readErasedList(directory: string): Promise<ErasedList> {
 let writeQueue: Promise<void> = Promise.resolve();
 
 /**
- * Adds entries to a directory's list of erased users, keeping the latest time per user. Writes are
- * serialised, because erasures and maintenance update the same file.
+ * Adds users to the list of erased users that is kept in a folder on disk. For each user, the latest erasure
+ * time is kept. Writes run one at a time, because erasures and the maintenance task update the same file.
  */
 export function saveErasedList(directory: string, erased: ErasedList): Promise<void> {
   const written = writeQueue.then(() => addErased(directory, erased));

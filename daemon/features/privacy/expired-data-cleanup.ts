@@ -56,13 +56,13 @@ const firstRunDelayMs = 5 * 60_000;
  */
 const rewriteEveryMs = 7 * 24 * 60 * 60_000;
 /**
- * The stored results of commands may name an erased user. They are kept for a day, so after this time they
- * are certainly gone.
+ * How long after an erasure the stored results of commands could still name the erased user. Such results are
+ * kept for one day, so after two days they are certainly gone.
  */
 const outcomeRetentionMs = 2 * 24 * 60 * 60_000;
 /**
- * How long to keep retrying while text deleted from the ledger cannot be purged, because an open reader of
- * the ledger still uses it.
+ * How long to keep retrying to purge deleted text from the ledger's files. A purge cannot finish while an
+ * open reader of the ledger still uses that text.
  */
 const readerWaitMs = 60_000;
 /** Rows processed before yielding to the event loop (about 5 ms). */
@@ -189,8 +189,8 @@ export class PrivacyUpkeep {
 
   /**
    * Compacts the store's files to remove traces of deleted records. This happens weekly and after each
-   * erasure. It happens once more when the stored command results from the time of the erasure have expired,
-   * since they may name the user.
+   * erasure of a user. The stored results of commands can still name that user, so the files are compacted
+   * once more after those results have expired.
    */
   async #compactIfDue(now: number, erasedAt: number): Promise<void> {
     const file = join(this.#parts.data, "privacy.json");

@@ -27,8 +27,8 @@ interface PrivacyNeeds
 }
 
 /**
- * Repeats the erasures that were made after a restored backup was taken. Runs before the box serves any
- * request.
+ * Restoring a backup brings back the users who were erased after that backup was taken. This erases them
+ * again, before the box serves any request.
  */
 export async function repeatErasuresAfterRestore(core: Omit<StartupCore, "catchUp">): Promise<void> {
   if (core.role === "alone") await repeatErasures({ ...core, log: core.log.child("privacy") });

@@ -82,8 +82,9 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
 }
 
 /**
- * Returns the earliest of the times at which each other box was last in contact. A box that is out of contact
- * may still print for users whose accounts were closed since then.
+ * Looks at when each of the other boxes was last in contact, and returns the earliest of those times. A box
+ * that is out of contact does not know which accounts were closed since then, so it could still be printing
+ * for those users.
  */
 const oldestContactTime = (accounting: LeaverParts["accounting"], box: BoxId): number =>
   Math.min(

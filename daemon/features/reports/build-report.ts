@@ -46,8 +46,9 @@ export interface ReportQuery extends Filter, Partial<Period>, DeviceReportQuery 
 }
 
 /**
- * Builds a report's table. `after` is the last ledger row that an earlier report covered. Ledger rows that
- * were added after it, but concern days before this period, are summed in a separate row of the table.
+ * Builds a report's table. `after` is the number of the last ledger row that an earlier report covered. Some
+ * ledger rows added since then can concern days before this report's period. Those late additions are summed
+ * up in a separate row of the table.
  */
 export async function buildReportTable(
   context: ReportSources,
@@ -159,8 +160,8 @@ const toTimeRange = ({ zone }: Core, { from, to }: Period): Pick<SumsQuery, "fro
 });
 
 /**
- * Returns a function that maps a time to midnight UTC of its local day, so that readers of the table need no
- * time zone.
+ * Returns a function that finds the local calendar day of a time, and returns that day as a timestamp at
+ * midnight UTC. Code that reads the report table then needs no time zone.
  */
 const createDayMapper =
   ({ zone }: Core) =>
@@ -185,8 +186,8 @@ async function buildJobTable(
   const by = requestedKey ?? standard.by;
   const definition =
     below === undefined || standard.fewerThan === undefined ? standard : { ...standard, fewerThan: below };
-  // Only some reports can have their row limit applied in the ledger query. A report that compares periods,
-  // or lists printers without jobs, needs all its rows first.
+  // For some reports, the ledger query itself can limit the number of report rows. That does not work for a
+  // report that compares periods or lists printers without jobs, which needs all its rows first.
   const isCut = isPaged(parts.name);
   const maxRows = Math.min(limit, definition.most ?? limit);
   const result = await core.books.report({

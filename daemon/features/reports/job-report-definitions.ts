@@ -1,4 +1,5 @@
-// Defines the job reports. Each declares how jobs are grouped into lines, its columns and what its bars show.
+// Defines the reports about print jobs. Each definition says how jobs are grouped into the report's lines,
+// which columns the report has, and what the bars of its chart show.
 import { carbonOfSheet, energyOfSheet, type PaperFactors } from "../../domain/paper-footprint.ts";
 import {
   type JobReportName,

@@ -50,8 +50,9 @@ export async function buildLongReport(
   const { left } = table;
   if (!isCut || left === undefined) return { table };
   const page = { ...query, limit: rowsPerBatch, upTo: table.upTo };
-  // After the first batch of rows, the table has one row that sums up the remaining ones, then some rows that
-  // belong to no grouping key. The file lists every row, so drop the summing row and keep those after it.
+  // The table holds the first batch of report rows, then one row that sums up all the others, then some extra
+  // rows that belong to no group. The file lists every report row in full, so drop the summary row and keep
+  // the extra rows.
   const last = table.rows.slice(rowsPerBatch + 1);
   async function* readRemainingRows(): AsyncGenerator<readonly ReportTableRow[]> {
     for (let skip = rowsPerBatch; skip < rowsPerBatch + (left ?? 0); skip += rowsPerBatch) {

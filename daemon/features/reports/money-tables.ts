@@ -5,8 +5,8 @@ import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 
 /**
- * Builds the table of transactions by kind. A line's name also gives the account on the other side of the
- * transaction, if that shows where the credit came from.
+ * Builds the report table of money transactions, grouped by kind. The name of a report line also gives the
+ * contra account (the account that the money came from or went to), if that shows where the credit came from.
  */
 export function transactionsTable(
   { name, language, currency, period, missing = [] }: TableParts,
@@ -45,8 +45,8 @@ export function transactionsTable(
 }
 
 /**
- * Returns the display name of a line in the transactions report. The key is the kind of transaction followed
- * by the account on its other side, such as `top-up till.hall`.
+ * Returns the display name of a line in the transactions report. `key` is the kind of transaction followed by
+ * its contra account (the account that the money came from or went to), such as `top-up till.hall`.
  */
 function lineName(language: Language, key: string): string {
   const [kind = "", contraAccount = ""] = key.split(" ");

@@ -17,8 +17,8 @@ type OverviewSources = Pick<Core, "books" | "clock" | "zone">;
 
 export class Overview {
   /**
-   * The cache is kept per ledger reader, because an operator with a scope must not see the sums of the whole
-   * site.
+   * There is a separate cache for each object through which the ledger is read. An operator whose role is
+   * limited to some sites or departments must not see the cached sums of the whole organisation.
    */
   readonly #caches = new WeakMap<Core["books"], Map<number, CachedDay>>();
 

@@ -30,8 +30,8 @@ export const scheduleReportMails = (context: ReportSources): ScheduledTask =>
   runEvery(checkIntervalMs, "mail reports", () => sendDueReports(context), context);
 
 /**
- * Mails the reports whose period is over and that this box can claim. Needs a mail server, and a clock that
- * has not jumped.
+ * Mails the reports whose period is over. This box first claims each report, so that no other box sends it
+ * too. Does nothing if no mail server is set up, or if the box's clock has jumped.
  */
 export async function sendDueReports(context: ReportSources): Promise<void> {
   const { accounting, mailer, clock, box, time, log } = context;
@@ -43,8 +43,8 @@ export async function sendDueReports(context: ReportSources): Promise<void> {
     if (!isReportMailDue(mail, first, clock.now())) continue;
     await context.catchUp();
     try {
-      // Build the mails before claiming the report, so that another box can still send it if this one crashes
-      // while building.
+      // Build the mails before claiming the report (reserving it for this box to send). If this box crashes
+      // while building them, another box can then still send the report.
       const { mails, upTo } = await buildMails(context, mail, {
         first,
         isOnce: true,
@@ -135,8 +135,8 @@ async function buildMails(
     contentCache.set(`${language} ${department}`, content);
     const ready = await content;
     if (isRefusal(ready)) continue;
-    // Keep the lowest `upTo` of all mails. Ledger rows added while the mails were being built are then
-    // reported as late additions in the next period's mail.
+    // Each mail covers the ledger up to its own `upTo` row; keep the lowest of these. Ledger rows added while
+    // the mails were being built are then reported as late additions in the next period's mail.
     upTo = Math.min(upTo ?? ready.upTo, ready.upTo);
     const id =
       period.isOnce && hash("sha256", [mail.id, period.first, department, to].join("\n"), "base64url");
@@ -146,9 +146,10 @@ async function buildMails(
 }
 
 /**
- * Lists each recipient once, with their language: plain addresses, holders of the chosen roles, and
- * department heads. A role limited to departments gets only those departments' reports. A role limited to
- * sites gets none, because a report covers all sites.
+ * Lists each recipient of a mailed report once, with their language. Recipients are plain mail addresses,
+ * users who hold the chosen roles, and department heads. A user whose role is limited to some departments
+ * gets only those departments' reports. A user whose role is limited to some sites gets no report, because a
+ * report covers all sites.
  */
 async function listRecipients(core: Core, mail: ReportMail): Promise<readonly Recipient[]> {
   const people = (await findRecipientsByRole(core, mail.roles ?? [])).flatMap((user) => {

@@ -6,8 +6,9 @@ import type { Core } from "../../core.ts";
 const maxSites = 3;
 
 /**
- * Returns the names of the open sites or, without sites, the name of the only box. Returns "" if there are
- * too many sites, or several boxes and no site.
+ * Returns the name for the heading of reports: the names of the sites that are not closed. If there are no
+ * sites and only one box, returns that box's name. Returns "" if there are too many sites, or if there are
+ * several boxes and no site.
  */
 export async function getReportSiteName({
   accounting,

@@ -87,8 +87,8 @@ interface JobTableParts extends TableParts {
    */
   readonly keyOf?: (key: string) => string;
   /**
-   * Jobs from earlier periods that were booked after those periods' reports were mailed. They get their own
-   * row.
+   * The sums of jobs that belong to earlier periods, but were booked after the reports for those periods had
+   * been mailed. They get their own row in the report table.
    */
   readonly late?: ReportSums;
   /** Converts a timestamp to its local day, in the form used in report tables. */
@@ -96,8 +96,8 @@ interface JobTableParts extends TableParts {
 }
 
 /**
- * Builds the table of a job report, most pages first. Old jobs recorded without the grouping attributes get
- * their own row.
+ * Builds the table of a job report, with the rows that have the most pages first. Old jobs that were recorded
+ * without the attribute by which the report groups are summed up in a row of their own.
  */
 export function buildJobReportTable(parts: JobTableParts): ReportTable {
   const { definition, by, result, before, language, nameOf, keyOf = (key) => key } = parts;

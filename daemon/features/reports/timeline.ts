@@ -152,8 +152,9 @@ function buildLedgerEntry(
 }
 
 /**
- * Returns the `by` field of a timeline entry, with the name of whoever acted. It is left out if that was a
- * box or the user themselves. Ledger rows about print attempts give the user as an empty name.
+ * Returns the `by` field of an entry in a user's timeline: the name of whoever acted. The field is left out
+ * if the actor was a box or the user themselves. An empty actor name also means the user, because that is how
+ * ledger rows about print attempts record them.
  */
 const buildActorField = (user: User, { kind, name }: Actor): Pick<TimelineEntry, "by"> =>
   kind === "box" || name === user.login || name === "" ? {} : { by: name };

@@ -182,8 +182,8 @@ export class EsclScanner {
   }
 
   /**
-   * Sends a request. With `maxBytes` 0 the body is not read, since Kyocera scanners drop TLS connections
-   * before sending a new job's body.
+   * Sends a request to the scanner. If `maxBytes` is 0, the response body is not read. This is for Kyocera
+   * scanners, which drop the TLS connection before sending the body of their response to a new scan job.
    */
   async #request(
     url: URL,

@@ -40,8 +40,8 @@ const provisionalMs = {
   openEnded: 15_000,
   temporary: 60_000,
   /**
-   * For a truncated file, which the scanner may resume or resend. The long wait delays nothing, because a
-   * truncated scan is never delivered automatically.
+   * The wait for a file whose upload broke off, since the scanner might resume or resend it. The long wait
+   * delays nothing, because a truncated scan is never delivered automatically.
    */
   cut: 5 * 60_000,
 } as const;
@@ -100,8 +100,9 @@ export class FtpFolder {
   }
 
   /**
-   * Deletes a file from the FTP folder. If it is a scan, the scan itself is discarded only while still
-   * provisional; after that its owner keeps it.
+   * Deletes a file from the FTP folder. If the file is a scan, the stored scan is discarded too, but only
+   * while it is provisional (the short time in which the scanner can still change it). After that, the scan's
+   * owner keeps it.
    */
   async removeFile(path: string): Promise<void> {
     const entry = this.find(path);

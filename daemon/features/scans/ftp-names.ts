@@ -28,8 +28,9 @@ export const scanNameOf = (path: string): string =>
   decodeArgument(posix.basename(path)).replace(temporaryEnding, "");
 
 /**
- * Says whether a folder must be reported as missing until the copier creates it. Otherwise the copier would
- * mistake it for another machine's lock or for an existing document.
+ * Says whether an FTP folder must be reported as missing until the copier creates it. This applies to names
+ * that look like a lock or a document, such as `a.lck` or `a.pdf`. If such a folder seemed to exist, the
+ * copier would mistake it for another machine's lock or for an existing document.
  */
 export const mustBeCreated = (path: string): boolean =>
   /(^|\.)(lck|lock)$|\.(pdf|tiff?|jpe?g|xps|xsm)$/i.test(posix.basename(path));

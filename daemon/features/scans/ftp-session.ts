@@ -229,8 +229,8 @@ export class FtpSession {
   }
 
   /**
-   * Changes directory. Almost any folder is treated as existing, so that any path configured on a scanner
-   * works.
+   * Changes the FTP session's current directory. Almost any folder is treated as existing, so that any path
+   * configured on a scanner works.
    */
   #changeDirectory(path: string, folder: FtpFolder): Reply {
     const entry = folder.find(path);

@@ -1,5 +1,5 @@
-// Recognises received mail that is a scan rather than a document to print, by the scanner's network address
-// or its verified mail address.
+// Recognises a received mail that is a scan rather than a document to print. A mail is a scan if it comes
+// from a scanner's network address, or from a scanner's mail address and the sender is verified.
 import type { ScanId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Scanner } from "../../domain/scan.ts";

@@ -69,9 +69,10 @@ export class PersonalScans {
   }
 
   /**
-   * Parses a request from another box and authenticates the user that it is made for. An observer box could
-   * be stolen, so it must present the user's browser token, for a session that a voting box opened. Without
-   * that token, the user in the result is left empty.
+   * Parses a request that another box makes on a user's behalf, and authenticates that user. An observer
+   * (non-voting) box is not trusted, because it could be stolen. It must present the token of the user's
+   * browser session, and a voting box must have opened that session. Without such a token, `user` in the
+   * result is empty.
    */
   async #parsePeerRequest({
     node,

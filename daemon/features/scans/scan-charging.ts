@@ -1,5 +1,5 @@
-// Charges scans and Internet faxes to their owners, once each, unless the machine's own counters already
-// count them.
+// Charges each scan and Internet fax to its owner, exactly once. Those that are already counted by the
+// copier's own counters are not charged here.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, CopierName, JobId } from "../../domain/ids.ts";

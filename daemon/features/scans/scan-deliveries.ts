@@ -1,6 +1,6 @@
-// Delivers scans to their owners' folders or mailboxes, retrying until they arrive. A failure of the whole
-// file server pauses all deliveries to that server, because trying a wrong password once for every scan would
-// lock the account.
+// Delivers scans to their owners' folders or mailboxes, retrying until they arrive. If a failure concerns the
+// whole file server, all deliveries to that server are paused. Otherwise a wrong password would be tried once
+// for every scan, which would lock the box's account on that server.
 import type { Accounting } from "../../accounting.ts";
 import type { ScanId } from "../../domain/ids.ts";
 import {

@@ -23,8 +23,9 @@ const endOfImage = Buffer.from([0xff, 0xd9]);
 const numberOfLines = Buffer.from([0xff, 0xdc, 0, 4]);
 
 /**
- * Copies the image height into the frame header, where PDF readers need it. A feeder may report it only at
- * the end of the sheet (T.81 §B.2.5).
+ * Copies a JPEG's height into its frame header, where PDF readers need it. A scanner with a document feeder
+ * sometimes states the height only after the image data, once it has reached the end of the sheet (T.81
+ * §B.2.5).
  */
 function moveHeightToHeader(jpeg: Buffer): void {
   const linesAt = jpeg.indexOf(numberOfLines, jpeg.lastIndexOf(startOfScan));

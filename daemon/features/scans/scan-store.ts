@@ -221,8 +221,8 @@ export class ScanStore {
   }
 
   /**
-   * Deletes a scan at its owner's request. If the scan has not been charged yet, a minimal record is kept so
-   * that it still can be.
+   * Deletes a scan at its owner's request. If the scan has not been charged yet, a minimal record of it is
+   * kept so that it can still be charged.
    */
   remove(id: ScanId): Promise<void> {
     return this.#enqueue(async () => {
@@ -259,8 +259,8 @@ export class ScanStore {
   #path = (id: ScanId, end: string): string => join(this.#parts.directory, `${id}${end}`);
 
   /**
-   * Returns a refusal if a document growing by `addedBytes` to `totalBytes` would be too large or there is no
-   * room.
+   * Checks whether an incoming document can grow by `addedBytes`, to a size of `totalBytes`. Returns a
+   * refusal if the document would be too large or there is no room to store it.
    */
   async refuses(totalBytes: number, addedBytes: number): Promise<Refusal | undefined> {
     const { directory, limits } = this.#parts;

@@ -18,8 +18,8 @@ const copierOf = (accounting: State, name: string): Copier | undefined =>
   accounting.query({ name: "copiers" }).find((copier) => copier.name === name);
 
 /**
- * Lists the scanners. A scanner that has no title, address or terminal of its own takes it from the copier of
- * the same name.
+ * Lists the scanners. If a scanner has no title, address or terminal of its own, the missing value is taken
+ * from the copier with the same name.
  */
 export const listScanners = (accounting: State): readonly Scanner[] =>
   accounting.query({ name: "scanning" }).scanners.map((scanner) => {
@@ -33,8 +33,8 @@ export const listScanners = (accounting: State): readonly Scanner[] =>
   });
 
 /**
- * Says whether a scan is already charged through the copier's own counters. Counters that are kept per user
- * code miss scans started at a terminal, because those scans have no user code.
+ * Says whether a scan is already charged through the copier's own counters. Some copiers count separately for
+ * each user code. Their counters miss scans started at a terminal, because those scans have no user code.
  */
 export function isCountedByCopier(accounting: State, name: string, isFromTerminal: boolean): boolean {
   const copier = copierOf(accounting, name);

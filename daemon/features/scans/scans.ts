@@ -42,8 +42,8 @@ export interface IncomingScan {
   readonly name?: string | undefined;
   readonly document: AsyncIterable<Uint8Array>;
   /**
-   * The owner, if the scan was started at a terminal. Otherwise it is the user signed in at the scanner's
-   * terminal.
+   * The scan's owner, given if the scan was started at a terminal. If absent, the owner is the user signed in
+   * at the scanner's terminal.
    */
   readonly owner?: UserId;
   readonly to?: ScanTarget;
@@ -52,8 +52,8 @@ export interface IncomingScan {
   /** If set, the scan waits for `confirm` or `discard`. */
   readonly isHeld?: true;
   /**
-   * If set, the scanner may still rename, extend or delete the scan. Its owner can see it, but it is not
-   * charged or delivered before `confirm`.
+   * If set, the scan is provisional: the scanner is still allowed to rename, extend or delete it. Its owner
+   * can see it, but it is not charged or delivered until `confirm` is called.
    */
   readonly isProvisional?: true;
   /** The users signed in at the scanner when it began sending. Defaults to those signed in now. */
@@ -63,8 +63,8 @@ export interface IncomingScan {
 }
 
 /**
- * A scan can be attributed to users who were signed in at the scanner up to this long before it arrives,
- * because they may have left after starting it.
+ * How long before a scan arrives a user can have been signed in at the scanner and still count as its
+ * possible owner. The user might have left after starting the scan.
  */
 const attributionWindowMs = minuteMs;
 /** A user who signs in at the scanner within this time after a scan may claim it. */
@@ -307,8 +307,8 @@ export class Scans {
   }
 
   /**
-   * Counts the pages and schedules the delivery. If this fails or is interrupted, it is redone at the next
-   * start.
+   * Counts a scan's pages and schedules its delivery. If this fails or is interrupted, it is done again the
+   * next time the box starts.
    */
   async #countAndPlan(scan: Scan): Promise<void> {
     try {

@@ -1,6 +1,6 @@
 // Runs scans that are started at a terminal, one at a time per terminal, and tracks their progress for the
-// terminal's screen. A finished scan waits until its owner has seen its page count, size and price, and sends
-// or discards it. If the owner leaves first, it is sent.
+// terminal's screen. A finished scan waits while its owner is shown its page count, size and price, and
+// chooses to send or discard it. If the owner leaves without choosing, the scan is sent.
 import type { BlockList } from "node:net";
 import { defined } from "../../domain/defined.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";

@@ -1,5 +1,5 @@
-// Signs users in: by password, card, code or PIN. A refusal never says which part was wrong, and tries are
-// limited.
+// Signs users in by password, card, code or PIN. A refusal never says which of the credentials was wrong, and
+// the number of attempts is limited.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { normalizeLogin } from "../../domain/login.ts";
@@ -20,8 +20,8 @@ export interface SignIn {
    */
   byPassword(login: string, password: string, place: string): Promise<User | Refusal>;
   /**
-   * Signs in at a printer's screen, where many users know only their PIN. The same lockout applies as for a
-   * card's PIN.
+   * Signs in by login and either password or PIN. This is for a printer's screen, where many users know only
+   * their PIN. Wrong attempts cause the same lockout as wrong PINs entered after presenting a card.
    */
   byPasswordOrPin(login: string, secret: string, place: string): Promise<User | Refusal>;
   /** Signs in by card. If the user has a PIN, the caller must also call {@link checkPin}. */
@@ -91,8 +91,8 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
   ): Promise<User | Refusal> => {
     const name = normalizeLogin(login);
     const user = accounting.query({ name: "user-by-name", typed: login }) ?? findLocalUser(login);
-    // Unknown logins are locked after failed attempts too. Otherwise five attempts would reveal which logins
-    // exist.
+    // A login that does not exist is locked after failed attempts, just like a real one. Otherwise anyone
+    // could find out whether a login exists by failing five times and seeing whether it gets locked.
     const loginSubject = user
       ? userSubject(user)
       : { subject: `nobody.${secrets.bucket(name)}`, limit: triesPerAccount };
@@ -135,8 +135,9 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
 
     byCode: async (code, place) => {
       const found = accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) });
-      // Visitors' codes are exempt from the minimum length, because their length depends on the number of
-      // visits, not on the number of users.
+      // The minimum length of a sign-in code depends on the number of users. The codes of visitors (people
+      // who print without an account) are exempt, because their length depends on the number of visits
+      // instead.
       const longEnough =
         found?.visit !== undefined ||
         code.length >= requiredCodeDigits(accounting.query({ name: "user-count" }));

@@ -43,8 +43,8 @@ const freshMs = 60 * 60_000;
 const maxCachedPasswords = 5_000;
 
 /**
- * Checks a password at the user's directory, or against the remembered one while the directory does not
- * answer.
+ * Checks a password against the user's LDAP directory. While the directory does not answer, checks it against
+ * the cached hash of the user's last correct password.
  */
 export class DirectoryPasswords {
   readonly #parts: DirectoryPasswordsParts;
@@ -70,8 +70,8 @@ export class DirectoryPasswords {
   }
 
   /**
-   * Returns the user if the password is right, and undefined if it is wrong or no directory knows them.
-   * Refuses if the directory is down and nothing is cached.
+   * Returns the user if the password is right. Returns undefined if the password is wrong or no directory
+   * knows the user. Returns a refusal if the directory is down and no password is cached for the user.
    */
   async check(user: User, password: string): Promise<User | Refusal | undefined> {
     const verdict = await this.#parts.directories.check(user, password);

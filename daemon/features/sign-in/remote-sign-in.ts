@@ -1,6 +1,6 @@
-// Lets a voting box verify a sign-in made at an observer box (by password, second factor or identity
-// provider) and open the session. Other boxes do not trust a session that an observer box opened alone,
-// because an intruder on that box could forge one.
+// Lets a voting box verify a sign-in made at an observer (non-voting) box, and open the session. The sign-in
+// can be by password, second factor or identity provider. Other boxes do not trust a session that an observer
+// box opened alone, because an intruder on the observer box could forge one.
 
 import type { Accounting } from "../../accounting.ts";
 import { type CallServer, callVoters, readJson, type Voters } from "../../boxes/voter-calls.ts";
@@ -12,8 +12,9 @@ import type { ProviderSignIn, ReceivedAnswer } from "./providers/single-sign-on.
 import type { SecondFactors } from "./second-factor.ts";
 
 /**
- * The credentials of a sign-in: either a password, or two tokens from an identity provider sign-in. One token
- * identifies the provider's recorded response; the other proves that this browser delivered it.
+ * The credentials of a sign-in: either a password, or two tokens from a sign-in at an identity provider.
+ * `token` identifies the provider's recorded response, and `proof` proves that this browser delivered that
+ * response.
  */
 export interface SignInProof {
   readonly password?: string;
@@ -109,8 +110,8 @@ async function callAnyVoter(voters: Voters, route: string, body: object): Promis
 }
 
 /**
- * Forwards sign-ins to a voter. Both methods resolve to undefined if this box is a voter, or if no voter
- * answers.
+ * Forwards sign-ins to a voting box for verification. Both methods resolve to undefined if this box is itself
+ * a voting box, or if no voting box answers.
  */
 export interface VoterSignIn {
   /** Asks a voting box to check the user's credentials and open the session. */

@@ -33,8 +33,9 @@ const recoveryLetters = 12;
 const normalizeRecoveryCode = (typed: string): string => typed.toLowerCase().replaceAll(/[^a-z2-7]/g, "");
 
 /**
- * Returns the user without their roles, if they have a second factor or the settings require one. Used where
- * a user can give only a password, as with print clients.
+ * Removes a user's roles where the user can give only a password, as with print clients. The roles are
+ * removed if the user has a second factor or the settings require one. Otherwise the user is returned
+ * unchanged.
  */
 export const withoutProtectedRoles = (
   user: User,

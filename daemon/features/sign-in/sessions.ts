@@ -61,8 +61,9 @@ export async function openSession(
   // A code is valid only once, so only the box that opens the session checks it.
   const refused = voterResult ? undefined : await context.secondFactors.check(user, proof?.code);
   if (refused) return refused;
-  // If a voting box opened the session, update it once from this box. This box's copy of the state then
-  // contains the session before the next request arrives.
+  // If a voting box opened the session, mark the session as seen with a command from this box. Once that
+  // command completes, this box's copy of the state contains the session, in time for the browser's next
+  // request.
   const outcome = isRefusal(voterResult)
     ? voterResult
     : await context.accounting.execute(
@@ -82,8 +83,8 @@ export async function endSessions(core: Core, user: User, by: Actor, except?: st
 }
 
 /**
- * Builds the session data for the web page. A user who lacks a required second factor gets no roles or
- * permissions in it.
+ * Builds the session data for the web page. If the user is required to have a second factor but has none, the
+ * data lists no roles or permissions.
  */
 export const buildSessionView = (
   context: Core & SessionService,

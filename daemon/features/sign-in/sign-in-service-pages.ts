@@ -137,8 +137,8 @@ async function handleServiceResponse(
   const { service } = request.params;
   const origin = publicOrigin(context);
   const form = (request.body ?? {}) as Record<string, string>;
-  // A CAS server sends its sign-out requests here too, because this is the only address of the box that it
-  // knows.
+  // A CAS server sends its sign-out requests to this sign-in callback URL too, because it knows no other URL
+  // of the box.
   if (form["logoutRequest"] !== undefined) return handleServiceSignOut(context, request, reply);
   const query = rawQueryOf(request);
   // An attacker could start a sign-in and get a victim to complete it on the service's page. To prevent that,
@@ -157,8 +157,8 @@ async function handleServiceResponse(
 }
 
 /**
- * Redirects to the page where the sign-in started. The URL fragment carries the proof to sign in with, or the
- * reason for the refusal.
+ * Redirects the browser to the page where the sign-in started. The URL fragment carries either the secret
+ * token (`proof`) with which that page finishes the sign-in, or the reason why the sign-in was refused.
  */
 function redirectBack(
   reply: FastifyReply,

@@ -1,13 +1,13 @@
 // Tracks which users have one of this box's web pages open, and from which network address. A print job from
-// that address is attributed to that user, whatever user name the job gives. Such a job has the identity
-// strength "bound".
+// that address is attributed to that user, whatever user name the job gives. The job's identity strength (how
+// reliably its owner is known) is then "bound".
 import type { UserId } from "../../domain/ids.ts";
 import type { BrowserSession } from "../../domain/session-lifetime.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 /**
- * How long a web page counts as open after its last request. A page polls every 30 seconds, but phones
- * suspend it while the user is in the app that they print from.
+ * How long a web page counts as open after its last request. An open page polls every 30 seconds. The limit
+ * is much longer, because a phone suspends the page while the user is in the app that they print from.
  */
 const presenceMs = 5 * 60_000;
 /** The size limit. Beyond it, the least recently seen address is dropped. */
@@ -43,8 +43,9 @@ export class SignedInPeople {
   }
 
   /**
-   * Returns the user who has a page open at a network address, and their session, which may have ended since.
-   * Returns undefined if there is no such user, or several.
+   * Returns the user who has one of the box's web pages open at a network address, and that user's session.
+   * The session might have ended in the meantime. Returns undefined if there is no such user, or more than
+   * one.
    */
   at(address: string): Pick<PageActivity, "user" | "session"> | undefined {
     const since = this.#clock.monotonic() - presenceMs;

@@ -20,8 +20,8 @@ export function totpCodeAt(secret: Uint8Array, period: number): string {
 }
 
 /**
- * Returns the period that a code belongs to, checking the current one and its neighbours to allow for clock
- * skew.
+ * Returns the 30-second period for which a one-time code is valid. Checks the current period and the ones
+ * just before and after it, to allow for clock skew.
  */
 export function findTotpPeriod(secret: Uint8Array, code: string, now: number): number | undefined {
   if (!/^\d{6}$/.test(code)) return undefined;

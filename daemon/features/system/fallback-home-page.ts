@@ -1,5 +1,5 @@
-// Renders the fallback home page of a box whose web pages are not built: its address and the next three setup
-// commands. It has no scripts or external images.
+// Renders the fallback home page of a box whose web pages are not built. The page shows the box's address and
+// the next three setup commands. It has no scripts or external images.
 import type { Core } from "../../core.ts";
 import { printAddress } from "../../runtime/addresses.ts";
 import type { Key } from "../../words/en.ts";

@@ -8,8 +8,8 @@ import { addTerminalDevice } from "../terminals/index.ts";
 import type { SystemContext } from "./service.ts";
 
 /**
- * Returns the terminal of the first working card reader. A device's name starts with its terminal's, as in
- * hall/keyboard-wedge.
+ * Returns the terminal that the first working card reader belongs to. The terminal's name is the first part
+ * of the reader's device name: `hall` in `hall/keyboard-wedge`.
  */
 export async function findReaderTerminal(context: SystemContext): Promise<TerminalName | undefined> {
   const reader = (await context.status()).devices.find(
@@ -19,8 +19,8 @@ export async function findReaderTerminal(context: SystemContext): Promise<Termin
 }
 
 /**
- * Assigns the printer to the terminal of a working reader, or else creates a terminal for a reader that is
- * plugged in.
+ * Assigns the printer to the terminal that has a working card reader. If there is no such terminal, creates
+ * one for a card reader that is plugged in.
  */
 export async function setUpFirstTerminal(
   context: SystemContext,

@@ -9,8 +9,8 @@ const checkIntervalMs = 30_000;
 const settleMs = 4_000;
 
 /**
- * Checks whether a finding is only an unfinished setup step. Those are shown on the console's home page and
- * are not incidents.
+ * Checks whether a problem that the box reports (a finding) is only an unfinished setup step. Such steps are
+ * shown on the console's home page and do not count as incidents.
  */
 const isSetupStep = (code: string): boolean =>
   /^(no-|price-missing|queue-|printer-(never-asked|uncalibrated)|codes-|settings-)/.test(code);

@@ -13,8 +13,8 @@ interface LocaleParts {
 }
 
 /**
- * Creates the service that changes language, currency and time zone. They take effect at start, so a change
- * restarts the box.
+ * Creates the service that changes the box's language, currency and time zone. These settings take effect
+ * only when the box starts, so changing them restarts the box.
  */
 export const createLocaleService = ({
   config,

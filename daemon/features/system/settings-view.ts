@@ -22,8 +22,8 @@ export async function buildSettingsView(core: Core, language: Language): Promise
 }
 
 /**
- * For a setting that all boxes share, replaces the local value with the cluster's value, which another box
- * may have set. On an observer box the setting is marked read-only.
+ * For a setting that all boxes share, replaces this box's value with the cluster's value, which another box
+ * might have set. On an observer (non-voting) box, the setting is marked read-only.
  */
 function withClusterValue(core: Core, state: SettingState): SettingState {
   const notices = isShared(state.name) ? core.accounting.query({ name: "notices" }) : undefined;

@@ -1,5 +1,6 @@
 // Guards the creation of the first administrator with a setup code that only someone at the box can read. The
-// code works once. The state records that the box is claimed, and that survives a restore from backup.
+// code works once. Its use is recorded in the replicated state, so the box still counts as set up after a
+// backup is restored.
 import { timingSafeEqual } from "node:crypto";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -37,8 +38,8 @@ export interface SetupParts {
 /** Omits characters that are easily confused: 0 and O; 1, I and L; 2 and Z; 5 and S; 8 and B. */
 const letters = "ACDEFGHJKMNPQRTUVWXY34679";
 /**
- * Ten characters out of 25 give 46 bits, too many to guess at the limit of twenty attempts per quarter of an
- * hour.
+ * A setup code has ten characters from an alphabet of 25, which gives 46 bits. That is too many to guess,
+ * since only twenty attempts are allowed per quarter of an hour.
  */
 const codeLength = 10;
 

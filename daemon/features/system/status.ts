@@ -100,8 +100,8 @@ interface KeyCheckParts {
 }
 
 /**
- * Lists the encryption key files whose keys are not the ones that were used to store cards, codes, PINs and
- * passwords.
+ * Lists the damaged encryption key files. A file counts as damaged if its key differs from the one that was
+ * used to store users' cards, codes, PINs and passwords.
  */
 export function findDamagedKeys({
   accounting,
@@ -140,8 +140,8 @@ export interface BoxStatus {
     readonly verified?: NonNullable<Verifier["last"]>;
   };
   /**
-   * The encryption key files in the data directory whose keys are not the ones that were used to store cards,
-   * codes, PINs and passwords.
+   * The damaged encryption key files in the data directory. A file counts as damaged if its key differs from
+   * the one that was used to store users' cards, codes, PINs and passwords.
    */
   readonly damagedKeys: readonly string[];
   /** Number of spooled documents on this box that cannot be decrypted. */

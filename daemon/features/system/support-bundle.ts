@@ -1,5 +1,5 @@
-// Builds the support bundle. It contains no cards, codes, titles or keys, but does contain administrators'
-// logins.
+// Builds the support bundle, a file of diagnostics. It contains no card numbers, sign-in codes, document
+// titles or secret keys, but does contain administrators' logins.
 
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";

@@ -14,8 +14,8 @@ interface SetTerminalsParts {
 }
 
 /**
- * Records each terminal of the settings file as soon as its printers exist. Terminals created through the API
- * are left unchanged.
+ * Adds each terminal that the settings file defines to the replicated state, as soon as that terminal's
+ * printers exist. Terminals created through the API are left unchanged.
  */
 export async function applyConfiguredTerminals({
   accounting,

@@ -50,8 +50,8 @@ async function changeDevices(
   if (!terminal) return refuseUnknownTerminal(name);
   const terminalSettings = readTerminalSettings(core);
   const own = terminalSettings.find((each) => each.name === name) ?? { name, printers: terminal.printers };
-  // Write the terminal's current printers too. Otherwise the stale list in the settings would be applied
-  // again.
+  // Save the terminal's current printers along with its devices. Otherwise the outdated list of printers in
+  // the `terminals` setting would be applied to the terminal again.
   const changed = { ...own, printers: terminal.printers, devices: change(own.devices ?? []) };
   const value = JSON.stringify([...terminalSettings.filter((each) => each !== own), changed]);
   return (await changeSettings(core, { values: { terminals: value }, by }, language)) ?? { done: true };

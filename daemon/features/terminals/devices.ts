@@ -1,6 +1,6 @@
-// Connects readers, keypads and payment devices to the box's terminals. Cards and keys go to the terminal's
-// session, and device conditions to the status page. Commands operate simulated devices through their
-// drivers.
+// Connects card readers, keypads and payment devices to the box's terminals. Card reads and key presses go to
+// the terminal's session. Each device's condition goes to the status page. Commands for simulated devices go
+// through those devices' drivers.
 import { type Config, readEnvironment } from "../../../config/index.ts";
 import {
   type DeviceKind,
@@ -280,8 +280,8 @@ export class BoxDevices implements Terminals {
   }
 
   /**
-   * Records a rejected read. A user who presents a phone or the wrong kind of card gets a message, and noise
-   * is ignored.
+   * Records that a card reader's input was rejected. A user who presents a phone or the wrong kind of card is
+   * shown a message. Input that is merely noise gets no message.
    */
   #handleDroppedRead(device: string, reason: DropReason): void {
     const { log, clock } = this.#parts;
@@ -295,8 +295,8 @@ export class BoxDevices implements Terminals {
   }
 
   /**
-   * Routes a card to a card sale in progress, else to a request that waits for a card, else to the terminal's
-   * session.
+   * Decides who gets a card that was just read. A card sale in progress at the terminal comes first, then an
+   * API request that is waiting for a card. Otherwise the card goes to the terminal's session.
    */
   #routeCard(device: string, number: string): Promise<void> {
     const terminal = this.#terminalOrNameOf(device);
@@ -333,8 +333,8 @@ export class BoxDevices implements Terminals {
   }
 
   /**
-   * Passes input to the session of a device's terminal. The input is ignored if the terminal has no session
-   * yet because it waits for its printers.
+   * Passes a device's input to the session of the terminal that the device belongs to. A terminal has no
+   * session until its printers have been added, and until then the input is ignored.
    */
   async #sendToSession(
     device: string,

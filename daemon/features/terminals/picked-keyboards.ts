@@ -11,8 +11,9 @@ const fileName = "keyboards";
 const toHexId = (id: number): string => id.toString(16).padStart(4, "0");
 
 /**
- * Lists the devices' USB ids, one per line. Ids that a driver already knows are left out, because the image
- * has a rule for them.
+ * Lists the USB ids of the keyboard-like card readers and keypads, one per line. Ids that are built into a
+ * driver are left out, because the appliance image already has a rule that gives the box access to those
+ * devices.
  */
 export const formatPickedKeyboards = ({ devices }: Plan): string =>
   [

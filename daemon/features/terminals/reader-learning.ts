@@ -11,14 +11,14 @@ import type { TerminalsContext } from "./service.ts";
 /** How long the operator has to find a known card and present it twice. */
 const presentTimeoutMs = 60_000;
 /**
- * Readers keep repeating a card that rests on them, so a repeat counts as a second presentation only after
- * this delay.
+ * A card reader keeps reporting a card that rests on it. So a repeated read counts as presenting the card a
+ * second time only after this delay.
  */
 const minRepeatGapMs = 700;
 
 /**
- * Returns a test for the expected card: it must match the typed number or, if none was typed, belong to a
- * user.
+ * Returns a function that says whether a card number is the expected one. If a number was typed, the card
+ * number must match it. Otherwise the card must be registered to some user.
  */
 function createCardMatcher(
   { accounting, secrets }: Core,

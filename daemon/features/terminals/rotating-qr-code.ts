@@ -9,8 +9,8 @@ type Parts = Pick<TerminalsContext, "secrets" | "clock">;
 
 const rotationIntervalMs = 5 * 60_000;
 /**
- * Number of intervals for which a code stays valid: enough to sign in, preview a document and choose its
- * pages.
+ * The code in a printer's QR code changes at a fixed interval. This is the number of intervals for which each
+ * code stays valid: long enough to sign in, preview a document and choose its pages.
  */
 const validIntervals = 3;
 const codeLength = 16;

@@ -1,5 +1,5 @@
-// Runs the terminals of this box: one session each, started and ended as the operator sets them up, with
-// input from readers and keypads.
+// Runs the terminals of this box. Each terminal has one session, which gets input from card readers and
+// keypads. Sessions are started and ended as the operator adds, changes and removes terminals.
 import type { Accounting } from "../../accounting.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import type { CutOff } from "../../domain/offline-status.ts";
@@ -95,8 +95,8 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
   }
 
   /**
-   * Starts and stops sessions to match the configured terminals. A changed terminal is restarted, so that no
-   * user stays signed in with different printers.
+   * Starts and stops terminal sessions to match the configured terminals. A terminal whose configuration has
+   * changed is restarted, so that no user stays signed in while the terminal's printers change.
    */
   #sync(): void {
     const configured = new Map(

@@ -4,8 +4,8 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { TerminalsContext } from "./service.ts";
 
 /**
- * Limit on the streams per box. Each costs a socket and a rendering per change, and more than this suggests a
- * runaway script.
+ * The most terminal screen streams that a box serves at once. Each stream uses a socket, and has the screen
+ * rendered again on every change. More streams than this suggest a runaway script.
  */
 const maxFollowers = 32;
 
@@ -15,8 +15,8 @@ const heartbeatMs = 15_000;
 const followerCounts = new WeakMap<TerminalsContext["terminals"], number>();
 
 /**
- * Streams a terminal's screen as lines. A slow client gets only the newest screen, so nothing is buffered.
- * Returns undefined if the terminal is not running.
+ * Streams a terminal's screen to a client as lines of text. A slow client skips to the newest screen, so
+ * nothing is buffered. Returns undefined if the terminal is not running.
  */
 export function streamScreen(
   context: TerminalsContext,

@@ -62,8 +62,9 @@ export interface Terminals {
   /** Returns the number of cards presented at the terminal so far. */
   cards(terminal: TerminalName): number;
   /**
-   * Presses keys from a kiosk's touch screen. `cards` is the number of cards that had been presented when the
-   * touched screen was drawn. The key presses are ignored if another card has been presented since.
+   * Sends key presses from a kiosk's touch screen to the terminal. The terminal counts the cards presented to
+   * it, and `cards` is the count at the time when the touched screen was drawn. If another card has been
+   * presented since, the key presses are ignored.
    */
   press(terminal: TerminalName, keys: string, cards?: number): Promise<Refusal | undefined>;
   /** Lists a terminal's devices, with the time of each one's last input. */

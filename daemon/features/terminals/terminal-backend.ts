@@ -66,8 +66,9 @@ export function createTerminalService({
   asksSecondFactor,
 }: TerminalServiceParts): TerminalService {
   /**
-   * The last user who typed their PIN or password at each terminal. A card can be found or lent, so a card
-   * alone never opens other users' documents.
+   * The last user who typed their PIN or password at each terminal. Only that user can use an operator's
+   * right to open other users' documents there. A card alone is not enough for that, because a card can be
+   * found or lent.
    */
   const verifiedUsers = new Map<TerminalName, UserId>();
   const recordVerifiedUser = (place: TerminalName, found: User | Refusal): User | Refusal => {
@@ -111,8 +112,8 @@ export function createTerminalService({
         ? recordVerifiedUser(place, await signIn.checkPin(user, pin, place))
         : { refused: "sign-in-failed" };
     },
-    // Lists the user's own and shared held jobs. A job keeps its `pin` only while it is still locked at this
-    // box.
+    // Lists the held jobs that the user owns or that are shared with the user. A PIN-protected job is listed
+    // with its `pin` field only while the job is still locked at this box.
     jobs: (user, terminal) => [
       ...filterJobsForTerminal(accounting, accounting.query({ name: "jobs", user, held: true }), terminal)
         .filter((job) => !isPendingDeletion(job, clock.now()))
@@ -221,8 +222,9 @@ export function createTerminalService({
 }
 
 /**
- * Lists the choices of a custom job field that match the search. For a free-text field, returns the search
- * text itself, with a `total` of 1 so that the screen offers a keyboard.
+ * Lists the choices of a custom job field that match the search text. A free-text field has no choices, so
+ * the search text itself is returned. `total` is then set to 1, which makes the terminal's screen offer a
+ * keyboard.
  */
 function searchFieldChoices(
   accounting: Accounting,
@@ -284,8 +286,9 @@ function getStopReasons(
 }
 
 /**
- * Finds another printer to offer: the one that a rule suggests, else the cheapest that supports all the job's
- * options. Quotes only one printer per price profile, to stay fast with many printers.
+ * Finds another printer to offer for a job. This is the printer that a print rule suggests, or else the
+ * cheapest one that supports all the job's options. The job is priced for only one printer per price profile,
+ * so that this stays fast with many printers.
  */
 function findOtherPrinter(
   accounting: Accounting,

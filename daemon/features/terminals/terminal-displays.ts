@@ -13,8 +13,8 @@ interface DisplayParts {
 type Show = (lines: readonly [string, string]) => void;
 
 /**
- * Calls `show` with the terminal's current two lines, and again on every change. Returns a function that
- * unsubscribes.
+ * Calls `show` with the two lines of text for a terminal's small display, at once and again on every change.
+ * Returns a function that unsubscribes.
  */
 export function followLines(
   { config, accounting, running }: DisplayParts,

@@ -299,8 +299,8 @@ const buildRequestBase = (context: Context, name: string, key: string | undefine
 });
 
 /**
- * Finds the ledger row id of a receipt's payment. If the receipt number occurs twice, the operator must give
- * the row id instead.
+ * Finds the id of the ledger row that records a receipt's payment. If two receipts have the same number, the
+ * operator must give the ledger row's id instead of the receipt number.
  */
 async function findPayment(context: Context, name: string, receipt: string): Promise<string> {
   const { receipts } = await context.client.call("GET /api/v1/tills/{till}/receipts", {

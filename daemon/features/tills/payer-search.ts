@@ -11,8 +11,8 @@ import type { routes } from "./routes.ts";
 const maxSearchResults = 8;
 
 /**
- * Finds a visitor without an account by the code of their documents. A regular user's code is deliberately
- * not matched.
+ * Finds a visitor (a person who prints without an account) by the code that they were given for their
+ * documents. A regular user's sign-in code is deliberately not matched.
  */
 function findVisitorByCode({ accounting, secrets }: Core, code: string): User | undefined {
   const user = accounting.query({ name: "user-by-code", indexes: [secrets.codeIndex(code)] });

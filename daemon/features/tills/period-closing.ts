@@ -6,14 +6,14 @@ import { isPeriodOver } from "../../domain/till.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 
 /**
- * How often to check for ended periods, and so the longest delay of a closing if no cashier uses the till
- * after midnight.
+ * How often to check whether a till's day, month or year has ended and must be closed. If no cashier uses the
+ * till after midnight, the closing is late by at most this long.
  */
 const checkIntervalMs = 10 * 60_000;
 
 /**
- * Starts the task that closes the ended days, months and years of this box's tills, even when nobody uses
- * them.
+ * Starts the task that closes the accounts of this box's tills for each day, month and year that has ended.
+ * It does so even if nobody uses the tills.
  */
 export const scheduleTillClosings = (core: Core): ScheduledTask =>
   runEvery(checkIntervalMs, "close tills", () => closeEndedTillPeriods(core), core);

@@ -191,8 +191,8 @@ export const routes = defineRoutes({
       mostADay: amount.exactOptional(),
       paysOut: z.boolean().exactOptional(),
       /**
-       * Marks a till that is filled by a coin acceptor at an observer box. The till's name is `coins-`
-       * followed by the terminal's name.
+       * Marks a till that is filled by a coin acceptor at an observer (non-voting) box. The name of such a
+       * till is `coins-` followed by the name of the coin acceptor's terminal.
        */
       automatic: z.literal(true).exactOptional(),
       /** Moves the till to the box that receives this request. */

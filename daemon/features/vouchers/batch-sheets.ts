@@ -9,8 +9,8 @@ import type { VouchersContext } from "./service.ts";
 import { voucherSheets } from "./voucher-sheets-file.ts";
 
 /**
- * Renders a batch of vouchers as a PDF. Refuses an imported batch, because the box cannot derive imported
- * codes.
+ * Renders a batch of vouchers as a PDF. The codes are not stored, so they are derived again for printing. An
+ * imported batch is refused, because the box cannot derive codes that it did not generate.
  */
 export async function printBatch(
   context: VouchersContext,

@@ -18,8 +18,9 @@ interface NewCard {
 }
 
 /**
- * Derives a voucher batch's value and expiry from its cards. The batch has a value only if all cards have the
- * same one. It expires when its last card does, and a card that expires earlier keeps its own date.
+ * Derives a voucher batch's value and expiry from its voucher cards. The batch has a value only if all its
+ * cards have the same value. The batch expires when its last card does. A card that expires earlier keeps its
+ * own expiry date.
  */
 function extractBatchTerms(
   { cards }: VoucherPlan,
@@ -43,8 +44,8 @@ function extractBatchTerms(
 
 /**
  * Adds a batch's voucher cards in several commands, because each card takes one database key and a
- * transaction is limited in size. Cards with their own expiry date go first, so that a refusal leaves no
- * partial batch.
+ * transaction is limited in size. Cards with their own expiry date are sent first. If such cards are refused,
+ * it is then the first command that fails, and no partial batch is left behind.
  */
 async function addBatch(
   { accounting, secrets }: Core,

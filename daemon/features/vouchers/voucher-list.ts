@@ -39,7 +39,8 @@ const headersByField: Readonly<Record<VoucherField, string>> = {
     "usedby usedon useddate dateused redeemedby redeemedon redeemeddate utilisepar utiliseepar utilisele utiliseele datedutilisation",
 };
 /**
- * Headers used for the code column only if no clearer one exists, since they may also label a running number.
+ * Column headers that can mean the voucher code, but can also label a running number. Such a column is used
+ * for the code only if no other column has a clearer header.
  */
 const vagueCodeHead = /^(number|numero|no|n)$/;
 const frenchHead =
@@ -151,8 +152,8 @@ function voucherTable(
 }
 
 /**
- * Infers the columns of a list without headers, but only where unambiguous: at most one column each of codes,
- * amounts and dates.
+ * Works out from their content what the columns of a voucher file without headers hold. This is done only
+ * where it is unambiguous: there must be at most one column each of codes, amounts and dates.
  */
 function inferFieldsFromContent(
   rows: readonly SheetRow[],
@@ -224,8 +225,8 @@ function readCard(
 }
 
 /**
- * Says whether a voucher is spent, from a status word or a yes/no under a header such as "Used". Returns
- * undefined if the cell is not recognised.
+ * Says whether a cell of an imported voucher file marks the voucher as spent. The cell can hold a status
+ * word, or a yes or no under a header such as "Used". Returns undefined if the cell's text is not recognised.
  */
 function isUsedUp(cell: string, { columns }: ImportTable<VoucherField>): boolean | undefined {
   const word = normalizeHeader(cell);

@@ -1,5 +1,6 @@
-// Executes held-back requests (large acts) once a second administrator has approved them, and deletes those
-// that were refused or have expired.
+// Handles API requests that were held back because they need a second administrator's approval (the code
+// calls them large acts). Executes those that were approved, and deletes those that were refused or have
+// expired.
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "../../core.ts";
@@ -36,8 +37,9 @@ const noBrowser: Browser = {
  */
 export async function executeApprovedActs(core: Core, handlers: HandlerTable): Promise<void> {
   const { accounting, box, clock, log, data } = core;
-  // List the files of held-back requests before reading the state. Each listed request is then either in the
-  // state or still being submitted, so no file is deleted too early.
+  // Each request that awaits approval has a file on this box. List those files before reading the replicated
+  // state. Each listed request is then either in the state already or still being submitted, so no file is
+  // deleted too early.
   const files = await readdir(join(data, "approvals")).catch(() => []);
   const approved = accounting
     .query({ name: "large-acts" })
@@ -64,8 +66,8 @@ export async function executeApprovedActs(core: Core, handlers: HandlerTable): P
 async function executeAct(core: Core, handlers: HandlerTable, act: string): Promise<object | Refusal> {
   const stored = await loadStoredAct(core, act);
   if (!stored) return refuse("no-such-thing", { kind: "large-act", name: act });
-  // A request without an idempotency key would run twice if the box crashed midway. Delete it first, so that
-  // it runs at most once.
+  // A request without an idempotency key would run twice if the box crashed while executing it. So delete the
+  // stored request before executing it, which makes it run at most once.
   if (!("id" in stored.call)) await deleteStoredAct(core, act);
   const { handle } = toEndpoint(handlers[stored.name]!);
   const call = { ...stored.call, browser: noBrowser, signal: new AbortController().signal };

@@ -1,5 +1,5 @@
-// Holds back requests above the limits of the approval rule (large acts) until a second administrator
-// approves them.
+// Holds back an API request that exceeds the limits set in the approval rule, until a second administrator
+// approves it. The code calls such a request a large act.
 import { hash } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -68,9 +68,9 @@ interface HeldRequest {
 }
 
 /**
- * Derives the id of a held-back request from its route, caller, idempotency key, parameters and JSON body. A
- * retry thus gets the same id, but a changed request needs its own approval. Returns undefined if there is no
- * idempotency key.
+ * Derives the id of a request that is held back for approval from its route, caller, idempotency key,
+ * parameters and JSON body. A retry thus gets the same id, but a changed request needs its own approval.
+ * Returns undefined if the request has no idempotency key.
  */
 function deriveActId({ name, call }: HeldRequest): string | undefined {
   const { by, id, params, query, body } = call as Call<Route> & { readonly id?: string };

@@ -58,8 +58,8 @@ export const profileName = name;
 export const terminalName = name.transform((value) => value as TerminalName);
 
 /**
- * A user group's name, such as student or staff. It cannot contain `,` or `=`, which separate groups and
- * their price factors in typed lists.
+ * A user group's name, such as student or staff. It cannot contain `,` or `=`, because those are the
+ * separators when someone types a list of groups with their price factors.
  */
 export const groupName = z
   .string()
@@ -128,8 +128,8 @@ export const cardNumber = z
   .regex(/^[\x21-\x7e]+$/);
 
 /**
- * A card as its owner sees it. `ends` holds the last characters of its number, and `endsAt` the expiry of a
- * lent card.
+ * A user's card as that user sees it. `ends` holds the last characters of the card number. `endsAt` is the
+ * time at which a temporarily lent card expires.
  */
 export const cardView = z.object({
   id: z.string(),

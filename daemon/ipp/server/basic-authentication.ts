@@ -8,8 +8,8 @@ import { decodeText } from "../../runtime/text.ts";
 import type { PrintService } from "./print-service-interface.ts";
 
 /**
- * How long a successful sign-in is cached. After a user's account is closed, they can keep printing on an
- * open connection for at most this long.
+ * How long a successful sign-in is cached. A user whose account has just been closed can therefore keep
+ * printing over an open connection for at most this long.
  */
 const cacheTtlMs = 60_000;
 

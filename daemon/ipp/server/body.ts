@@ -8,8 +8,8 @@ export interface PaceLimits {
   /** Longest pause between two chunks. A laptop that is closed during an upload never resumes it. */
   readonly idleMs: number;
   /**
-   * Minimum average speed over the time spent waiting for the client. A slower client ties up a slot that
-   * others need.
+   * The minimum average speed of an upload, counting only the time spent waiting for the client's data. A
+   * slower client ties up capacity that other clients need.
    */
   readonly leastBytesPerSecond: number;
   /** The minimum speed is enforced only after this much waiting. */

@@ -45,9 +45,10 @@ export function findUserByRequestName(userName: string, query: CallerLookup["que
 }
 
 /**
- * Says whether a caller may see and change a job. The job's authenticated owner may, and so may anyone at the
- * IP address that sent the job. The exception is a trusted computer: several people share it, so there only
- * the owner may. Everyone else sees only the job's number and state.
+ * Says whether a caller is allowed to see and change a job. The job's authenticated owner is allowed, and so
+ * is anyone at the IP address that sent the job. The exception is a computer whose user names the queue
+ * trusts: several people share such a computer, so there only the owner is allowed. Everyone else sees only
+ * the job's number and state.
  */
 export function mayCallerAccessJob(caller: Caller, job: Job, service: CallerLookup): boolean {
   const { sender } = job;
@@ -62,8 +63,8 @@ export function mayCallerAccessJob(caller: Caller, job: Job, service: CallerLook
 }
 
 /**
- * Says whether a caller at a trusted computer is the job's owner, judging by the user name. False if the
- * caller authenticated as someone else.
+ * Says whether a caller is the job's owner, judging by the user name in the request. It is used for computers
+ * whose user names the queue trusts. False if the caller authenticated as someone else.
  */
 function isOwnerAtTrustedComputer(
   { address, named, user }: Caller,

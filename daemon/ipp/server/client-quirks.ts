@@ -1,5 +1,6 @@
-// Adapts job states and IPP statuses to clients' quirks. Some clients block a user's next job until the last
-// one has ended, so a held job is reported to them as `completed`, and stays so.
+// Adapts job states and IPP statuses to clients' quirks. Some clients do not send a user's next job until the
+// previous one has ended. Such clients are told that a held job is `completed`, and keep getting that state
+// for the job afterwards.
 import { isEnded, type JobState } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { operations, statuses } from "../../ipp-protocol/codes.ts";
@@ -58,9 +59,10 @@ export function stateForClient(
 }
 
 /**
- * Says whether to report a held job as `completed`. This applies while the job waits for its owner, but not
- * while its client holds it. It also applies to a job that waited for its owner earlier, because `completed`
- * is never taken back.
+ * Says whether to tell a client that an unfinished job is `completed`, so that the client sends its next job.
+ * This applies while the job waits for its owner to release it, but not while the client itself has put it on
+ * hold. It still applies after the owner has released the job, because a job reported as `completed` must
+ * stay so.
  */
 function isReportedAsCompleted({ job, state, reasons }: JobView, queue: Queue): boolean {
   if (isEnded(state) || job.heldByClient || job.holdUntil || reasons.includes("job-incoming")) return false;

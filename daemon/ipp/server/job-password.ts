@@ -1,5 +1,6 @@
-// Reads `job-password` (PWG 5100.11), a PIN that the user types at the printer. Some clients send its SHA-256
-// instead, so the box hashes plain PINs to make both forms equal.
+// Reads `job-password` (PWG 5100.11), a PIN that the user types at the printer. Some clients send the SHA-256
+// hash of the PIN instead of the PIN itself. The box hashes a plain PIN too, so that both forms give the same
+// value.
 import { createHash } from "node:crypto";
 import type { Queue } from "../../domain/printing.ts";
 import { findAttribute, outOfBand, textOf } from "../../ipp-protocol/build.ts";

@@ -16,10 +16,11 @@ import type { Call, Connection } from "./request-validation.ts";
 type SenderEvidence = Pick<Call, "named" | "proven"> & { readonly connection: Pick<Connection, "address"> };
 
 /**
- * Identifies a job's sender, and rates how certain the identification is (its strength). If that is below the
- * queue's minimum, the job has no owner and is unclaimed. `payer` is the account that the client asks to
- * charge. `payer` is no more reliable than the request's user name, which on a phone often matches no user.
- * At a trusted computer people can type any payer, so only the user name is trusted there.
+ * Identifies a job's sender, and rates how certain the identification is (its strength). If the strength is
+ * below the queue's minimum, the job gets no owner and is unclaimed. `payer` names the account that the
+ * client asks to charge. It is tried before the request's user name, which on a phone often matches no user,
+ * but it is no more reliable. At a computer whose user names the queue trusts, that trust does not extend to
+ * `payer`, because people can type anything there.
  */
 export function identifySender(
   call: SenderEvidence,

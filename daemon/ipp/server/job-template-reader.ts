@@ -43,8 +43,8 @@ export const sidesOffered = (offer: QueueOffer): readonly Sides[] =>
   offer.duplex ? ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] : ["one-sided"];
 export const coverSheets = ["none", "standard"] as const;
 /**
- * The `job-hold-until` values that a queue offers. Pull queues offer no time periods, because their jobs
- * print only when a card releases them.
+ * The `job-hold-until` values that a queue offers. A queue in `pull` mode offers no time periods, because its
+ * jobs print only when a user releases them with a card.
  */
 export const holdsOffered = ({ mode }: Queue): readonly Hold[] => [
   "no-hold",
@@ -161,8 +161,8 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
       return sheets && (sheets === "standard" ? { coverSheet: true } : noChange);
     },
   ],
-  // Android sends a resolution with every job. It is accepted but ignored: raster is already rendered, and
-  // the printer renders other formats as well as it can.
+  // Android sends a resolution with every job. It is accepted but ignored. A raster document has already been
+  // rendered at a fixed resolution, and the printer renders other formats as well as it can.
   [
     "printer-resolution",
     (attribute, { raster }) => {
@@ -229,8 +229,8 @@ export function readTicket(
       if (rest !== undefined) unsupported.push({ name: attribute.name, values: rest });
     }
   }
-  // With uncollated copies, a finisher would bind all copies of one sheet together. So collate, and report
-  // the uncollated option as unsupported.
+  // With uncollated copies, a finisher such as a stapler would bind all copies of one sheet together. So
+  // collate the copies anyway, and report the request for uncollated copies as unsupported.
   if (requested.ticket.uncollated && finishesOf(requested.ticket).some(bindsSheets)) {
     requested = { ...requested, ticket: withOptionValues(requested.ticket, { collation: "collated" }) };
     unsupported.push(keyword("multiple-document-handling", collationKeywords.uncollated));

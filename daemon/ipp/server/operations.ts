@@ -81,8 +81,8 @@ const userOperations: ReadonlyMap<number, Operation> = new Map<number, Operation
 ]);
 
 /**
- * Operations that require an administrator signed in with name and password. A personal queue URI is not
- * enough, because it is stored on many laptops.
+ * Operations that require an administrator signed in with name and password. A personal queue URI, whose
+ * token identifies a user, is not enough, because such a URI is stored on many laptops.
  */
 const adminOperations: ReadonlyMap<number, Operation> = new Map<number, Operation>([
   [operations.pausePrinter, operator.pausePrinter],
@@ -154,8 +154,9 @@ export async function runOperation(
 }
 
 /**
- * Says whether to send an HTTP challenge for a password, which clients send only when asked. The challenge is
- * sent only over TLS, and only for administrator operations and for jobs that need an authenticated owner.
+ * Says whether to send an HTTP challenge that asks the client for a password. Clients send a password only
+ * when challenged. The box challenges only over TLS, and only for administrator operations and for jobs that
+ * need an authenticated owner.
  */
 function mustSignIn(
   { message, connection, proven, queue, jobNumber }: Call,

@@ -42,8 +42,9 @@ export function offerOptions(printers: readonly OptionCapabilities[], defaults: 
   const loaded = printers
     .flatMap((printer) => printer.loaded ?? [])
     .filter(({ paperType = plainPaper }) => paperTypes.includes(paperType))
-    // Name the tray only if the queue has a single printer. Clients copy a `media-col-ready` entry into their
-    // job unchanged, so a tray would tie the job to the printer that has that tray.
+    // Name the tray only if the queue has a single printer. Clients copy a value of `media-col-ready` (the
+    // loaded paper) into their job unchanged. With several printers, a tray named there would tie the job to
+    // the one printer that has that tray.
     .map(({ tray, ...paper }) => (printers.length === 1 ? { tray, ...paper } : paper));
   return {
     trays: values("tray"),
@@ -61,8 +62,8 @@ export function offerOptions(printers: readonly OptionCapabilities[], defaults: 
 }
 
 /**
- * The options offered while some box of the cluster still runs an earlier release: only staple and punch,
- * without a position.
+ * The print options offered while some box of the cluster still runs an earlier software version. They are
+ * only stapling and punching, with no choice of position on the page.
  */
 export function offerBasicOptions(printers: readonly OptionCapabilities[]): OptionOffer {
   const finishes = listOfferedFinishes(printers).filter(

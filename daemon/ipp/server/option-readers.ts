@@ -16,8 +16,8 @@ import { type Attribute, tags, type Value } from "../../ipp-protocol/message.ts"
 import type { QueueOffer } from "./queue-capabilities.ts";
 
 /**
- * The change that an attribute makes to a ticket. `rest` lists the attribute's unsupported values when only
- * some are supported.
+ * The change that an IPP attribute makes to a job's print options (its ticket). If only some of the
+ * attribute's values are supported, `rest` lists the others.
  */
 export interface OptionChange {
   readonly ticket?: Partial<Ticket>;
@@ -65,9 +65,10 @@ interface RequestedFinish {
 }
 
 /**
- * Reads `finishings` or `finishings-col`. If no printer can staple or punch at the requested position, the
- * printer's default position is used and the value is reported as unsupported. A second finish of the same
- * kind is also reported as unsupported.
+ * Reads `finishings` or `finishings-col`. If none of the queue's printers can staple or punch at the
+ * requested position, the printer's default position is used and the value is reported as unsupported. If two
+ * finishes of the same kind are requested, such as two staple positions, the second is also reported as
+ * unsupported.
  */
 const readFinishes =
   (parse: (value: Value) => RequestedFinish): OptionReader =>

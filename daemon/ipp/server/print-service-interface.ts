@@ -102,8 +102,9 @@ export type ServiceEvent =
 export interface JobChange {
   readonly heldByClient?: boolean;
   /**
-   * The period (`job-hold-until`) that the job must wait for. It is changed together with `heldByClient`. If
-   * a change has `heldByClient` but no period, the job may print at any time.
+   * The time period (`job-hold-until`) that the job must wait for. It is always changed together with
+   * `heldByClient`. A change that sets `heldByClient` without `holdUntil` therefore removes any period that
+   * the job was waiting for.
    */
   readonly holdUntil?: HoldPeriod;
   readonly ticket?: Ticket;

@@ -62,8 +62,8 @@ const unknownPrinter: Capabilities = {
 };
 
 /**
- * The n-up layouts that the box itself can also produce. Other layouts that a printer offers are not
- * announced.
+ * The numbers of pages per side of a sheet (n-up) that the box itself can lay out. If a printer offers other
+ * numbers, they are not announced to clients.
  */
 const numberUpLayouts: readonly number[] = [1, 2, 4, 6, 9, 16];
 
@@ -164,8 +164,8 @@ function buildOffer(
 }
 
 /**
- * Returns the default and the loaded paper. Clients choose among the loaded sizes, because a printer stalls
- * when asked for any other.
+ * Returns the default paper size and the sizes that are loaded in the printers. Clients choose among the
+ * loaded sizes, because a printer stalls when asked for any other.
  */
 function findLoadedMedia(
   capabilities: readonly Capabilities[],
@@ -190,8 +190,8 @@ const baselineRaster = ({ color }: Pick<Capabilities, "color">): RasterKinds => 
 });
 
 /**
- * Raster types that the box can inspect and therefore price. `black_1` is left out because Windows renders in
- * the coarsest type that is offered.
+ * The raster pixel types that the box can inspect and therefore price. `black_1` (one bit per pixel) is left
+ * out, because Windows renders in the coarsest type on offer and so would choose it.
  */
 const readableTypes: readonly string[] = [
   "sgray_8",

@@ -64,8 +64,8 @@ export interface Call {
    */
   readonly box: boolean;
   /**
-   * The token in the personal queue URI that the client used. It is repeated in the URIs sent back to that
-   * client.
+   * The token that identifies the user, if the client used a personal queue URI. It is repeated in the URIs
+   * sent back to that client.
    */
   readonly token: string | undefined;
   readonly jobNumber: number | undefined;
@@ -201,8 +201,9 @@ const serverTarget: IppTarget = { box: true };
 const emptyTarget: RequestTarget = { queue: undefined, proven: undefined, token: undefined };
 
 /**
- * Looks up the target's queue and, for a personal URI, its user. Returns undefined if either does not exist
- * or the user is closed.
+ * Looks up the queue that a request addresses. If the URI is personal (has a user's token in it), also looks
+ * up that user. Returns undefined if the queue or the user does not exist, or if the user's account is
+ * closed.
  */
 function resolveTarget(target: IppTarget, service: PrintService): RequestTarget | undefined {
   const user = target.token === undefined ? undefined : service.userOfToken(target.token);

@@ -32,9 +32,9 @@ export interface IppLimits extends PaceLimits {
    */
   readonly connectionsPerAddress: number;
   /**
-   * Timeout for a request's HTTP headers, including the wait for the first request. It is long because
-   * ipptool opens a connection per test file and returns to the first one last. The connection limits stop
-   * clients that hoard connections.
+   * Timeout for a request's HTTP headers. On a new connection it includes the wait for the first request. It
+   * is long because the test program ipptool opens a connection per test file and returns to the first one
+   * last. Clients that hoard idle connections are stopped by the connection limits instead.
    */
   readonly headMs: number;
   /**
@@ -50,8 +50,8 @@ export interface IppLimits extends PaceLimits {
    */
   readonly drain: DrainLimits;
   /**
-   * Drop a client that has not read its response within this time. The largest response (500 jobs, 1 MB) then
-   * needs 17 kB/s.
+   * A client that has not read its response within this time is disconnected. To read the largest response
+   * (500 jobs, 1 MB) in time, a client needs 17 kB/s.
    */
   readonly answerMs: number;
   readonly unpack: UnpackLimits;
@@ -63,8 +63,8 @@ export const defaultIppLimits: IppLimits = {
   headMs: 240_000,
   keepAliveMs: 30_000,
   attributesMs: 15_000,
-  // Print servers and phones send each page as they render it, and a poster can take an old device a minute
-  // or more.
+  // The idle timeout is long because print servers and phones send each page as they render it. An old device
+  // can take a minute or more to render a poster.
   idleMs: 120_000,
   leastBytesPerSecond: 512,
   judgedAfterMs: 180_000,

@@ -1,6 +1,6 @@
 // Removes a CUPS server's banner pages from a job. Banners arrive as one-page documents before and after the
-// user's documents. No attribute marks a banner, and anyone can imitate one. So a banner is never printed,
-// and the box prints its own cover sheet instead.
+// user's documents. No IPP attribute marks a banner, so a user could disguise any page as one. A page that
+// looks like a banner is therefore never printed, and the box prints its own cover sheet instead.
 import { constants, inflateSync } from "node:zlib";
 import type { DocumentFormat } from "../../domain/document.ts";
 import { type CoverMarking, coverMarkings, type Job } from "../../domain/job.ts";

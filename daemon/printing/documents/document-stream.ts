@@ -61,8 +61,8 @@ async function* replayAndContinue(
 }
 
 /**
- * Writes the whole stream to a spool file. If the stream fails, aborts the file and rethrows. After a
- * refusal, the caller must deal with the unread rest.
+ * Writes the whole stream to a spool file. If the stream fails, aborts the file and rethrows. If the spool
+ * refuses the document, the rest of the stream stays unread and the caller must deal with it.
  */
 export async function writeToSpool(document: DocumentStream, file: SpoolFile): Promise<Refusal | undefined> {
   const chunks = document[Symbol.asyncIterator]();

@@ -19,8 +19,8 @@ const pdfMagicWindow = 1024;
 const sniffBytes = headerSearchBytes;
 
 /**
- * How many bytes of a ZIP archive are searched to detect its format. In an office document, only preview
- * pictures can put this much data before the text.
+ * How many bytes at the start of a ZIP archive are searched to detect its format. In an office document, only
+ * preview pictures can push the document's text this far into the archive.
  */
 const archiveSniffBytes = 1024 * 1024;
 
@@ -86,8 +86,8 @@ const zipMagic = "PK\x03\x04";
 /** Control characters that do not occur in text written by people. */
 const controlPattern = /[\0-\x07\x0e-\x1a\x1c-\x1f\x7f]|\x1b[^[]/g;
 /**
- * Text may have one control character in this many, as exports of old programs do. Binary files have ten
- * times as many.
+ * A file still counts as text if at most one in this many characters is a control character. Exports from old
+ * programs contain that many. Binary files have ten times as many.
  */
 const oneControlIn = 100;
 
@@ -167,8 +167,8 @@ async function detectFormatInArchive(
 }
 
 /**
- * Builds the refusal for an unprintable format. If the file belongs to a known kind of program, the refusal
- * says to print it from there.
+ * Builds the refusal for a file format that cannot be printed. If the box knows which kind of program opens
+ * the file, such as a browser, the refusal tells the user to print it from that program.
  */
 function refuseFormat(start: Uint8Array): Refusal {
   const viewer = detectViewerKind(decodeStartAsText(start) ?? "");

@@ -72,8 +72,9 @@ export function detectOfficeFormat(start: Uint8Array): DocumentFormat | undefine
 }
 
 /**
- * Guesses the format of an archive whose first megabyte is mostly pictures. Conversion later shows whether
- * the guess was right.
+ * Guesses the office format from the names of the files in a ZIP archive. This is for an archive whose first
+ * megabyte is mostly pictures, so that its type declaration was not seen. Conversion later shows whether the
+ * guess was right.
  */
 export function guessOfficeFormat(start: Uint8Array): DocumentFormat | undefined {
   const names = [...readEntries(start)].map(({ name }) => name);

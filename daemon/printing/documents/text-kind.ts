@@ -70,8 +70,8 @@ const flatXmlFormats: readonly (readonly [said: RegExp, format: DocumentFormat])
     /<office:document\s[^>]*office:mimetype="application\/vnd\.oasis\.opendocument\.presentation"/,
     `${opendocument}.presentation`,
   ],
-  // Fallback, because dozens of namespaces can push the mimetype out of the sample. LibreOffice detects the
-  // real type itself.
+  // Assume a text document if no mimetype was found, because dozens of XML namespaces can push the mimetype
+  // beyond the part of the file that is examined. LibreOffice detects the real type itself.
   [/<office:document\s/, `${opendocument}.text`],
   [/<\?mso-application\s+progid="Word\.Document"/, `${openxml}.wordprocessingml.document`],
   [/<\?mso-application\s+progid="Excel\.Sheet"/, `${openxml}.spreadsheetml.sheet`],

@@ -14,8 +14,8 @@ interface UnreadableCounterDeps {
 }
 
 /**
- * Only the oldest documents are checked, because a damaged key breaks all of them alike. This many take a
- * tenth of a second.
+ * How many documents are checked, oldest first. A sample is enough, because a damaged encryption key breaks
+ * all documents alike. Checking this many takes a tenth of a second.
  */
 const maxChecked = 1_000;
 

@@ -54,15 +54,17 @@ export interface ArrivalsDeps {
 const retryDelayMs = 1_000;
 
 /**
- * The maximum age at which a job on a direct queue resumes automatically, after a restart or a failed
- * attempt. Up to this age its sender is probably still at the printer. An older job waits for its owner's
- * card, so that nothing prints unattended. Tracked queues use no cards, so their jobs always resume.
+ * The maximum age at which a job on a direct queue (one that prints without a card) resumes automatically,
+ * after a restart or a failed attempt. Up to this age the sender is probably still at the printer. An older
+ * job waits for its owner's card, so that nothing prints unattended. Jobs on tracked queues always resume,
+ * because those queues never use cards.
  */
 const resumeWithinMs = 10 * 60_000;
 
 /**
  * The shortest delay before a failed print is retried. It is short because the sender is waiting. Later
- * delays grow, because each attempt stores a key in the state and a job gets at most 200 attempts.
+ * delays grow, for two reasons: each attempt adds data to the replicated state, and a job gets at most 200
+ * attempts.
  */
 const minBackoffMs = 10_000;
 const maxBackoffMs = 10 * 60_000;
@@ -144,8 +146,8 @@ export class Arrivals {
   }
 
   /**
-   * Continues an already recorded job after its client lifted its hold. It is not accepted again, because
-   * that would revive a job canceled in the meantime.
+   * Continues processing a job after its client lifted the hold on it. The job is already in the replicated
+   * state and is not recorded there again, because that would revive it if it was canceled in the meantime.
    */
   resumeUnheld(job: Job): void {
     this.#enqueue(job, "let go");
@@ -174,8 +176,9 @@ export class Arrivals {
   }
 
   /**
-   * Resolves when every job that was accepted before this call is in the state. It does not flush the batch
-   * early, because that would slow down IPP clients.
+   * Resolves when every job that was accepted before this call is committed to the replicated state. Jobs are
+   * committed in batches. This method does not commit the current batch early, because that would slow down
+   * IPP clients.
    */
   async caughtUp(): Promise<void> {
     await Promise.allSettled(this.#recording);
@@ -201,8 +204,8 @@ export class Arrivals {
   }
 
   /**
-   * Runs every few seconds and retries failed attempts. For an unreachable printer, the backoff starts only
-   * once it responds.
+   * Runs every few seconds and retries failed inspections and failed prints. If a job's printer is
+   * unreachable, the delay before the retry starts only once the printer responds again.
    */
   round(): void {
     this.#resumeUnpaused();
@@ -277,8 +280,9 @@ export class Arrivals {
   async #inspectAndRecord(arrived: Job, document: JobDocument): Promise<Job | Refusal> {
     const job = arrived.id;
     const found = await this.#inspectionQueue.run(() => this.#inspect(job, document));
-    // Presenting a card releases every job that already has a price. So record the inspection results of the
-    // client's earlier documents first, to keep the documents in order.
+    // A client can send several documents in one job, and they must print in order. A document can be
+    // released with a card as soon as its inspection result gives it a price. So wait until the results of
+    // the earlier documents are recorded.
     if (arrived.partOf !== undefined) await this.#processingOrder.waitForEarlier(arrived);
     await this.#waitForBatch();
     const described = isRefusal(found)
@@ -338,8 +342,8 @@ export class Arrivals {
   }
 
   /**
-   * Says whether the box may print the job by itself later on, when the sender has not just sent or released
-   * it.
+   * Says whether the box may print the job automatically at a later time, such as after a restart, rather
+   * than in direct response to the sender.
    */
   #mayAutoResume(job: Job): boolean {
     const isRecent = this.#deps.clock.now() - job.createdAt < resumeWithinMs;
@@ -443,14 +447,15 @@ export class Arrivals {
     if (!job || !this.#mayAutoPrint(job) || this.#stopped) return;
     const avoid = [...tried, running.reservation.printer];
     if (this.#hasReachablePrinter(job, avoid)) await this.#autoRelease(job, false, avoid);
-    // Mark the job as stalled only for printer problems. A document that cannot be converted must not block
-    // the documents after it.
+    // Mark the job as stalled only if the printer caused the failure. A stalled job holds up the documents
+    // after it, and a document that cannot be converted must not do that.
     else if (settled?.reasons?.some((reason) => reason.startsWith("printer-"))) this.#stalled.add(job.id);
   }
 
   /**
    * Releases a job automatically. If the release is refused, the job stays held and its owner sees why. On a
-   * direct queue, that also happens to jobs whose sender gave only an unverified user name.
+   * direct queue (one that prints without a card), a job also stays held if its sender gave only an
+   * unverified user name.
    */
   async #autoRelease(job: Job, isSenderWaiting: boolean, avoid: readonly PrinterName[] = []): Promise<void> {
     const running = await this.#withRetry(() => this.#release(job, avoid));

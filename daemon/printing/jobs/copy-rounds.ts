@@ -10,8 +10,8 @@ import { isFault } from "../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/driver-interface.ts";
 
 /**
- * The progress of an order that is printed in rounds. Its counts are the printer's, summed over the finished
- * rounds.
+ * The progress of a print whose copies are split over several printer jobs (rounds). The page and sheet
+ * counts are those that the printer reported, summed over the finished rounds.
  */
 interface Rounds {
   /** Copies already printed. */
@@ -85,8 +85,9 @@ async function printAll(
   for (;;) {
     // Split evenly: with a limit of 99, 120 copies become 60 and 60.
     const remainingCopies = ordered - rounds.done;
-    // Give each printer job its own reference. On printers without Create-Job, a job is found by its name,
-    // which must therefore differ from the previous printer job's.
+    // Give each printer job its own reference, which becomes part of the job's name at the printer. On
+    // printers without IPP's Create-Job, a job is found by that name, so consecutive jobs must not share a
+    // name.
     const reference =
       rounds.done === 0 ? order.reference : (`${order.reference}.${rounds.done}` as ReservationId);
     rounds = {
@@ -136,8 +137,9 @@ async function printRound(
 }
 
 /**
- * Marks a saved job handle that also records how many rounds of copies have printed. No driver's own handle
- * starts with this prefix.
+ * A job handle is the text that a driver saves to find its job at the printer after a restart. This prefix
+ * marks a handle that also records how many rounds of copies have printed. No driver's own handle starts with
+ * it.
  */
 const roundsPrefix = "copies ";
 
@@ -180,8 +182,9 @@ function mergeEvidence(rounds: Rounds, last: Evidence): Evidence {
     if (!isLast) return { ...rest, final: "aborted", impressions, sheets };
     if (!isCounted) return last;
     const copies = rounds.perCopy ? (rounds.priced ?? rounds.ordered) : 1;
-    // A page count that is not a multiple of the number of copies cannot be stated per copy. Report the job
-    // as aborted, because the counts of an aborted job are read as totals.
+    // This printer's count for a completed job is read as pages per copy. A total that is not a multiple of
+    // the number of copies cannot be stated that way. So report the job as aborted, because the counts of an
+    // aborted job are read as totals.
     if (impressions % copies !== 0) return { ...rest, final: "aborted", impressions, sheets };
     return { ...rest, impressions: impressions / copies, sheets };
   }

@@ -27,8 +27,8 @@ export interface CoverSheetDeps {
 
 export interface CoverSheets {
   /**
-   * Prints the cover sheet while the job has the printer. Never throws, because a missing sheet must not
-   * block the document.
+   * Prints a job's cover sheet during that job's turn at the printer. Never throws, because a missing cover
+   * sheet must not block the document.
    */
   print(job: JobId, device: PrinterDevice, printer: PrinterName, signal: AbortSignal): Promise<void>;
   /** Notes that pages of the job's document followed its cover sheet. */
@@ -36,8 +36,8 @@ export interface CoverSheets {
 }
 
 /**
- * Timeout for a cover sheet, enough for a printer that must wake up first. A stopped printer is reported by
- * the document's own delivery.
+ * Timeout for printing a cover sheet, long enough for a printer that must wake up first. If the printer has
+ * stopped, that is reported later, when the document itself is sent.
  */
 const timeoutMs = 90_000;
 /** A driver that has not returned by then is abandoned as hung, because other jobs need the printer. */

@@ -1,7 +1,7 @@
-// Recovers after a power cut by ending each open credit reservation exactly once. If the job has no delivery
-// record, nothing was sent, so the reservation is voided. If it has one, the document is never resent.
-// Instead the printer is asked what it printed, the proven pages are charged, and the rest is listed for an
-// administrator.
+// Recovers after a power cut by ending each open credit reservation exactly once. A delivery record is
+// written to disk before a job is sent to a printer. If a job has no such record, nothing was sent, so its
+// reservation is voided. If it has one, the document is never resent. Instead the printer is asked what it
+// printed. Pages proven to have printed are charged, and the rest is listed for an administrator.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";

@@ -67,11 +67,11 @@ export interface Delivery {
     observer: DeliveryObserver,
   ): Promise<Evidence>;
   /**
-   * After a restart, asks the printer what became of a job, at the address to which the job was sent. A
-   * stopped printer is handled by the usual policy. No document is sent. The call does not wait its turn for
-   * the printer, because the payer's money stays reserved until the result is known. If `stop` aborts, the
-   * job is canceled once the printer has responded. Throws Fault printer-failed if the printer is
-   * unreachable.
+   * After a restart, asks the printer what became of a job, at the address to which the job was sent. No
+   * document is sent. A printer that has stopped is handled as during a normal print. The call does not queue
+   * behind other jobs for the printer, because the payer's money stays reserved until the result is known. If
+   * `stop` aborts, the job is canceled once the printer has responded. Throws Fault printer-failed if the
+   * printer is unreachable.
    */
   recall(
     reservation: Pick<Reservation, "id" | "printer" | "quote">,
@@ -203,8 +203,8 @@ const unknownOutcome = (reason: string): Evidence => ({
 });
 
 /**
- * Records that bytes were sent, so that a driver's error is never mistaken for "nothing was sent". Stops
- * feeding a driver that was abandoned.
+ * Passes the document to the printer driver and notes that bytes were read, so that a later error is never
+ * mistaken for "nothing was sent". Passes no more bytes once the driver has been given up as hung.
  */
 async function* trackDocumentReads(
   order: PrintOrder,

@@ -1,6 +1,7 @@
-// Replicates held documents to another box, encrypted with that box's own key, so that they can be printed if
-// this box is lost. Copies are made in the background, only at the boxes named in the settings, and destroyed
-// with their job. `test/models/hand-over.ts` models who may print one.
+// Replicates held documents to a second box, so that they can be printed if this box is lost. The second box
+// encrypts its copy with its own key. Copies are made in the background, only at the boxes named in the
+// settings, and are destroyed when their job ends. `test/models/hand-over.ts` models which box is allowed to
+// print a document.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/job.ts";

@@ -9,8 +9,8 @@ import { isEnded, type Job } from "../../domain/job.ts";
 const maxEndedJobs = 200;
 
 /**
- * Jobs that are not in the replicated state: those whose record is still being committed, and those that
- * ended before they were accepted.
+ * Keeps the jobs that are not in the replicated state. These are jobs that are still being committed to it,
+ * and jobs that were canceled or aborted before the box accepted them.
  */
 export class FreshJobs {
   readonly #jobs = new Map<JobId, Job>();

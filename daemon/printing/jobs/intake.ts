@@ -1,6 +1,7 @@
-// Accepts jobs: streams their bytes to the spool, and creates a held job once they are durable. It knows
-// nothing of money or printers. A job is *fresh* until its replicated record is committed (`markRecorded`):
-// clients already see it, and after a restart `recover` finds it in the spool.
+// Accepts print jobs: streams their bytes to the spool, and creates a held job once the bytes are safely on
+// disk. This module knows nothing of money or printers. A job is called *fresh* until it is committed to the
+// replicated state (`markRecorded`). Clients can already see a fresh job, and after a restart `recover` finds
+// it in the spool.
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
 import {
@@ -34,8 +35,8 @@ interface IntakeLimits {
    */
   readonly openJobMs: number;
   /**
-   * Maximum open jobs, each of which holds a file and a timer. A client needs one at a time, a print server
-   * one per client.
+   * The maximum number of open jobs, that is, jobs that a client has created but not finished sending. Each
+   * uses a file and a timer. A client needs one at a time; a print server needs one for each of its clients.
    */
   readonly mostOpenJobs: number;
   readonly mostOpenJobsEach: number;
@@ -74,8 +75,9 @@ const commitWaitMs = 5_000;
 
 /**
  * What is known about a job whose file was left in the spool. `live`: the job is in the replicated state.
- * `ended`: the job has a ledger row, possibly still in the outbox. `unknown`: the job never reached the
- * state. `unsure`: no box that could tell is reachable, so the file is left alone.
+ * `ended`: the job has a ledger row, which may still be waiting in the outbox to be written to the ledger.
+ * `unknown`: the job never reached the replicated state. `unsure`: no box that could tell is reachable, so
+ * the file is left alone.
  */
 export type LeftoverState = "live" | "ended" | "unknown" | "unsure";
 
@@ -89,8 +91,8 @@ export interface RecoveryResult {
 type StoredJob = Job & { readonly document: JobDocument };
 
 /**
- * A request's single document, or a function that splits it into several. The function is called once the
- * request has an upload slot.
+ * A request's single document, or a function that splits the request into several documents. The function is
+ * called only once the limit on concurrent uploads admits the request.
  */
 export type RequestDocuments = DocumentStream | (() => Promise<SentDocuments>);
 
@@ -153,8 +155,8 @@ export class Intake {
       if (isRefusal(file)) return file;
       const document = await storeDocument(file, format, first);
       if (isRefusal(document)) return document;
-      // Register the job now: the further documents may take long, and retention removes files that belong to
-      // no job.
+      // Register the job now, because receiving the request's other documents can take long. Meanwhile the
+      // periodic cleanup would remove a spool file that belongs to no known job.
       if (further) this.#fresh.set(job);
       let furtherJobs: readonly StoredJob[] | Refusal | undefined;
       try {
@@ -336,8 +338,8 @@ export class Intake {
       if (!isRefusal(furtherJobs)) open.further.push(...furtherJobs);
       stored = isRefusal(furtherJobs) ? furtherJobs : firstStored;
     } finally {
-      // A file's encryption nonces must not be reused, so a failed upload aborts the job and a retry needs a
-      // new one.
+      // A failed upload aborts the job, and the client must retry with a new job. Uploading to the same spool
+      // file again would reuse that file's encryption nonces.
       if ((!stored || isRefusal(stored)) && this.#open.has(open.job.id))
         await this.#dropOpenJob(open, "aborted", "submission-interrupted");
     }
@@ -349,8 +351,8 @@ export class Intake {
   }
 
   /**
-   * Stores all further documents of a request as separate jobs, or none of them, because after a failure the
-   * client resends the whole request.
+   * Stores each document after the first in a request as a separate job. Either all are stored or none,
+   * because after a failure the client resends the whole request.
    */
   async #storeFurther(
     first: Job,

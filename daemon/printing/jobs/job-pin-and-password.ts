@@ -44,8 +44,8 @@ const peerPath = "unlock";
 /** Timeout for unlocking at another box, the same as for inspecting a document. */
 const peerTimeoutMs = 60_000;
 /**
- * How long a typed PIN keeps its job unlocked: enough to check the price and wait for paper. Ending it with
- * the user's session would not be enough, because browsers stay signed in for weeks.
+ * How long a typed PIN keeps its job unlocked: long enough to check the price and wait for paper. Locking the
+ * job again only at sign-out would not be enough, because browsers stay signed in for weeks.
  */
 const pinValidMs = 5 * 60_000;
 

@@ -1,6 +1,7 @@
-// Sends files made by printer drivers to a printer. If the job's reservation says so, the file is sent as an
-// original, with the driver's commands. Otherwise those commands are stripped. An original is stopped as soon
-// as the printer counts more pages than credit was reserved for.
+// Sends files made by the printer driver on a user's computer to a printer. Such a file contains the driver's
+// own printer commands. They are stripped, unless the job's credit reservation says to send the file with
+// them (as an "original"). Printing of an original is stopped as soon as the printer counts more pages than
+// credit was reserved for.
 import type { AccountingCode } from "../../domain/accounting-code.ts";
 import { defined } from "../../domain/defined.ts";
 import type { OriginalPlan } from "../../domain/driver-passthrough.ts";

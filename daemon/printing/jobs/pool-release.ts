@@ -1,5 +1,5 @@
-// Releases a pool's jobs at a working printer that can print them, and withdraws a waiting job from a printer
-// that has stopped.
+// Releases jobs that were sent to a pool of printers. Each job goes to a working printer that can print it.
+// If a printer stops while a job is waiting for it, the job is withdrawn from that printer.
 import type { Accounting } from "../../accounting.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
@@ -120,8 +120,8 @@ export class Pools {
     printer: PrinterName,
   ): Promise<RunningRelease | Refusal | undefined> {
     const { job, by } = request;
-    // Skip the poll while the printer has a job from this box: that job reports its state, and some printers
-    // refuse a second connection.
+    // Skip the status poll while the printer has a job from this box. Watching that job already shows the
+    // printer's state, and some printers refuse a second connection.
     const isWatched = this.#reservationsAt(printer) > 0;
     this.#chosen.push(printer);
     try {
@@ -147,8 +147,8 @@ export class Pools {
   }
 
   /**
-   * Lists the printers that may print the job and that drop the fewest of its options. A colour document
-   * therefore waits for a colour printer.
+   * Lists the printers that are allowed to print the job and that would ignore the fewest of its print
+   * options. For example, a colour document waits for a colour printer rather than printing in greyscale.
    */
   #offersFor(job: Job, queue: Queue): readonly PrinterQuote[] {
     const { accounting } = this.#deps;

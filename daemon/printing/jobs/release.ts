@@ -1,6 +1,7 @@
 // Prints a released job, from reserving the credit to settling the charge. Three things are guaranteed. The
-// reservation is committed before anything prints. The delivery record is on disk before the first byte is
-// sent. The same reservation is settled, whatever happens in between.
+// credit reservation is committed before anything prints. A record that the job is being sent (the delivery
+// record) is on disk before the first byte is sent. The reservation made at the start is the one that is
+// settled, whatever happens in between.
 import type { Accounting } from "../../accounting.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
 import { expectedPagesOf } from "../../domain/final-charge.ts";
@@ -203,8 +204,9 @@ export class Releases {
   }
 
   /**
-   * Waits until a finished attempt has cleaned up, because its cleanup would also delete the next attempt's
-   * delivery record.
+   * Waits until the job's previous print attempt has finished cleaning up. If a new attempt started earlier,
+   * that cleanup would delete the new attempt's delivery record (the note on disk that the job is being
+   * sent).
    */
   async #waitForCleanup(id: JobId): Promise<void> {
     const running = this.#running.get(id);
@@ -374,8 +376,9 @@ export class Releases {
   }
 
   /**
-   * Settles a reservation on behalf of crash recovery. It holds the job's lock meanwhile. Otherwise, removing
-   * the old delivery record could remove the record of a new attempt to print the job.
+   * Settles a credit reservation on behalf of crash recovery, while holding the job's lock. Settling removes
+   * the note on disk that the job was being sent (the delivery record). Without the lock, it could remove the
+   * record of a new attempt to print the job.
    */
   settle(
     job: JobId,

@@ -1,7 +1,7 @@
 // Fetches documents from other boxes, so that a job can be released at any printer. The document comes from
-// the box that accepted it, after that box has recorded the hand-over (`test/models/hand-over.ts`). If that
-// box is unreachable, a replica is printed if there is one. Nothing is printed until the whole document has
-// arrived and matches its hash.
+// the box that accepted the job. That box first records that it has handed the job over for printing
+// (`test/models/hand-over.ts`). If that box is unreachable, a replica of the document is printed if there is
+// one. Nothing is printed until the whole document has arrived and matches its hash.
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import { errorMessage } from "../../domain/error-message.ts";
@@ -138,8 +138,8 @@ export class RemoteDocuments {
   }
 
   /**
-   * If no box that has the job's document is reachable, describes the box that accepted the job. Returns
-   * undefined if, as far as is known, one is reachable.
+   * Describes the box that accepted the job, if neither that box nor a box with a copy of the document is
+   * reachable. Returns undefined if one of them is reachable, as far as is known.
    */
   away({ spoolBox, copy }: Pick<Job, "spoolBox" | "copy">): AwayBox | undefined {
     const { box, accounting, seen } = this.#deps;

@@ -32,9 +32,10 @@ interface SpoolServices {
 }
 
 /**
- * Recovers or destroys the files left in the spool when the box last stopped. Whether a file's job has ended
- * is looked up in the state and the ledger, which saves a disk sync per job. If no box can tell yet, the
- * lookup is retried. The returned function says which files must be kept in the meantime.
+ * Recovers or destroys the files left in the spool when the box last stopped. To learn whether a file's job
+ * has ended, it looks in the replicated state and the ledger. Not keeping that fact in the spool saves a disk
+ * sync per job. If no box can answer yet, the lookup is retried. The returned function says which files must
+ * be kept in the meantime.
  */
 export async function recoverSpool(
   deps: SpoolRecoveryDeps,
@@ -87,8 +88,9 @@ async function destroyForeignDocuments({ accounting, box }: SpoolRecoveryDeps, s
 const maxRowsSearched = 5_000;
 
 /**
- * The highest job number of this box in the ledger, state or outbox. Needed because after a restore the
- * spool's counter starts over.
+ * Finds the highest job number that this box has used, looking in the ledger, the replicated state and the
+ * outbox of ledger rows still to be written. It is needed because the spool's counter of job numbers starts
+ * over after a restore.
  */
 export function findHighestJobNumber({ accounting, books, box }: SpoolRecoveryDeps): number {
   let highest = books.highestNumber(box, maxRowsSearched);

@@ -12,8 +12,8 @@ export interface DeliveryLimits {
    */
   readonly cancelAfterMs: number;
   /**
-   * The base time limit of a delivery. It covers other senders' jobs at the printer, warming up, and a user
-   * who chooses to wait.
+   * The fixed part of the time limit for printing a job. It allows for other senders' jobs at the printer,
+   * for warming up, and for a user who chooses to wait at a stopped printer.
    */
   readonly baseMs: number;
   /** Extra time for each impression: the slowest inkjet in photo mode takes 20 s. */
@@ -60,8 +60,8 @@ export const startDeliveryWatch = (
 });
 
 /**
- * Updates the state with the printer's progress. If the printer resumes, the timers of a later stop start
- * from zero.
+ * Updates the state of a watched print with the printer's latest progress. When a stopped printer resumes,
+ * the time of the stop is forgotten, so that the next stop is timed from zero.
  */
 export function applyProgress(watch: DeliveryWatch, progress: Progress, now: number): DeliveryWatch {
   if (progress.state === "stopped")

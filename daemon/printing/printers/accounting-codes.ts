@@ -93,8 +93,8 @@ export function withAccountingCodes(
       return printer()?.accounting?.make === "kyocera" ? preferPostScript(capabilities) : capabilities;
     },
     async print(order, watcher) {
-      // A driver's file that is sent as an original already has an accounting code, put there by the driver
-      // or by the box.
+      // Add no code to a file that is passed on with its printer driver's own commands (an "original"). It
+      // already has an accounting code, put there by that driver or by the box.
       if (order.original) return device.print(order, watcher);
       const accountingCode = findAccountingCode(deps, name, order.reference);
       if (!accountingCode) return device.print(order, watcher);

@@ -1,7 +1,8 @@
 // Learns how a printer counts pages, from one small test print: 3 pages, duplex, 2 copies, one page in
 // colour. If several ways of counting fit the result, the printer stays uncalibrated and its counts stay
-// unverified. Some printers report the pages of only one copy. That is accepted only if their sheet count
-// shows that both copies printed. Otherwise the box makes the copies itself for this printer.
+// unverified. Some printers report the pages of only one copy. Such a report is accepted only if the
+// printer's sheet count shows that both copies printed. Otherwise the box stops relying on this printer to
+// make copies, and makes them itself.
 
 import type { Ticket } from "../../domain/document.ts";
 import { capabilitiesForFormat } from "../../domain/format-support.ts";
@@ -120,8 +121,8 @@ export async function calibrate(
   if (capabilities.passesOn) return { why: "passes-on" };
   const support = capabilitiesForFormat(capabilities, "application/pdf");
   const maxCopies = Math.min(support.copies, 3);
-  // If the printer supports copies only for other formats, such as photos, this test cannot check them. The
-  // box then makes all copies itself.
+  // If the printer can make copies only in formats other than the test print's, such as photos, this test
+  // cannot check how it counts copies. The box then makes all copies itself.
   const untested = maxCopies === 1 && capabilities.copies > 1 ? { singleCopies: true as const } : {};
   for (const copies of maxCopies < 2 ? [1] : [2, 3].slice(0, maxCopies - 1)) {
     const print = { copies, duplex: support.duplex };

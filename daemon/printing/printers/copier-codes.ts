@@ -18,8 +18,8 @@ interface CodeParts {
  */
 const attempts = [0, 1, 2, 3, 4, 5];
 /**
- * How many users get their codes in one command. It is kept small because a transaction must check every
- * store key that it read.
+ * How many users get their copier codes in one command. The number is small because the command's transaction
+ * must check every key that it read from the key-value store.
  */
 const usersPerCommand = 50;
 

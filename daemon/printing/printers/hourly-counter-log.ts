@@ -1,6 +1,6 @@
 // Records each printer's own page counter by the hour, to find pages that no job explains: photocopies,
-// prints from a USB stick, and jobs sent directly to the printer. It is kept in one file; losing that loses a
-// week of comparison but no money.
+// prints from a USB stick, and jobs sent directly to the printer. The readings are kept in one file. Losing
+// that file means that a week of counter readings cannot be compared with the jobs, but no money is affected.
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
 import { type CountRange, maxCounterLagMs } from "../../domain/lifetime-counter.ts";

@@ -1,6 +1,6 @@
-// Finds other ports on which a printer accepts documents, through which clients could bypass the box.
-// Firewall rules for other hosts cannot be seen from here, so every open port is reported for the operator to
-// close or restrict to this box.
+// Finds other ports on which a printer accepts documents, through which clients could bypass the box. The box
+// cannot see whether a firewall blocks those ports for other hosts. So every open port is reported, for the
+// operator to close it or restrict it to this box.
 import { type BlockList, connect } from "node:net";
 import { deviceOf, type Printer } from "../../domain/printing.ts";
 import type { Clock } from "../../runtime/clock.ts";

@@ -65,8 +65,8 @@ const calibrationTimeoutMs = 3 * 60_000;
  */
 const capabilitiesTtlMs = 60 * 60_000;
 /**
- * How many printers are polled at once. A working one responds in a second, a dead one holds its slot for
- * {@link unreachableTimeoutMs}.
+ * How many printers are polled at once. A working printer responds within a second. An unreachable one
+ * occupies one of these places for {@link unreachableTimeoutMs}.
  */
 const maxConcurrentPolls = 4;
 
@@ -232,8 +232,8 @@ export class PrinterMonitor {
   }
 
   /**
-   * Updates a printer's condition. The last supplies and paper levels are kept if the update has none, as
-   * with job progress or a timeout.
+   * Updates what is known about a printer's state. If the update has no supply or paper levels, the previous
+   * levels are kept. Updates that come from a job's progress or from a timed-out poll have none.
    */
   #setCondition(update: PrinterCondition): void {
     const before = this.condition(update.name);

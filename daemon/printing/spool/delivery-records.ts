@@ -27,9 +27,9 @@ export interface Delivery extends SendingRecord {
 }
 
 /**
- * Records that sending to the printer begins. This replaces the record of any earlier print attempt, which is
- * safe because a new attempt is reserved only after the earlier one is resolved. If this throws Fault,
- * nothing may be sent.
+ * Records that sending a job to the printer begins. This replaces the record of any earlier attempt to print
+ * the job. That is safe, because credit for a new attempt is reserved only after the earlier attempt is
+ * resolved. If this throws a Fault, the caller must not send anything.
  */
 export function writeSending(path: string, sending: SendingRecord, directory: DirectorySync): Promise<void> {
   return replaceRecord(path, sending, directory, "recording a delivery");
@@ -54,8 +54,8 @@ async function replaceRecord(
 }
 
 /**
- * The hand-over of a document to another box for one release. While that release is open, no other box gets
- * the document and this box does not print it.
+ * Records that a document was handed to another box for one attempt to print it. While that attempt's credit
+ * reservation is open, no third box gets the document, and this box does not print it.
  */
 export interface HandOver {
   readonly to: BoxId;

@@ -1,7 +1,7 @@
-// Disk access for the spool: error mapping, complete writes, shared directory syncs and secure deletion. Uses
-// plain descriptors instead of Node's FileHandle, which saves 30 µs of CPU time (a tenth) on a one-page job.
-// On ext4 a new file's directory entry is durable with the file's own sync; elsewhere the directory is synced
-// too.
+// Disk access for the spool: turning system errors into Faults, writing buffers completely, sharing one
+// directory sync among several writers, and secure deletion. It uses plain file descriptors instead of Node's
+// FileHandle, which saves 30 µs, a tenth of the CPU time of a one-page job. On ext4, syncing a new file also
+// makes its directory entry durable. On other file systems the directory is synced too.
 import {
   close as closeFile,
   closeSync,
@@ -67,8 +67,9 @@ export function diskFault(error: unknown, operation: string): Fault {
 }
 
 /**
- * Writes all pieces from `offset` on, and returns their length. Continues after a short write, which is how a
- * disk that is filling up first shows.
+ * Writes all the buffers to the file from `offset` on, and returns their total length. If the system writes
+ * only some of the bytes, it continues with the rest. Such a short write is the first sign of a disk that is
+ * filling up.
  */
 export async function writeAll(file: Descriptor, pieces: readonly Buffer[], offset: number): Promise<number> {
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
@@ -113,8 +114,9 @@ export async function withFile<T>(
 }
 
 /**
- * Durably overwrites a spool file's key and only then removes the file, so that no copy of its bytes can be
- * decrypted. Returns false if there was no such file.
+ * Durably overwrites the encryption key stored in a spool file, and only then removes the file. Any of the
+ * file's bytes that remain on the disk can then no longer be decrypted. Returns false if there was no such
+ * file.
  */
 export async function destroyFile(path: string, beforeUnlink?: () => Promise<void>): Promise<boolean> {
   const zeros = Buffer.alloc(keyPlace.length);

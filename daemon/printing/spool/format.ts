@@ -1,9 +1,11 @@
-// The layout of a spool file. Slot (128 bytes): magic, version, the sender's tag, and the file's key wrapped
-// by the box key and bound to the job's id. Header: a u32 length, then the job's sealed JSON. Chunks: 64 KiB
-// of the document each, the last one less. End (272 bytes): sealed {format, bytes, hash}; without it the file
-// is incomplete. Every record is sealed with AES-256-GCM under the file's key, with a nonce made of its kind
-// and position, so truncated, swapped, repeated or flipped bytes fail to open. No nonce is reused, because a
-// file is written once and never appended to after a restart.
+// The layout of a spool file, which has four parts. First is the slot (128 bytes): magic, version, a
+// pseudonymous tag for the sender, and the file's own encryption key. That key is encrypted with the box's
+// key and bound to the job's id. Second is the header: a u32 length, then the job as encrypted JSON. Third
+// are the chunks, each with 64 KiB of the document (the last has less). Fourth is the end record (272 bytes):
+// encrypted {format, bytes, hash}. Without the end record the file is incomplete. The header, each chunk and
+// the end record are encrypted separately with AES-256-GCM under the file's key. The nonce is made of the
+// part's kind and position, so truncated, swapped, repeated or flipped bytes fail to decrypt. No nonce is
+// reused, because a file is written once and never appended to after a restart.
 import {
   type CipherGCM,
   createCipheriv,
@@ -38,8 +40,8 @@ export const keyPlace = { offset: 12, length: 12 + 32 + tagBytes };
 const personPlace = { offset: keyPlace.offset + keyPlace.length, length: 8 };
 
 /**
- * Keys derived from the box key, one for each use. Held as KeyObjects, because in Node 24 a seal takes 8 µs
- * with one and 37 µs with raw bytes.
+ * Encryption keys derived from the box's key, one for each use. They are held as KeyObjects for speed: in
+ * Node 24 one encryption takes 8 µs with a KeyObject and 37 µs with raw bytes.
  */
 export interface SpoolKeys {
   readonly wrap: KeyObject;
@@ -107,8 +109,8 @@ export function readSlotSenderTag(slot: Buffer): string | undefined {
 }
 
 /**
- * Unwraps the file's key. Returns undefined if the slot is destroyed or damaged, or belongs to another file
- * or another box.
+ * Decrypts a spool file's own encryption key from its slot (the first 128 bytes of the file). Returns
+ * undefined if the slot was overwritten or damaged, or belongs to another file or another box.
  */
 export function unwrapSlotKey(keys: SpoolKeys, id: JobId, slot: Buffer): KeyObject | undefined {
   if (readSlotSenderTag(slot) === undefined) return undefined;

@@ -1,6 +1,7 @@
-// Allocates IPP job-ids from 1 to 2³¹−1, never the same twice, even across deletions and restarts. A durable
-// high-water mark is raised in advance, a block at a time, so that no job waits for a sync. The mark is
-// written to two slots in turn, so a torn write can corrupt only the newer one.
+// Allocates IPP job-ids from 1 to 2³¹−1, never the same twice, even across deletions and restarts. A file
+// stores a high-water mark: a number above every id handed out. The mark is raised in advance by a block of
+// ids at a time, so that no job waits for a disk sync. The file has two slots for the mark, which are written
+// in turn, so a torn write can corrupt only the newer value.
 import { constants } from "node:fs";
 import { crc32 } from "node:zlib";
 import { assert } from "../../domain/bug.ts";
@@ -43,8 +44,8 @@ export class JobNumbers {
     if (slots.every((mark) => mark === undefined))
       throw new Fault("data-damaged", `${path}: both marks are spoiled`, { retry: "never" });
     const best = Math.max(1, ...slots.map((mark) => mark ?? 0));
-    // If one of the two stored marks is corrupt, assume the highest value that it can have had: one block of
-    // numbers above the other mark.
+    // The file holds two copies of the high-water mark for job numbers. If one is corrupt, assume the highest
+    // value that it can have had: one block of numbers above the other copy.
     const mark = slots.includes(undefined) ? best + blockSize : best;
     const numbers = new JobNumbers(file, mark, slots[0] === best ? 1 : 0);
     await numbers.raise();
@@ -52,8 +53,8 @@ export class JobNumbers {
   }
 
   /**
-   * Skips all job numbers up to `highest`. Needed after a backup is restored, because the restored jobs may
-   * have numbers above the mark in this file.
+   * Skips all job numbers up to `highest`. Needed after a backup is restored, because the restored jobs can
+   * have higher numbers than the box's file of allocated numbers knows of.
    */
   async passOver(highest: number): Promise<void> {
     if (highest < this.next) return;
@@ -71,10 +72,11 @@ export class JobNumbers {
   }
 
   /**
-   * Gives back the job numbers that were reserved but not used, so that people see no gap after a clean stop.
-   * The lower mark is written to both slots, one after the other. A crash between the two writes is safe,
-   * because the higher mark then counts. A corrupt slot is safe too, because it still held at most one block
-   * more than the other.
+   * Gives back the job numbers that were reserved but not used, so that people see no gap in the numbers
+   * after a clean stop. To do so it lowers both stored copies of the high-water mark, one after the other. A
+   * crash between the two writes is safe, because the next start uses the higher copy. A corrupted copy is
+   * safe too: the next start adds one block of numbers to the intact copy, and the two never differ by more
+   * than that.
    */
   async close(): Promise<void> {
     await this.raising?.catch(() => {});

@@ -33,8 +33,8 @@ export interface SpoolHeader {
 const firstReadBytes = 4096;
 
 /**
- * Reads a file's header. Returns undefined if there is no such file, or it never got far enough to be
- * acknowledged.
+ * Reads a spool file's header. Returns undefined if there is no such file, or if writing stopped so early
+ * that the client was never told that the job was accepted.
  */
 export async function readHeader(path: string, id: JobId, keys: SpoolKeys): Promise<SpoolHeader | undefined> {
   const opened = await openFile(path, id, keys).catch((error) => {

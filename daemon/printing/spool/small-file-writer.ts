@@ -90,9 +90,10 @@ export class SmallFileWriter {
   }
 
   /**
-   * Sends the next batch to the worker thread once that thread is idle. A batch takes at most half of the
-   * active senders' documents, so that the main thread can serve the other senders while the batch is
-   * written. Otherwise the two threads would take turns waiting for each other.
+   * Sends the next batch of documents to the worker thread once that thread is idle. A batch takes the
+   * documents of at most half of the clients that are currently sending. The main thread can then serve the
+   * other clients while the batch is written. Otherwise the two threads would take turns waiting for each
+   * other.
    */
   #sendBatch(): void {
     if (this.#ending || this.#batch.length > 0 || this.#waiting.length === 0) return;

@@ -1,5 +1,6 @@
-// Encrypts one spool file while its document arrives, from creating its key to its end record. The writer
-// takes the output from here.
+// Encrypts one spool file while its document arrives, from generating the file's encryption key to the record
+// that marks the file as complete. It does no disk I/O: the code that writes the file collects the encrypted
+// bytes from here.
 import { createHash, createSecretKey, type KeyObject } from "node:crypto";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { JobId } from "../../domain/ids.ts";

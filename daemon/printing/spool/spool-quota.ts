@@ -11,8 +11,8 @@ export interface SpoolLimits {
   readonly personBytes: number;
   readonly totalBytes: number;
   /**
-   * Limit on the number of one sender's waiting jobs. Even a tiny job takes a record in the store and appears
-   * in every list of jobs.
+   * Limit on the number of one sender's waiting jobs. It is needed besides the limit on bytes, because even a
+   * tiny job takes a record in the replicated store and appears in every list of jobs.
    */
   readonly personJobs: number;
   readonly totalJobs: number;

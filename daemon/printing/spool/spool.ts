@@ -1,5 +1,5 @@
-// The spool: one encrypted file for each job. A file is durable before its client is answered, and unreadable
-// once its key slot is overwritten.
+// The spool: one encrypted file for each job. A file is safely on disk before the client that sent the job is
+// answered. Each file contains its own encryption key, so overwriting that key makes the file unreadable.
 import { mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { assert } from "../../domain/bug.ts";
@@ -68,8 +68,8 @@ interface Entry {
 }
 
 /**
- * Parallel reads while the spool is counted at startup: enough to keep an SD card busy, few enough to leave
- * threads for jobs.
+ * How many spool files are read in parallel at startup to add them to the quotas. It is enough to keep an SD
+ * card busy, and leaves I/O threads free for new jobs.
  */
 const countingReaders = 2;
 
@@ -134,8 +134,8 @@ export class Spool {
   }
 
   /**
-   * Opens the spool. Throws Fault data-damaged or disk-full. Resolves before the files are counted, because
-   * 20 000 of them take a while on an SD card.
+   * Opens the spool. Throws Fault data-damaged or disk-full. Resolves before the existing files have been
+   * added to the quotas, because reading 20 000 files takes a while on an SD card.
    */
   static async open(parts: SpoolParts): Promise<Spool> {
     try {
@@ -206,8 +206,8 @@ export class Spool {
   }
 
   /**
-   * Reads a file's header; `document` is absent while it is incomplete. Returns undefined if there is no such
-   * file, or it was never acknowledged.
+   * Reads a spool file's header. The result has no `document` while the file is incomplete. Returns undefined
+   * if there is no such file, or if the client was never told that the job was accepted.
    */
   header(id: JobId): Promise<SpoolHeader | undefined> {
     return readHeader(this.path(id, "job"), id, this.keys);
@@ -253,8 +253,8 @@ export class Spool {
 
   /** Records that sending begins. The first byte may be sent only after this resolves. Throws Fault. */
   async markSending(id: JobId, record: SendingRecord): Promise<void> {
-    // A release that was queued for its printer may run after the box has stopped. By then a restarted box
-    // may own the spool.
+    // A job that was waiting for its printer can get its turn after the box has stopped. Do not write then,
+    // because the restarted box might already be using the spool directory.
     if (this.closing) throw new Fault("not-running", "the spool is closed", { retry: "never" });
     return writeSending(this.path(id, "delivery"), record, this.entriesSync);
   }

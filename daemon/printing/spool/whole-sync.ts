@@ -1,6 +1,6 @@
-// Syncs a whole file system with `sync -f`, because Node has no syncfs. One long-lived shell serves all
-// requests: each fork makes this process's memory copy-on-write, and the resulting page faults cost more than
-// the sync.
+// Syncs a whole file system by running `sync -f`, because Node has no syncfs. One long-lived shell runs the
+// command for all requests, so that this process does not have to fork each time. A fork makes this process's
+// memory copy-on-write, and the resulting page faults cost more than the sync.
 import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";

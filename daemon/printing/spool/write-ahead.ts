@@ -1,10 +1,11 @@
-// The spool's write-ahead log: a second copy of the newest small documents, appended to one file. One sync
-// makes a whole batch durable, whereas syncing each new file would cost a file system journal commit; after a
-// power cut the files are restored from here. The log has two halves: one takes documents while the other's
-// files are synced. A half's first page holds its key, and writing a new key empties the half. Each batch
-// starts on a page: a u32 length, the sealed list of its files and their slots
-// (`daemon/printing/spool/format.ts`), then the rest of each file. The log ends at the first batch that does
-// not open with the half's key.
+// The spool's write-ahead log: one file to which a second copy of each new small document is appended. One
+// sync of the log makes a whole batch of documents durable. Syncing each new spool file instead would cost a
+// file system journal commit per file. After a power cut, the spool files are restored from the log. The log
+// has two halves. One half takes new documents while the spool files copied in the other half are synced. The
+// first page of each half holds that half's encryption key, and writing a new key there empties the half.
+// Each batch starts on a page boundary and has three parts: a u32 length; an encrypted list of the batch's
+// files with the slot (first 128 bytes) of each (`daemon/printing/spool/format.ts`); and the rest of each
+// file. Reading a half ends at the first batch that cannot be decrypted with that half's key.
 import { createSecretKey, type KeyObject } from "node:crypto";
 import { closeSync, constants, existsSync, fdatasyncSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
@@ -50,9 +51,10 @@ const pageBytes = 4096;
 const halfBytes = 16 * 1024 * 1024;
 const halfStarts = [0, halfBytes] as const;
 /**
- * One half of the log is emptied after `calmMs` without a new document, so that later documents find room and
- * an idle disk. It is emptied after `emptyAfterMs` at the latest, because until then the box's key can still
- * decrypt the log's copies of deleted documents.
+ * The log is used in two halves. The half in use is emptied after `calmMs` without a new document, so that
+ * later documents find room and an idle disk. It is emptied after `emptyAfterMs` at the latest. That limit
+ * matters because, until then, the log still holds copies of deleted documents that the box's key can
+ * decrypt.
  */
 const calmMs = 500;
 const emptyAfterMs = 20_000;
@@ -92,9 +94,9 @@ export class WriteAheadLog {
   }
 
   /**
-   * Opens the write-ahead log, and first rewrites and syncs the spool files that the log still holds.
-   * `missingFiles` says why a spool file may be absent: with "cut" (a power cut) the file is recreated, and
-   * with "destroyed" it is not. Throws disk errors.
+   * Opens the write-ahead log. First it rewrites and syncs every spool file of which the log still holds a
+   * copy. `missingFiles` says how to treat a spool file that no longer exists. With "cut", it was lost in a
+   * power cut and is recreated. With "destroyed", it was deleted on purpose and is not. Throws disk errors.
    */
   static async open(
     directory: string,
@@ -228,8 +230,8 @@ function toLoggedDocument({ id, pieces: [slot, ...rest] }: JobFile): LoggedDocum
 }
 
 /**
- * Yields the files in one half, in the order they were added. Stops at a truncated batch, which was never
- * acknowledged.
+ * Yields the spool files copied in one half of the write-ahead log, in the order they were added. Stops at a
+ * truncated batch of files; its clients were never told that their jobs were accepted.
  */
 function* readLoggedFiles(log: Descriptor, start: number): Generator<{ id: JobId; bytes: Buffer }> {
   const key = read(log, start, keyBytes);

@@ -1,7 +1,7 @@
-// Writes one document into the spool: encrypted as it streams, durable when `finish` resolves, and removed if
-// it fails. A document that fits the buffer goes whole to `daemon/printing/spool/small-file-writer.ts`. A
-// larger one is written as it arrives and synced at intervals, so that no other sync has to wait for
-// gigabytes.
+// Writes one document into the spool. The document is encrypted as it streams, is durable when `finish`
+// resolves, and is removed if writing fails. A document that fits in the memory buffer is passed whole to
+// `daemon/printing/spool/small-file-writer.ts`. A larger one is written as it arrives and synced at
+// intervals, so that the sync of another file never has to wait for gigabytes to be flushed.
 import { constants } from "node:fs";
 import { assert } from "../../domain/bug.ts";
 import type { DocumentFormat } from "../../domain/document.ts";
@@ -50,8 +50,8 @@ export interface SpoolWriterParts {
 /** Up to this size a document is buffered in memory, so most one-page jobs take one write. */
 const bufferBytes = 256 * 1024;
 /**
- * A slow SD card (10 MB/s) writes this in 1.6 s, which is the longest that another sync waits for a large
- * document.
+ * A large document is synced after every this many bytes. A slow SD card (10 MB/s) writes that amount in 1.6
+ * s, so that is the longest that a large document can delay the sync of another file.
  */
 const syncEveryBytes = 16 * 1024 * 1024;
 
@@ -156,8 +156,8 @@ export class SpoolWriter implements SpoolFile {
     this.sealing = undefined;
     this.close();
     this.settleTaken(0);
-    // Ignore a failure: what is left has no end record, was never acknowledged, and is removed at the next
-    // start.
+    // Ignore a failure to remove the file. The file is not marked as complete and its client was never told
+    // that it was accepted, so the next start removes it.
     if (this.begun) await destroyFile(this.parts.path).catch(() => false);
     this.parts.ended(this.parts.job.id, undefined);
   }

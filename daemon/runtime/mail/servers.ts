@@ -49,9 +49,9 @@ export class MailServers {
   }
 
   /**
-   * Tries the servers in turn and returns undefined once one accepts the mail. A failure is final only if
-   * every server refused permanently, since one may reject an address that another serves. `only` restricts
-   * this to one server.
+   * Tries the mail servers in turn, and returns undefined once one accepts the mail. A failure is final only
+   * if every server refused permanently, because one server can reject an address that another accepts.
+   * `only` restricts the attempt to one server.
    */
   async deliver(mail: Mail, id: string, only?: ServerNumber): Promise<MailFailure | undefined> {
     const failures: MailFailure[] = [];

@@ -52,8 +52,8 @@ export type HostAndPort = { readonly host: string; readonly port: number };
 const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
 /**
- * Knows the ports of this box and the addresses of the others, and lists what a connection to a printer must
- * not reach.
+ * Lists the addresses that a connection to a printer must not reach. For that it keeps track of this box's
+ * own ports and the other boxes' addresses.
  */
 export class Guard {
   readonly #ownPorts = new Set<number>();
@@ -103,8 +103,8 @@ export class Guard {
   }
 
   /**
-   * Returns why an address cannot be a printer's, as far as that is known without a DNS lookup. `isRaw` means
-   * that documents go there raw, not over IPP.
+   * Returns why an address must not be used for a printer, as far as that is known without a DNS lookup.
+   * `isRaw` means that documents would be sent there as plain bytes, not over IPP.
    */
   refuses(
     { host, port }: HostAndPort,

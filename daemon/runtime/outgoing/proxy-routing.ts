@@ -24,7 +24,9 @@ export interface RouteParts {
 }
 
 /**
- * A direct route carries the addresses that were checked. Connecting to exactly those prevents DNS rebinding.
+ * How to reach a web server: through the proxy, or directly. A direct route lists the IP addresses that
+ * passed the check for blocked addresses. Connecting to exactly those, without a second DNS lookup, prevents
+ * DNS rebinding.
  */
 export type HttpRoute = { readonly proxy: string } | { readonly addresses: readonly LookupAddress[] };
 
@@ -64,8 +66,8 @@ export async function chooseRoute(parts: RouteParts, url: URL): Promise<HttpRout
   }
   if (!mayUseProxy) return { addresses };
   const site = siteNetworks(withoutProxy);
-  // If some address was blocked, connect directly: the proxy would resolve the name again and might pick that
-  // address.
+  // If the name also resolved to a blocked address, connect directly to the allowed ones. The proxy would
+  // resolve the name again and might pick the blocked address.
   const isDirect = addresses.length < found.length || addresses.some((address) => contains(site, address));
   return isDirect ? { addresses } : { proxy: `http://${proxy.replace(/^http:\/\//, "")}` };
 }

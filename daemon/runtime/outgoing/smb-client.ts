@@ -61,8 +61,8 @@ export async function deliverToFolder(
   const listed = /NT_STATUS|no answer/.test(sent) ? "" : await run([`ls "${partial}"`]);
   if (!listedBytes(listed, partial).includes(file.bytes)) {
     const failure = toFailure(`${sent}\n${listed}`);
-    // Clean up only after these failures. After a rejected password, reconnecting would count as another
-    // failed login.
+    // Delete the partial file only after these failures. Deleting needs a new connection, and after a
+    // rejected password that would count as another failed login.
     if (failure.problem === "folder-full" || failure.problem === "folder-failed")
       await run([`del "${partial}"`]);
     return failure;

@@ -39,8 +39,8 @@ export function withoutCurrency(text: string, currency: string): string {
 }
 
 /**
- * Normalises a header and drops the site's currency, so "Solde (en €)" becomes `solde`. A header with another
- * currency matches no field.
+ * Normalises a spreadsheet column's header and drops the site's currency from it, so "Solde (en €)" becomes
+ * `solde`. A header that names another currency matches no import field.
  */
 export function normalizeAmountHeader(head: string, currency: string): string {
   const bare = withoutCurrency(head, currency);

@@ -92,8 +92,9 @@ export const cellsOfField = <Field extends string>(
 ): string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
 
 /**
- * Refuses a row whose cells may have shifted, as when an unquoted `12,50` splits in a comma-separated file.
- * `single` lists the money fields, which must have one value even if mapped to several columns.
+ * Refuses a spreadsheet row whose cells might have shifted into the wrong columns, as when an unquoted
+ * `12,50` splits in a comma-separated file. `single` lists the money fields. Each of those must have only one
+ * value in the row, even if several columns are mapped to it.
  */
 export function findMisplacedCell<Field extends string>(
   table: ImportTable<Field>,

@@ -1,5 +1,5 @@
-// Decides device alerts, which several boxes may observe at once. One ledger row is written when the first
-// box reports an alert, and one when the last box clears it.
+// Handles the commands that report device alerts. Several boxes can observe the same alert at once. One
+// ledger row is written when the first box reports the alert, and one when the last box reports its end.
 import { type Alert, type AlertDevice, isSameAlert, type OpenAlert } from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, CommandId } from "../../domain/ids.ts";
@@ -9,8 +9,8 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface AlertCommands {
   /**
-   * Reports an alert that a box observes, or with `until` its end. An alert that could not be reported in
-   * time arrives with both times at once.
+   * Reports an alert that a box observes. With `until` set, it reports the alert's end. If the box could not
+   * report the alert while it lasted, one command carries both its start and its end.
    */
   "report-alert": { input: { id: CommandId; box: BoxId } & Alert; answer: { done: true } };
 }

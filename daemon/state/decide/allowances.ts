@@ -1,6 +1,7 @@
-// Decides commands for allowances. An allowance is part of a user's credit that is set aside for one box, so
-// that the box can spend it while cut off. Commands grant and recall allowances, but only a box's offline
-// journal spends or returns them.
+// Handles the commands for allowances. An allowance is part of a user's credit that is set aside for one box,
+// so that the box can spend it while cut off from the cluster. Commands grant an allowance or ask for it
+// back. Spending or returning an allowance is booked only from the box's offline journal, the box's own log
+// of what it did while cut off.
 import { type Account, availableCredit, withOwedAmount } from "../../domain/account.ts";
 import { type AccountId, type BoxId, ownerOf } from "../../domain/ids.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
@@ -48,8 +49,8 @@ export const allowanceCommands: CommandTable<AllowanceCommands> = {
 type Command<N extends keyof AllowanceCommands> = CommandOf<AllowanceCommands, N>;
 
 /**
- * Sets part of a user's credit aside as an allowance for the box that the user is at. If that allowance was
- * recalled, the box must return it before it can be increased.
+ * Sets part of a user's credit aside for the box that the user is at, to spend while that box is cut off (an
+ * allowance). If the box was asked to return its allowance, it must do so before it gets more.
  */
 function grantAllowance(
   command: Command<"grant-allowance">,
@@ -83,7 +84,9 @@ function accountOfUser(view: View, id: AccountId): Account | undefined {
 }
 
 /**
- * Marks an allowance as recalled. The box must return it itself, because only it knows how much is unspent.
+ * Asks a box to return its allowance, the credit set aside for it to spend while cut off. This only marks the
+ * allowance as recalled. The box must return the credit itself, because only that box knows how much is
+ * unspent.
  */
 function recallAllowance({ box, account }: Command<"recall-allowance">, view: View): { done: true } {
   const record = getCurrentAllowance(view, { box, account, epoch: epochOf(view, box) });
@@ -105,8 +108,8 @@ interface AllowanceKey {
 }
 
 /**
- * Returns a box's allowance (credit set aside for it) for this epoch. An allowance from an earlier epoch is
- * deleted, and its credit becomes available again.
+ * Returns a box's allowance (credit set aside for it) in the given epoch. A box's epoch goes up when the box
+ * is declared dead. An allowance from an earlier epoch is deleted, and its credit becomes available again.
  */
 export function getCurrentAllowance(
   view: View,
@@ -135,9 +138,10 @@ interface AllowanceChange extends AllowanceKey {
 }
 
 /**
- * Books the amount that a box spent or returned from its allowance, trusting the box's numbers. If restoring
- * a backup lost part of the allowance, the missing amount is added to the allowance now. The caller checks
- * whether the user's account can cover that.
+ * Books the amount that a box spent or returned from its allowance (the user's credit set aside for that
+ * box). The box's numbers are trusted. After a backup is restored, the recorded allowance can be smaller than
+ * the one that the box used; the missing amount is then added to it now. The caller checks whether the user's
+ * account can cover that amount.
  */
 export function bookAllowanceUse(view: View, { amount, as, ...key }: AllowanceChange): void {
   const record = getCurrentAllowance(view, key) ?? openAllowance(key.box, key.account, key.epoch, view.at);
@@ -154,8 +158,8 @@ export function bookAllowanceUse(view: View, { amount, as, ...key }: AllowanceCh
 }
 
 /**
- * Adds a payment taken at a cut-off box to that box's allowance, since the user may already have spent it
- * there.
+ * Books a payment that a box took while cut off from the cluster. The money is added to the credit set aside
+ * for that box (its allowance), because the user might already have spent it there.
  */
 export function addPaymentToAllowance(
   view: View,
@@ -165,8 +169,8 @@ export function addPaymentToAllowance(
   const account = view.get(keys.account(key.account));
   if (!account || record.epoch !== key.epoch) return;
   view.put(keys.allowance(key.box, key.account), { ...record, paidIn: money(record.paidIn + amount) });
-  // The payment may have paid off a debt. Now that the money is set aside for the box, the user owes that
-  // debt again.
+  // The payment might have been used to pay off a debt. The same money is now set aside for the box, so it
+  // cannot also cover that debt. The user owes the amount again.
   view.put(
     keys.account(account.id),
     withOwedAmount(

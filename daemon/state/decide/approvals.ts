@@ -45,8 +45,8 @@ export const approvalCommands: CommandTable<ApprovalCommands> = {
   "ask-approval": {
     decide: askApproval,
     level: 2,
-    // Only a voting box may send this command, because the box that receives the request later executes the
-    // action without a browser session.
+    // Only a voting box of the cluster is allowed to send this command. The reason is that the same box
+    // carries out the action later, once it is approved, without a browser session to authorise it.
     observer: "voter",
     // Roles are checked when the action is executed.
     permission: "none",

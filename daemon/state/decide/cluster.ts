@@ -79,8 +79,9 @@ export interface ClusterCommands {
   /** Removes a box permanently; the other boxes then refuse all its requests. */
   "remove-box": { input: { box: BoxId; reason: string }; answer: { done: true } };
   /**
-   * Recovers the cluster from one surviving box after the other voting boxes (`others`) are lost. This starts
-   * a new `incarnation` of the replicated state. Only the surviving box may request it.
+   * Recovers the cluster from one surviving box after the other voting boxes (`others`) are lost. Each
+   * recovery starts a new generation of the replicated state, and `incarnation` identifies the new one. Only
+   * the surviving box is allowed to request this.
    */
   "recover-cluster": {
     input: { box: BoxId; others: readonly BoxId[]; incarnation: string };
@@ -181,8 +182,8 @@ const done = { done: true } as const;
 const maxNameLength = 100;
 const maxAddresses = 8;
 /**
- * How many certificate serial numbers are kept per box. A certificate lasts a year and is renewed once in
- * that time, or more often if responses are lost.
+ * How many certificate serial numbers are kept per box. A certificate lasts a year and is normally renewed
+ * once in that time. It is renewed more often if the response to a renewal gets lost.
  */
 const maxSerials = 32;
 /**
@@ -255,8 +256,8 @@ function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRec
   };
   view.delete(keys.joinToken(hash));
   putBox(view, record);
-  // A rejoining box keeps its stored epoch record, because that record says how much of the box's offline
-  // journal is already booked.
+  // A rejoining box keeps the record stored under its epoch key. That record says how much of the box's
+  // offline journal (its log of what it did while cut off) is already booked.
   if (!before) view.put(keys.epoch(box), { epoch: 1 });
   appendAuditRow(view, command, "box joined", name, addresses.join(", "));
   const former = token.replaces === undefined ? undefined : view.get(keys.box(token.replaces));
@@ -317,8 +318,9 @@ function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { 
 }
 
 /**
- * Adds a new receipt issuer to a box's history of issuers. Receipts are rendered on demand, and each must
- * show the issuer from the time when the receipt was issued.
+ * Adds a name to a box's history of receipt issuers (the name shown as the issuer on its receipts). The
+ * history is needed because receipts are rendered on demand, and each must show the name that applied when it
+ * was issued.
  */
 function recordIssuer(view: View, box: BoxId, name: string): void {
   const before = view.get(keys.issuers(box)) ?? [];
@@ -327,8 +329,8 @@ function recordIssuer(view: View, box: BoxId, name: string): void {
 }
 
 /**
- * Records that a box has reported to the cluster, so that upgrades wait for that box again. The report time
- * is updated only once a day, which is enough to find unused boxes.
+ * Records that a box has reported to the cluster. If upgrades had been told not to wait for this box, they
+ * wait for it again. The time of the report is updated only once a day, which is enough to find unused boxes.
  */
 function withReportTime(
   { passedOver: _back, standIn: _standIn, ...before }: BoxRecord,
@@ -338,8 +340,8 @@ function withReportTime(
 }
 
 /**
- * Records a renewed certificate. The current one stays valid until the box confirms the new one, because the
- * response may be lost repeatedly.
+ * Records a box's renewed certificate. The previous certificate stays valid until the box confirms the new
+ * one, because the response that carries the new one can get lost, even several times.
  */
 function toRenewedCertificateFields(
   before: BoxRecord,
@@ -409,8 +411,9 @@ function demoteBox(command: Command<"demote-box">, view: View): { done: true } |
 const maxFormerIncarnations = 16;
 
 /**
- * Starts a new incarnation of the replicated state, with this box as the only voter. The other voting boxes
- * become non-voting observers, so that a stolen box cannot vote if it returns.
+ * Recovers the cluster with this box as the only voter, which starts a new generation (incarnation) of the
+ * replicated state. The other voting boxes become non-voting observers, so that a stolen box cannot vote if
+ * it returns.
  */
 function recoverCluster(
   command: Command<"recover-cluster">,
@@ -440,7 +443,7 @@ function recoverCluster(
 
 /**
  * Stops cluster upgrades from waiting for a box. If that box returns with old software, it shuts down. Once
- * it is upgraded, it uploads its offline journal.
+ * it is upgraded, it uploads its log of what it did while cut off (its offline journal).
  */
 function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
@@ -454,9 +457,9 @@ function passOverBox(command: Command<"pass-over-box">, view: View, stamp: Stamp
 }
 
 /**
- * Raises the cluster's feature level to the highest one that every box supports, not counting boxes that
- * upgrades no longer wait for. The level is never lowered, because older code would not maintain the newer
- * data.
+ * Raises the cluster's feature level, the number that determines which commands are available. It becomes the
+ * highest level that every box supports, not counting boxes that upgrades no longer wait for. The level is
+ * never lowered, because older code would not maintain the data that newer code wrote.
  */
 function raiseLevel(command: Command<"raise-level">, view: View): { level: number } {
   const meta = view.get(keys.meta);

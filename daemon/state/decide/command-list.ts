@@ -188,7 +188,8 @@ const commands: CommandTable<AllCommands> = {
 };
 
 /**
- * The entry of any one command. Call its functions only with a command of the name that it was looked up by.
+ * The type of a command's handler and rules, when it is not known which command they are for. Call the
+ * functions only with a command that has the name under which they were looked up.
  */
 export type AnyCommandEntry = CommandEntry<CommandOf<AllCommands>, AllCommands[keyof AllCommands]["answer"]>;
 

@@ -1,5 +1,6 @@
-// The type of an entry in a command table. Each file that decides commands declares their types in one
-// interface, and their handlers and rules in one table. `command-list.ts` lists all the tables.
+// Defines the type of a command table, which maps each command's name to its handler and rules. Each file
+// that handles commands declares the commands' types in one interface, and their handlers and rules in one
+// such table. `command-list.ts` lists all the tables.
 import type { CommandId } from "../../domain/ids.ts";
 import type { Actor, MoneyRow } from "../../domain/ledger.ts";
 import type { Refusal } from "../../domain/refusal.ts";
@@ -42,8 +43,8 @@ export interface CommandEntry<C, Answer, Offline = OfflineRule> {
    */
   readonly decide: (command: C, view: View, stamp: Stamp, past: EarlierRows) => Answer | Refusal;
   /**
-   * Feature level that introduced the command, as a number that never changes
-   * (`daemon/state/feature-levels.ts`). The command is refused until every box has reached that level.
+   * The feature level that introduced the command (`daemon/state/feature-levels.ts`). A command's level never
+   * changes. The command is refused until the software on every box supports that level.
    */
   readonly level: number;
   /** A fixed rule, or a function if the rule depends on the command's fields. */
@@ -99,8 +100,8 @@ type OfflineRuleFor<N> = N extends PlainAct
     : VoterOnlyRule;
 
 /**
- * Commands that a box's offline journal stores exactly as they were sent. `offline-entry-booking.ts` says how each is
- * replayed.
+ * The commands that a box stores exactly as they were sent in its offline journal, the log of what it does
+ * while cut off from the cluster. `offline-entry-booking.ts` says how each is replayed.
  */
 export type PlainAct =
   | "accept-job"

@@ -47,8 +47,8 @@ import { taxCharge } from "./vat.ts";
 
 export interface CopyCommands {
   /**
-   * Books pages that a copier counted; idempotent per `job`. Without a `user` they are not charged but
-   * flagged with `review`.
+   * Books pages that a copier counted. Repeating the command with the same `job` books nothing more. If there
+   * is no `user`, the pages are not charged, and are flagged with `review` instead.
    */
   "book-copies": {
     input: {
@@ -243,7 +243,8 @@ function quoteCoveredPages(
 }
 
 /**
- * Returns the usage to count against quotas, even beyond their limits. Scans and faxes count only as money.
+ * Returns how much of a user's quotas a copier job uses. It counts in full even if that exceeds a quota. For
+ * scans and faxes only the cost counts, not the pages.
  */
 function countedUseOf(
   view: View,
@@ -314,8 +315,8 @@ export const mayScan = (view: Pick<Reads, "get">, copier: Copier, user: User): b
   Object.values(rightByScanTarget).some((each) => mayUseCopierFunction(view, copier, user, each));
 
 /**
- * Returns the copier with this name, or a placeholder without an interface for a scanner that is not a
- * copier.
+ * Returns the copier with this name. A scanner that is not set up as a copier gets a placeholder record, with
+ * no address and `interface: "none"`.
  */
 export const copierNamed = (view: Pick<Reads, "get">, name: CopierName): Copier =>
   view.get(keys.copier(name)) ?? { name, address: "", interface: "none" };

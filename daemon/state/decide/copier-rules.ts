@@ -55,8 +55,8 @@ const isForCopies = ({ when, action }: Rule): boolean =>
   (action.do === "refuse" || action.do === "black" || action.do === "activity");
 
 /**
- * Whether a print rule needs to know the time or size of a copier session. A copier that manages user codes
- * itself reports only totals, not sessions.
+ * Whether a print rule depends on the time, page count or cost of a single copier session. Those details are
+ * unknown for a copier that manages user codes itself, because it reports only totals.
  */
 const needsSessionDetails = ({ when }: Rule): boolean =>
   (["hours", "pagesOver", "colorPagesOver", "costOver"] as const).some(

@@ -30,8 +30,8 @@ export interface CopierCommands {
     answer: { done: true };
   };
   /**
-   * Gives a copier code to each listed user who has none: the first of that user's candidate codes that no
-   * other user has. `indexes` are the hashes of the candidate codes.
+   * Gives a copier code to each listed user who has none. `indexes` holds the hashes of several candidate
+   * codes for the user. The first candidate that no other user has is chosen.
    */
   "give-copier-codes": {
     input: { people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] };

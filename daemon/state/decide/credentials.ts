@@ -13,8 +13,9 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 
 export interface CredentialCommands {
   /**
-   * Adds a card. `index` is `<keyversion>.<hmac>` of its normalised number (see people/secrets), and `ends`
-   * its last characters for display. After `endsAt` it is invalid and may be reassigned.
+   * Adds a card to a user. `index` is the keyed hash of the normalised card number, in the form
+   * `<keyversion>.<hmac>` (see people/secrets). `ends` is the last characters of the number, for display.
+   * After `endsAt` the card is invalid and can be given to another user.
    */
   "add-card": { input: { user: UserId; index: string; ends?: string; endsAt?: number }; answer: User };
   "remove-card": { input: { user: UserId; index: string }; answer: User };

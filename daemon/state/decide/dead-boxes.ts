@@ -1,5 +1,6 @@
-// Declares a box dead, which frees the credit in its reservations and allowances. If the box later reports
-// charges from before it was declared dead, they go to the suspense account.
+// Declares a box dead. This frees the user credit that was reserved for that box's prints or set aside for
+// its offline use (allowances). If the box later reports charges from before it was declared dead, they go to
+// the suspense account.
 import type { AccountId, BoxId, ReservationId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
@@ -11,8 +12,9 @@ import { cancelReservation } from "./settle.ts";
 
 export interface DeadBoxCommands {
   /**
-   * Declares a box dead: ends its current `epoch` and frees the listed reservations and allowances. The
-   * command is repeated with further batches until the box has none left.
+   * Declares a box dead and frees the listed reservations and allowances (credit set aside for the box's
+   * offline use). `epoch` is the box's current epoch, a number that goes up each time the box is declared
+   * dead. The command is repeated with further batches until everything is freed.
    */
   "declare-dead": {
     input: {
@@ -46,8 +48,8 @@ type Command<N extends keyof DeadBoxCommands> = CommandOf<DeadBoxCommands, N>;
 export const maxDeclareDeadEntries = 60;
 
 /**
- * Starts a box's next epoch, and frees the listed reservations and allowances from its earlier epochs. Can be
- * repeated with further reservations and allowances.
+ * Declares a box dead by increasing its epoch number. Frees the listed reservations and allowances (credit
+ * set aside for offline use) that the box got under an earlier number. Can be repeated to free more of them.
  */
 function declareDead(command: Command<"declare-dead">, view: View): { done: true } | Refusal {
   const { box, epoch, reason } = command;

@@ -44,8 +44,9 @@ export interface DirectoryCommands {
     answer: SourceRun;
   };
   /**
-   * Adds or updates a user from a source. `user` is derived from the source and `personId`, so it is stable.
-   * With `adopts`, a local user with the same login is linked. `cards` is absent if the source supplies none.
+   * Adds or updates a user from a source (a directory or imported list). The id `user` is derived from the
+   * source and `personId`, so it is the same in every sync run. If `adopts` is set, an existing local user
+   * with the same login is linked to the source. `cards` is absent if the source supplies no cards.
    */
   "sync-person": {
     input: {
@@ -141,8 +142,8 @@ const done = { done: true } as const;
 /** A sync run that started this long ago and has not ended counts as interrupted. */
 const runTimeoutMs = 15 * 60_000;
 /**
- * Removals within this window count together, so that a slow trickle triggers the safeguard like a mass
- * removal.
+ * Users whom sync runs remove within this period are counted together. Many small removals thus trigger the
+ * safeguard against mass removals, just as one large removal does.
  */
 const leaversWindowMs = 7 * 24 * 60 * 60_000;
 
@@ -421,9 +422,9 @@ function syncCards(view: View, { source, cards }: Command<"sync-person">, user: 
 }
 
 /**
- * Assigns a user's logins. A directory's login overrides another user's alternative login, and former logins
- * keep working. If two directories both have `amelie`, the second becomes `amelie@<source>` and `amelie`
- * alone matches neither.
+ * Assigns the logins of a synchronised user, whose former logins keep working. If another user has the
+ * directory's login as an alternative login, the synchronised user takes it over. If two directories each
+ * have an `amelie`, the second person becomes `amelie@<source>`, and `amelie` alone matches neither person.
  */
 function assignLogins(
   view: View,

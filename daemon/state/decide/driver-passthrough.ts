@@ -135,9 +135,10 @@ export function createPrintPlanner(
 export const unchangeableDocument: MissingFeatures = { lacks: ["document-format"] };
 
 /**
- * Whether a print rule may change a job to this ticket; if not, the rule is skipped. A rule that forces black
- * is not skipped for a driver's original file that cannot be made black: the job is refused instead, so that
- * a driver cannot bypass the rule. A tracked queue refuses nothing, and leaves locked prints unchanged.
+ * Whether a print rule is allowed to change a job's print options to `ticket`. If not, the rule is skipped.
+ * One exception stops drivers from bypassing a rule that forces black: if a driver's unconverted file cannot
+ * be made black, the rule still applies and the job is refused. A queue in "tracked" mode refuses no job, and
+ * leaves locked prints unchanged.
  */
 export function mayRuleChange(
   { mode }: Queue,

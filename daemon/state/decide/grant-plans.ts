@@ -39,8 +39,8 @@ type Command<N extends keyof GrantPlanCommands> = CommandOf<GrantPlanCommands, N
 
 const maxPlans = 200;
 /**
- * Maximum users per command. Each writes an account and up to three rows, and a transaction allows 512
- * operations.
+ * Maximum number of users in one "book-grants" command. For each user the command writes an account and up to
+ * three ledger rows, and a transaction allows 512 operations.
  */
 const maxUsersPerCommand = 100;
 
@@ -57,8 +57,8 @@ function bookGrants({ users }: Command<"book-grants">, view: View): { done: true
 }
 
 /**
- * Sets what a group's members are granted each period. Without a plan it is removed; money already granted
- * stays until it expires.
+ * Sets a group's grant plan: the money that its members are granted each period. If the command has no
+ * `plan`, the group's plan is removed. Money that was already granted stays until it expires.
  */
 function setGrantPlan(command: Command<"set-grant-plan">, view: View): GrantPlans | Refusal {
   const { group, plan } = command;

@@ -12,8 +12,9 @@ import { checkOperatorPermission } from "./operator-permissions.ts";
 import { type EarlierRows, fingerprintOf, rebuildOutcome } from "./repeated-commands.ts";
 
 /**
- * Returns a command's outcome and leaves its writes in the view. For a refusal, the caller discards all
- * writes except the idempotency record.
+ * Returns a command's outcome and leaves the command's writes in the view. If the command is refused, the
+ * caller discards all writes except the stored outcome that is used to answer a repeat (the idempotency
+ * record).
  */
 export function decide<N extends CommandName>(
   command: Command<N>,
@@ -22,8 +23,9 @@ export function decide<N extends CommandName>(
   past: EarlierRows = noEarlierRows,
 ): Outcome<N> {
   const { id, name } = command;
-  // A box that was removed from the cluster may still preview its offline journal and sign users in offline.
-  // That is safe because the cluster never books that box's journal.
+  // A box that was removed from the cluster can still do two things locally: preview the effect of its
+  // offline journal, and sign users in offline. That is safe because the cluster never books that box's
+  // journal.
   const isLocalOnly = stamp.preview === true || (stamp.journal !== undefined && isSignInCommand(name));
   if (isRemoved(view, stamp) && !isLocalOnly) return refuse("box-removed");
   // Every command reads the cluster's feature level. If the level is raised meanwhile, the transaction fails,
@@ -46,8 +48,9 @@ interface DecisionContext {
 }
 
 /**
- * Whether the sending box was removed. Reading its epoch too makes the transaction fail if the box is removed
- * or declared dead meanwhile.
+ * Whether the box that sent the command was removed from the cluster. Also reads the box's epoch, a number
+ * that goes up when a box is declared dead. That read makes the transaction fail if the box is removed or
+ * declared dead before the commit.
  */
 function isRemoved(view: View, { box }: Stamp): boolean {
   view.get(keys.epoch(box));
@@ -58,8 +61,8 @@ function isRemoved(view: View, { box }: Stamp): boolean {
 const noEarlierRows: EarlierRows = () => [];
 
 /**
- * Decides a command once per id. A repeat gets the same outcome, from its idempotency record or the ledger;
- * different content under the id is refused.
+ * Decides a command only once per command id. A repeat gets the first outcome, taken from the stored result
+ * or rebuilt from the ledger. A different command with the same id is refused.
  */
 function decideOnce(command: Command, id: CommandId, context: DecisionContext): Outcome {
   const { entry, view, stamp, past } = context;
@@ -73,9 +76,10 @@ function decideOnce(command: Command, id: CommandId, context: DecisionContext): 
   );
   if (pastOutcome) return pastOutcome;
   const outcome = authorizeAndDecide(command, context);
-  // Store the refusal of a retried command too, since the first attempt may still be pending at another
-  // voting box. There are two exceptions. `reserve` is already guarded by its attempt number. `refund` has a
-  // fixed id, which must stay usable for another amount.
+  // If a retried command is refused, store the refusal too. The first attempt might still be pending at
+  // another voting box, and must get the same outcome. There are two exceptions. `reserve` is already guarded
+  // by its attempt number. `refund` has a fixed command id, which must stay usable for a refund of another
+  // amount.
   const isFinal =
     !isRefusal(outcome) || (stamp.again === true && command.name !== "reserve" && command.name !== "refund");
   if (isFinal) view.put(keys.receipt(id), { fingerprint, outcome, at: stamp.at });

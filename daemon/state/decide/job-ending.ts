@@ -77,8 +77,8 @@ export function endJob(view: View, ending: Ending): void {
     queue: job.queue,
     named: job.sender.named,
     strength: job.sender.strength,
-    // The title is only for the owner's history, so it is dropped for unowned jobs, visits, and jobs that
-    // printed nothing.
+    // The title is stored only for the owner's job history. It is therefore dropped if the job has no owner,
+    // belongs to a visitor, or printed nothing.
     title: owner && owner.visit === undefined && printed && printed.impressions > 0 ? job.title : "",
     ended,
     by,
@@ -106,8 +106,9 @@ export function endJob(view: View, ending: Ending): void {
 }
 
 /**
- * Returns the department of the job's owner, and the job's activity if the owner may use it. On a tracked
- * queue, the job gets no activity if its sender only stated a name and did not prove it.
+ * Returns the department of the job's owner, and the job's activity if the owner is allowed to use that
+ * activity. On a queue in "tracked" mode, the job gets no activity if its sender only stated a name and did
+ * not prove it.
  */
 export function unitsOfJob(view: View, { sender, queue, activity }: Job): Attribution {
   const owner = sender.user === undefined ? undefined : view.get(keys.user(sender.user));

@@ -195,8 +195,8 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   if (!job) return notFound;
   if (job.reservation !== undefined) return notPossible;
   const { facts, problem: found, ...document } = command.document;
-  // A raw or tracked queue may send a document to the printer even if its pages cannot be counted. That does
-  // not apply to a document that was counted earlier and has since been damaged in the spool.
+  // A raw queue or a queue in "tracked" mode is allowed to print a document whose pages cannot be counted.
+  // That does not apply to a document that was counted earlier and has since been damaged in the spool.
   const mayPass =
     facts !== undefined || (job.document?.facts === undefined && uncountableProblems.includes(found));
   const queue = view.get(keys.queue(job.queue));
@@ -306,8 +306,9 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   if (before === command.user) return job;
   const from = before && view.get(keys.user(before))?.login;
   if (before) removeJobMessages(view, before, job.id);
-  // On a tracked queue, keep the sender's `strength` (how well their identity is established). Such a queue
-  // prints every job, but charges only senders whose strength is bound or proven.
+  // On a queue in "tracked" mode, keep the sender's `strength` (how well their identity is established),
+  // because it decides whether the job is charged. Such a queue prints every job, but charges only if the
+  // strength is "bound" or "proven".
   const isTracked = view.get(keys.queue(job.queue))?.mode === "tracked";
   const strength = isTracked || !hasStrength(job.sender.strength, "bound") ? job.sender.strength : "named";
   const sender = { ...job.sender, user: command.user, strength };
@@ -316,8 +317,8 @@ function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
 }
 
 /**
- * Moves a job to another queue, whose printers and prices then apply. A tracked queue is refused because the
- * job would be free there.
+ * Moves a job to another queue, whose printers and prices then apply. A move to a queue in "tracked" mode is
+ * refused, because the job would be free there.
  */
 function moveJob(command: Command<"move-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
@@ -339,9 +340,10 @@ function moveJob(command: Command<"move-job">, view: View): Job | Refusal {
 }
 
 /**
- * Records that a second box has a copy of a job's document. This is allowed only on pull queues. On a direct
- * queue, a cut-off box prints jobs automatically and could not know that another box had already printed the
- * copy. The job keeps its `copy` if the queue becomes direct later.
+ * Records that a second box has a copy of a job's document. This is allowed only on pull queues, where jobs
+ * wait to be released. On a direct queue, a box prints jobs automatically even while cut off from the
+ * cluster, and could not know that another box had already printed the copy. The job keeps its `copy` if the
+ * queue becomes direct later.
  */
 function keepCopy({ job: id }: Command<"keep-copy">, view: View, { box }: Stamp): { done: true } | Refusal {
   const job = view.get(keys.job(id));

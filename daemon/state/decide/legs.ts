@@ -8,8 +8,8 @@ import type { Money } from "../../domain/money.ts";
 import type { User } from "../../domain/user.ts";
 
 /**
- * The leg of a ledger row that changes the user's account: the amount, and the account's counter and balance
- * afterwards.
+ * Builds the part of a ledger row (a leg) that changes the user's account. It holds the amount, and the
+ * account's counter `n` and balance after the change.
  */
 export const customerLeg = (after: Account, amount: Money): Leg => ({
   account: after.id,

@@ -1,5 +1,6 @@
-// Decides commands for two things: the cluster's shared mail queue, from which boxes with a mail server claim
-// mails to send, and incidents, which several boxes may report at once.
+// Decides commands for the cluster's shared queue of outgoing mail. A box that has a mail server claims mails
+// from that queue and sends them. Also decides reports of incidents, since several boxes can report the same
+// incident at once.
 import type { BoxId, UserId } from "../../domain/ids.ts";
 import {
   type Incident,
@@ -95,8 +96,8 @@ const done = { done: true } as const;
 const maxQueuedMails = 200;
 const maxQueuedMailAgeMs = 24 * 60 * 60_000;
 /**
- * Maximum JSON length of the queue. It must still fit in the store once titles are encrypted, which makes
- * them up to four times longer.
+ * Maximum JSON length of the outgoing mail queue. The queue must still fit in the store after the document
+ * titles in it are encrypted, which makes them up to four times longer.
  */
 const maxQueueLength = 36_000;
 /** Maximum concurrent incidents. More than this indicates a different problem. */

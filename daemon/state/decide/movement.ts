@@ -29,10 +29,10 @@ import { reclaimWriteOff } from "./write-offs.ts";
 const maxMovementAmount = money(10_000 * currencyUnit);
 
 /**
- * How much of the user's own money (paid in, not granted) a debit may take. `payable`: only own money that is
- * not reserved; used for pay-outs, transfers and vouchers. `overdraft`: that plus the overdraft, or any
- * amount for an unlimited account. `none`: no limit, for a reversal that has already happened; the user owes
- * any shortfall.
+ * How much of the user's own money (paid in, not granted) a debit is allowed to take. `payable` allows only
+ * own money that is not reserved, and is used for pay-outs, transfers and vouchers. `overdraft` also allows
+ * the user's overdraft, or any amount if the account has no credit limit. `none` sets no limit, and is used
+ * to book a payment reversal that has already happened; the user then owes any shortfall.
  */
 export type DebitLimit = "payable" | "overdraft" | "none";
 
@@ -45,8 +45,8 @@ export interface MovementRequest extends CommandHeader {
 
 interface MovementOptions {
   /**
-   * Extra fields for the row. `grants` is the part of the amount that is granted money; the rest is own
-   * money.
+   * Extra fields for the ledger row. `grants` is the part of the amount that is granted money. The rest is
+   * money that the user paid in.
    */
   readonly names?: Partial<
     Pick<MoneyRow, "corrects" | "job" | "vat" | "moreVat" | "untaxed" | "grants" | "till" | "voucher">
@@ -126,15 +126,17 @@ export function moveCreditWithRow(
 }
 
 /**
- * Refuses a debit beyond the limit. If the missing amount is set aside for boxes as allowances, the refusal
- * includes `lent`, because recalling those allowances may free the money.
+ * Refuses a debit that exceeds `limit`. The missing money might only be set aside for boxes to spend offline
+ * (allowances). In that case the refusal includes `lent`, because recalling the allowances could make the
+ * debit possible.
  */
 function checkDebitLimit(before: Account, after: Account, limit: DebitLimit): Refusal | undefined {
   if (limit === "none" || (limit === "overdraft" && !before.limited)) return undefined;
   const overdraft = limit === "overdraft" ? before.overdraft : 0;
   const missingAfter = (account: Account): number => {
-    // A debit that takes only granted money has a looser limit: the remaining balance must still cover the
-    // reservations and allowances.
+    // A debit that takes only granted money, and none that the user paid in, has a looser limit. The
+    // remaining balance must still cover the reservations and the credit set aside for boxes to spend offline
+    // (allowances).
     const takesOwn = ownBalance(account) < ownBalance(before);
     return takesOwn
       ? -(freeOwnBalance(account) + overdraft)
@@ -149,8 +151,8 @@ function checkDebitLimit(before: Account, after: Account, limit: DebitLimit): Re
     spendable: Math.max(0, amount - missing),
     account: before.id,
     ...(isLent ? { lent: before.allowances } : {}),
-    // If the boxes' allowances were partly funded by an overdraft, more than the debited amount must be
-    // recalled from them.
+    // The credit set aside for boxes (allowances) can be partly funded by the user's overdraft. In that case
+    // the boxes must give back more than the debited amount.
     ...(isLent && missing > amount ? { toRecall: missing } : {}),
   });
 }

@@ -160,7 +160,7 @@ export function tellRefusal(
   const { user: id, title, refusal, job, strength = "none", by } = command;
   const user = view.get(keys.user(id));
   // Record the refused attempt only if no job exists, because refused releases of a job are recorded
-  // elsewhere. The sender's identity must also rest on more than a stated name.
+  // elsewhere. Also skip it if the sender merely stated a name, with nothing to back it up.
   if (user && job === undefined && hasStrength(strength, "bound"))
     appendRefusal(view, past, by, { user: id, refusal });
   const { refused: problem, with: facts } = refusal;

@@ -1,6 +1,6 @@
-// Limits which commands an observer (a box without a vote) may send. An observer's disk could be stolen, so
-// it is trusted only about jobs, cards and printers. Any other command needs a user's browser session that a
-// voting box opened.
+// Limits which commands an observer (a box without a vote) is allowed to send. An observer's disk could be
+// stolen, so on its own it is trusted only with commands about jobs, cards and printers. Any other command
+// must come with a user's browser session, opened by a voting box.
 import { isKeyExpired, keyOfActor } from "../../domain/api-key.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { hasPermission } from "../../domain/role-permissions.ts";

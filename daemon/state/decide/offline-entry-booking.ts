@@ -102,8 +102,8 @@ const factHandlers: { readonly [K in JournalFact["kind"]]: FactHandler<K> } = {
 };
 
 /**
- * Replays a journalled command. If it is no longer possible it is dropped, which is safe because no money
- * depends on it.
+ * Replays a command from a box's offline journal. If the command is no longer possible, it is dropped. That
+ * is safe because the commands replayed here involve no money.
  */
 function replayCommand(
   command: JournaledCommand<PlainAct>,
@@ -134,8 +134,8 @@ function replayTillCommand(command: DrawerCommand, view: View, _stamp: Stamp, pa
 }
 
 /**
- * Whether the command with this id was already executed. A stored refusal does not count as executed, since
- * the box may never have received the refusal and then accepted the command offline.
+ * Whether the command with this id was already executed. A stored refusal does not count: the box might have
+ * lost its connection before the refusal arrived, and then accepted the command offline.
  */
 function isDone(view: View, id: CommandId, past: EarlierRows): boolean {
   const record = view.get(keys.receipt(id));

@@ -17,8 +17,8 @@ export interface DrainCommands {
   /** Books the next entries of a box's offline journal, in order and each once. No entry is refused. */
   drain: { input: { box: BoxId; entries: readonly JournalEntry[] }; answer: DrainPosition };
   /**
-   * Records a completed backup. For each box, `held` is the position in its offline journal up to which the
-   * backup reaches, and `safe` is the position up to which the box may delete journal entries.
+   * Records a completed backup. For each box, the backup covers the box's offline journal up to position
+   * `held`. The box is allowed to delete its journal entries up to position `safe`.
    */
   "record-backup": {
     input: { boxes: readonly { box: BoxId; held: number; safe: number }[] };
@@ -48,8 +48,9 @@ export const drainCommands: CommandTable<DrainCommands> = {
 type Command<N extends keyof DrainCommands> = CommandOf<DrainCommands, N>;
 
 /**
- * Books journal entries, checking sequence numbers and hashes so that duplicates are skipped and a cloned
- * disk's entries are rejected. Stops before a fact from a newer version, and returns the position reached.
+ * Books entries from a box's offline journal, and returns the journal position reached. Sequence numbers and
+ * hashes are checked, so that duplicates are skipped and entries from a cloned disk are rejected. Stops at
+ * the first entry that needs a newer software version.
  */
 function drainJournal(
   command: Command<"drain">,
@@ -67,8 +68,8 @@ function drainJournal(
     if (entry.sequence > drained + 1) break; // an earlier entry was lost in transit
     if (entry.sequence === drained || entry.after !== head) return refuse("journal-forked");
     if (!isKnownFact(entry.fact)) break;
-    // A journal entry can have a higher epoch than the store does, if the store was restored from a backup
-    // made before the box was declared dead.
+    // A box's epoch number goes up when the box is declared dead. If the store was restored from a backup
+    // made before that, a journal entry can have a higher epoch than the store.
     epoch = Math.max(epoch, entry.epoch);
     bookEntry(command, view, { entry, epoch, stamp, past });
     drained = entry.sequence;

@@ -113,8 +113,8 @@ function listAffectedUsers(
 }
 
 /**
- * Limits an operator of a site to that site's printers. Other printers appear not to exist, and no printer
- * can be moved to another site.
+ * Limits an operator who is responsible for a site to that site's printers. To that operator, other printers
+ * appear not to exist. The operator also cannot move a printer to another site.
  */
 function checkPrinterReach(command: Command, view: View, reach: Reach): Refusal | undefined {
   if (!("printer" in command) || typeof command.printer !== "string") return undefined;

@@ -52,8 +52,8 @@ export const payOutCommands: CommandTable<PayOutCommands> = {
 type Command<N extends keyof PayOutCommands> = CommandOf<PayOutCommands, N>;
 
 /**
- * Refuses an amount above the user's own money, even for an unlimited user. Granted money never leaves the
- * account.
+ * Refuses an amount above the money that the user paid in, even if the user has no credit limit. Granted
+ * money can never be paid out or transferred.
  */
 function checkOwnMoneyCovers(
   view: View,

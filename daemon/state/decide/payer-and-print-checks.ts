@@ -1,5 +1,5 @@
-// Decides whether a job may print at a printer, who pays, and how much. Quotes and reservations run the same
-// checks, whose order decides which refusal wins.
+// Decides whether a job is allowed to print at a printer, who pays, and how much. Quoting a price and
+// reserving it run the same checks. If several checks would fail, the first one gives the refusal.
 
 import { judgeRight, mayOverrideBlackRule } from "../../domain/access-right.ts";
 import type { ConversionEngine } from "../../domain/conversion-plan.ts";
@@ -56,8 +56,8 @@ export function priceRelease(
   requested: Ticket,
   engines: readonly ConversionEngine[] = [],
 ): PricedJob | Refusal {
-  // reading this one counter covers the prices, queue and printers read below, because it changes whenever
-  // any of them does
+  // This counter changes whenever a price, queue or printer does. Reading it is therefore enough to detect a
+  // concurrent change to any of those that are read below.
   view.get(keys.config);
   const queue = view.get(keys.queue(job.queue));
   if (!queue) return refuse("no-such-thing", { kind: "queue", name: job.queue });
@@ -179,8 +179,9 @@ function findFreePrices(view: Reads, payer: User | undefined, printer: Printer):
 }
 
 /**
- * Returns the ticket to which the print rules are applied. It is made confidential if the queue is. It keeps
- * `asSent` only if the user may override a rule that forces black.
+ * Returns the ticket (the job's print options) to which the print rules are applied. The ticket is made
+ * confidential if the queue is confidential. Its `asSent` flag is kept only if the user is allowed to
+ * override a rule that forces black.
  */
 function buildBaseTicket(
   view: Reads,

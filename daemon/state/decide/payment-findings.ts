@@ -77,8 +77,9 @@ const hasRow = (view: View, act: CommandId, past: EarlierRows): boolean =>
   findRow(view, rowId(act, 0), past) !== undefined;
 
 /**
- * Returns the ids under which the ledger records that a payment finding was settled. One id includes the
- * amount and the other the total reversed so far, so that a later reversal counts as a new finding.
+ * Returns the command ids under which the ledger records that a payment problem (a finding) was settled. The
+ * first id includes the finding's amount. If money was reversed, a second id also includes the total reversed
+ * so far, so that a later reversal counts as a new finding.
  */
 function settlementActionIds({ id, amount = money(0), reversed }: NewPaymentFinding): readonly CommandId[] {
   const act = `finding.${id}.${amount}`;
@@ -165,9 +166,9 @@ interface FindingCredit {
 }
 
 /**
- * Credits the payment of a finding to a user, under the same command id that the payment itself would have
- * used. A later notification from the provider then sees the payment as booked, and a later reversal finds
- * the user.
+ * Settles a payment problem (a finding) by crediting the payment to a user. Uses the same command id as a
+ * normal credit of that payment. A later notification from the payment provider then sees the payment as
+ * booked, and a later reversal finds the user.
  */
 function creditFinding(
   { command, finding, user, stamp, past }: FindingCredit,

@@ -62,12 +62,13 @@ export interface PaymentCommands {
     answer: { balance: Money };
   };
   /**
-   * Books money that the provider took back from a payment. `total` is the cumulative amount taken back from
-   * this payment. Credit that is already spent becomes debt. A `total` lower than before gives credit back,
-   * and must use the command id of the next reversal round (`reversalRound`). Without a command id, nothing
-   * is booked: the command only confirms `total`, and is refused unless that total is already booked. `after`
-   * is the payment's `confirmations` count from before the provider was queried; the command is refused if a
-   * later confirmation has arrived since.
+   * Books money that the payment provider took back from a payment. If the user has already spent that
+   * credit, it becomes debt. `total` is the sum of everything taken back from this payment so far. A `total`
+   * lower than before gives credit back, and must be sent with a new command id, that of the next
+   * `reversalRound`. Without a command id nothing is booked: the command only confirms `total`, and is
+   * refused unless that total is already booked. `after` guards against outdated provider reports. It is the
+   * payment's `confirmations` count from before the provider was queried, and the command is refused if that
+   * count has gone up since.
    */
   "reverse-payment": {
     input: { payment: PaymentId; user: UserId; total: Money; reason: string; after?: number };
@@ -184,8 +185,9 @@ function beginPayment({ payment, by }: Command<"begin-payment">, view: View): Pa
   const before = view.get(keys.payment(payment.id)) ?? view.get(keys.paid(payment.user, payment.id));
   if (before) return before;
   if (!view.get(keys.contract(payment.contract))) return refuse("payment-off");
-  // A closed user must not start a payment, because erasing their data relies on that. Commands from a box
-  // are exempt, because a box only records again the payments that were lost in a restore.
+  // A closed user must not start a payment, because erasing a user's data assumes that no new payment can
+  // appear. Commands from a box are exempt: a box starts no new payments, and only re-records those lost when
+  // a backup was restored.
   if (by.kind !== "box" && view.get(keys.user(payment.user))?.closed) return refuse("account-closed");
   view.put(keys.payment(payment.id), payment);
   return payment;
@@ -260,8 +262,9 @@ export function dropFinding(view: View, id: string): void {
 }
 
 /**
- * Books a provider's reversal of a payment, even into debt. `total` is cumulative, so only the difference is
- * booked. A payment no longer in the store is read from the ledger.
+ * Books money that the payment provider took back from a payment, even if the user ends up in debt. `total`
+ * is everything taken back so far, so only the difference from the booked total is booked. A payment that is
+ * no longer in the store is read from the ledger.
  */
 export function reversePayment(
   command: Command<"reverse-payment">,
@@ -280,8 +283,8 @@ export function reversePayment(
   if (total > payment.amount)
     return refuse("bad-input", { field: "amount", detail: "most-money", total: payment.amount });
   const amount = money(total - (payment.reversed ?? 0));
-  // A total that is not higher than the booked one, sent with the current reversal round's command id, comes
-  // from an outdated report by the provider.
+  // Ignore an outdated report from the payment provider. Such a report does not raise the total taken back,
+  // and lacks the new command id that a real decrease of the total would have.
   if (amount <= 0 && id === reversalCommandId(paymentId, total, payment.reinstatements))
     return { balance: account.balance };
   const isBelowFloor = total < (by.kind === "box" ? (payment.reversedByHand ?? 0) : 0);

@@ -195,8 +195,8 @@ function permissionForChange({ change }: Command<"change-user">): PermissionRule
 }
 
 /**
- * User fields that are not in the table of profile fields, but likewise need the feature level
- * `userProfilesFrom`.
+ * User fields that can be set only once the cluster has reached the feature level `userProfilesFrom`. The
+ * table of profile fields needs the same level, but does not list these fields.
  */
 const profileFields = ["logins", "scope", "kind", "endsAt", "overdraft"] as const;
 

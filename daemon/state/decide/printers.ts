@@ -18,8 +18,9 @@ import { auditChange, invalidName, notFound, versionConflict } from "./setup-cha
 
 export interface PrinterCommands {
   /**
-   * Adds or changes a printer; omitted fields keep their value. `snmp: "none"` falls back to the box's
-   * settings. The measured `PageEvidence` is passed when a removed printer is added again.
+   * Adds or changes a printer; omitted fields keep their value. With `snmp: "none"`, the printer uses the
+   * box's SNMP settings. When a removed printer is added again, the caller passes the `PageEvidence` that was
+   * measured for it earlier.
    */
   "set-printer": {
     input: {
@@ -160,7 +161,8 @@ const isAnotherModel = ({ capabilities: before }: Printer, now: Capabilities | u
   !isSameModel(before?.makeModel ?? "", now?.makeModel ?? "");
 
 /**
- * Records a printer's capabilities and counting profile. A different model discards the earlier calibration.
+ * Records a printer's capabilities and how its pages are counted. If the printer reports a different model
+ * than before, its earlier calibration is discarded.
  */
 function reportPrinter(command: Command<"report-printer">, view: View): { done: true } | Refusal {
   const before = view.get(keys.printer(command.printer));

@@ -87,8 +87,9 @@ function setRetention(command: Command<"set-retention">, view: View): Retention 
 }
 
 /**
- * Erases a closed user's personal data from the state. The id and account stay, so all sums are preserved.
- * Each box then deletes the data from its ledger, by the id and `marks`.
+ * Erases a closed user's personal data from the replicated state. The user's id and account stay, so all sums
+ * are preserved. Each box then deletes the data from its own ledger. It finds the ledger rows by the user's
+ * id and by `marks`, the hashes of the user's names.
  */
 function eraseUser(
   command: Command<"erase-user">,

@@ -15,8 +15,8 @@ import { auditChange, invalidName, notFound, versionConflict } from "./setup-cha
 
 export interface QueueCommands {
   /**
-   * Adds or changes a queue; omitted fields keep their value. By default a new queue accepts named senders
-   * and adapts what it reports to each client.
+   * Adds or changes a queue; omitted fields keep their value. By default, a new queue accepts senders who
+   * only state their name, and adapts its description of itself to each client that asks.
    */
   "set-queue": {
     input: {

@@ -62,8 +62,8 @@ export function buildAttribution(
 }
 
 /**
- * Works out which quotas applied to a reservation or ledger row from an older version, which recorded only
- * quota accounts. `at` is the time of that reservation or row.
+ * Works out which quotas applied to a reservation or ledger row written by an older software version. Such
+ * versions recorded only the ids of the quotas' accounts. `at` is the time of that reservation or ledger row.
  */
 export function quotasOfAccounts(
   view: View,

@@ -35,8 +35,8 @@ import { saveQuotaAccount } from "./quota-counts.ts";
 
 export interface QuotaCommands {
   /**
-   * Sets the quota of a user, a department or an activity, or of each person in a group. Without limits it is
-   * removed.
+   * Sets the quota of a user, a department or an activity, or of each person in a group. A quota that has no
+   * limits is removed.
    */
   "set-quota": { input: { quota: Omit<Quota, "version"> } & SeenVersion; answer: Quota };
   "reset-quota": { input: { owner: QuotaOwner }; answer: { done: true } };
@@ -119,8 +119,8 @@ function resetQuota(command: Command<"reset-quota">, view: View): { done: true }
 }
 
 /**
- * Reserves a print in every applicable quota, or refuses for the first that is too low. With `lenient` it
- * never refuses.
+ * Reserves a print's usage in every quota that applies. Refuses at the first quota that has too little left,
+ * unless `lenient` is set.
  */
 export function holdQuotas(
   view: View,

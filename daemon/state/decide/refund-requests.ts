@@ -18,8 +18,9 @@ export interface RefundRequestCommands {
     answer: RefundRequest;
   };
   /**
-   * Decides a refund request. An `amount` of 0 rejects it, unless `granted` is set to refund only the pages.
-   * `title` is the document's title, for the message to its owner.
+   * Decides a user's refund request. An `amount` of 0 rejects the request. If `granted` is also set, the
+   * request is accepted instead, and only pages are refunded, no money. `title` is the document's title, for
+   * the message to its owner.
    */
   "decide-refund": {
     input: {
@@ -121,8 +122,8 @@ function decideRefund(
 }
 
 /**
- * Refunds a charge unless it was refunded since the request, and stores an idempotency record as a direct
- * refund would.
+ * Refunds a charge, unless it was already refunded after the user asked. Stores the outcome under the
+ * refund's command id, as the `refund` command does, so that the charge cannot be refunded twice.
  */
 function refundOnce(
   command: CommandOf<RefundCommands, "refund">,

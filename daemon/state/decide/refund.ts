@@ -48,8 +48,9 @@ import { taxRefund } from "./vat.ts";
 
 export interface RefundCommands {
   /**
-   * Refunds all or part of a job's charge, once, under a dedicated command id (decide/refund.ts). `pages`
-   * defaults to the share of `amount` in the price. `order` is set if the charge was for a print-room order.
+   * Refunds all or part of a job's charge. A charge can be refunded only once, under a dedicated command id
+   * (decide/refund.ts). `pages` defaults to the same share as the money: refunding half the price refunds
+   * half the pages. `order` is set if the charge was for a print-room order.
    */
   refund: {
     input: {
@@ -167,8 +168,8 @@ function checkRefundLevel(
 }
 
 /**
- * Returns the usage that quotas counted for a charge. Older versions recorded only the accounts, and nothing
- * for free jobs.
+ * Returns the usage that was counted against quotas for a charge. Older software versions did not record that
+ * usage: they recorded only which quota accounts were used, and nothing at all for free jobs.
  */
 function countedUseOf(view: View, { charge, ending }: ChargeRows): CountedUse | undefined {
   const counted = charge?.counted ?? ending?.counted;
@@ -242,8 +243,8 @@ function findChargeRows(
   const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(actionId, 0))), ...past(actionId)];
   const charge = rows.find((row): row is MoneyRow => row?.kind === "charge");
   const ending = findJobEndRow(view, job, past);
-  // Like any charge, a print-room order can be refunded under only one id: the reservation id of its release
-  // if it had one, and otherwise its job's id.
+  // Each charge has exactly one id under which it can be refunded. For a print-room order, that is the id of
+  // the reservation made when the order was printed. If there was no reservation, it is the job's id.
   if (order !== undefined && (charge?.job !== job || reservation !== chargeIdOf({ ...charge, job })))
     return {};
   return defined({ charge, ending: ending && chargeIdOf(ending) === reservation ? ending : undefined });

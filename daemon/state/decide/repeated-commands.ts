@@ -7,14 +7,15 @@ import { type Money, money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 /**
- * Returns the ledger rows written by the command with this id. A command's stored result is deleted only once
- * its rows are in the ledger. An id that is a `reversalIdPrefix` matches several commands.
+ * Returns the ledger rows written by the command with this id. A command's stored result is deleted only
+ * after its rows have reached the ledger, so a repeat always finds one or the other. Passing a
+ * `reversalIdPrefix` as the id returns the rows of several commands.
  */
 export type EarlierRows = (id: CommandId) => readonly Row[];
 
 /**
- * Returns a fingerprint that tells a repeat from a different command with the same id. It ignores the sender,
- * attempt, converters and receipt position.
+ * Returns a fingerprint of a command's content, used to tell a repeat from a different command with the same
+ * id. The fields `by`, `attempt`, `engines` and `after` are left out, so a repeat can differ in them.
  */
 export const fingerprintOf = (command: object): string =>
   JSON.stringify({ ...command, by: undefined, attempt: undefined, engines: undefined, after: undefined });

@@ -54,8 +54,8 @@ const findReportMail = (mails: Readonly<Record<string, ReportMail>>, id: string)
   Object.hasOwn(mails, id) ? mails[id] : undefined;
 
 /**
- * Adds or changes a report mail. A new one, or one with a new span, is first sent when the current period
- * ends.
+ * Adds or changes a report that is mailed periodically. If the report is new, or the length of its period has
+ * changed, it is first sent when the current period ends.
  */
 function setReportMail(command: Command<"set-report-mail">, view: View, stamp: Stamp): ReportMail | Refusal {
   const mails = listReportMails(view);
@@ -86,8 +86,8 @@ function removeReportMail(command: Command<"remove-report-mail">, view: View): {
 }
 
 /**
- * Claims a report mail. If `mine` is true, this box sends it and reports with `isOver` once the mails are
- * queued on its disk.
+ * Lets one box claim the sending of a periodic report. If the answer has `mine` set, this box sends the
+ * report. Once the mails are queued on its disk, the box repeats the command with `isOver`.
  */
 function claimReportMail(
   { mail: id, first, upTo, isOver }: Command<"claim-report-mail">,

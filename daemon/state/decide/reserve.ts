@@ -52,8 +52,8 @@ export interface ReleaseCommands {
       ticket?: Ticket;
       shown?: Money;
       /**
-       * The rule effect that was shown with the price (`encodeRuleEffect`). If absent, only the price is
-       * compared.
+       * The effect of the print rules that the user was shown along with the price, encoded by
+       * `encodeRuleEffect`. If absent, only the price is checked for changes.
        */
       effect?: string;
       settler: BoxId;
@@ -238,8 +238,9 @@ function checkRequiredFields(view: View, { queue }: PricedJob, { fields }: Job):
 }
 
 /**
- * Records a refused release. A cut-off box may report the refusal after the job has ended; the job's owner is
- * then read from the ledger row that records the job's end.
+ * Records that the release of a job was refused. A box that was cut off from the cluster might report the
+ * refusal after the job has ended. The job's owner is then read from the ledger row that records the job's
+ * end.
  */
 export function recordRefusal(
   command: Command<"record-refusal">,
@@ -261,7 +262,8 @@ export function recordRefusal(
 }
 
 /**
- * A job without a payer is attributed to the named user's department, and to an activity only if a rule sets
+ * Returns the department, activity and quotas that a job counts against. If nobody pays for the job, it
+ * counts for the department of the user named as its sender, and for an activity only if a print rule sets
  * one.
  */
 function attributionOf(
@@ -284,8 +286,8 @@ function reserveQuotas(
 }
 
 /**
- * Reserves the price. On a tracked queue, a job that its sender cannot pay for is recorded without a charge
- * instead of refused.
+ * Reserves the price of a job on the payer's account. On a queue in "tracked" mode, a job is not refused for
+ * lack of credit. It is recorded without a charge instead.
  */
 function reservePrice(view: View, { payer, quote, queue }: PricedJob): readonly Hold[] | Refusal {
   if (!payer) return [];

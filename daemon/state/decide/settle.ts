@@ -112,8 +112,9 @@ function settleReservation(command: Command<"settle">, view: View, stamp: Stamp)
 }
 
 /**
- * Only the box that made a reservation (the settler) may end it. A reservation paid from a box's offline
- * allowance must be ended through that box's journal, or it would be counted twice.
+ * Only the box that made a reservation (the settler) is allowed to end it. Some reservations are paid from an
+ * allowance, which is credit set aside for a box to spend offline. Those must be ended through that box's
+ * offline journal, or they would be counted twice.
  */
 const maySettle = ({ holds, quotas = [], settler }: Reservation, { journal, box }: Stamp): boolean =>
   settler === box &&
@@ -257,8 +258,9 @@ function chargeRelease(
 }
 
 /**
- * Moves the name of the person who stopped the job out of the evidence and into a separate field. The
- * evidence is hashed permanently, whereas that field can be deleted later.
+ * Moves the name of the person who stopped the job out of `evidence` and into the `stopper` field of the
+ * ledger row. `evidence` is permanently covered by the ledger's hashes, whereas `stopper` can be erased
+ * later.
  */
 function withoutStopper(view: View, evidence: Evidence): Pick<JobRow, "evidence" | "stopper"> {
   const { stoppedBy } = evidence;

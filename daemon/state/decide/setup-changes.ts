@@ -1,5 +1,5 @@
-// Helpers for changes to printers, queues, prices and terminals. Each such change bumps /q/config, which
-// every decision that computes a price checks for conflicts.
+// Helpers for changes to printers, queues, prices and terminals. Each such change increments the store key
+// /q/config. Every decision that computes a price reads that key, and so detects a concurrent change.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../transaction-view.ts";

@@ -214,8 +214,8 @@ function removeSecondFactor(command: Command<"remove-second-factor">, view: View
 }
 
 /**
- * Consumes a recovery code or an authenticator code. That code's time step and earlier ones are refused
- * afterwards.
+ * Uses up a recovery code or an authenticator app's code. After an authenticator code is used, codes from the
+ * same or an earlier time step are refused.
  */
 export function spendSecondFactor(
   command: Command<"spend-second-factor">,

@@ -1,5 +1,5 @@
-// Books an amount from a cut-off box that cannot be charged or credited to anyone: one row on the suspense
-// account, and an alarm.
+// Books an amount that a box reports from its time offline and that cannot be charged or credited to any
+// user. Writes one ledger row on the suspense account, and raises an alarm.
 import { type AccountId, suspenseAccount } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";

@@ -42,8 +42,8 @@ type Command<N extends keyof SystemCommands> = CommandOf<SystemCommands, N>;
 const done = { done: true } as const;
 
 /**
- * Makes the first records of a new state, and brings this box's name, its feature level and the currency up
- * to date.
+ * Creates the initial records if the state is new. Also updates the stored name and feature level of this
+ * box, and the currency.
  */
 function initBox(command: Command<"init-box">, view: View): { done: true } {
   const meta = view.get(keys.meta);
@@ -55,8 +55,8 @@ function initBox(command: Command<"init-box">, view: View): { done: true } {
     });
     view.put(keys.userCount, 0);
   } else if (meta.currency !== command.currency) {
-    // Before sending this command the box checked that no money has moved yet, so no amount changes its
-    // currency.
+    // Changing the currency is safe here. Before sending this command, the box checked that no money has been
+    // booked yet.
     view.put(keys.meta, { ...meta, currency: command.currency });
   }
   const before = view.get(keys.box(command.box));

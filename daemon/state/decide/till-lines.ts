@@ -1,6 +1,7 @@
 // Writes a till's lines (the entries in its cash book) and their ledger rows. When a till is moved to another
-// box, its former box may be cut off and keep working. The till therefore keeps a separate drawer for the
-// former box. Lines from the former box are booked in full, but do not affect the current cashier's count.
+// box, the former box might be cut off from the cluster and keep taking money. The till therefore tracks that
+// box's money separately, as a second drawer. Lines from the former box are booked in full, but do not change
+// the amount that the current cashier is expected to count.
 import { defined } from "../../domain/defined.ts";
 import {
   type AccountId,
@@ -38,8 +39,8 @@ import { contraLeg } from "./legs.ts";
 export type TillPlace = Pick<Till, "name" | "zone" | "automatic">;
 
 /**
- * Returns the state of a till. After a backup was restored, starts a new series of receipt numbers, because
- * numbers that the backup lacks may already be on printed receipts.
+ * Returns the state of a till. If a backup was restored, starts a new series of receipt numbers. Receipts
+ * might have been printed after the backup was made, and their numbers must not be used again.
  */
 export function tillStateOf(view: View, name: TillName): TillState {
   const meta = view.get(keys.meta);
@@ -64,8 +65,8 @@ export function closeEndedPeriods(view: View, by: Actor, till: TillPlace): void 
 }
 
 /**
- * Adds a line to the till, after closing any periods that have ended. The caller appends the line's ledger
- * row.
+ * Adds an entry (a line) to a till's cash book, after closing any accounting periods that have ended. The
+ * caller appends the matching ledger row.
  */
 export function recordAtTill(view: View, by: Actor, till: TillPlace, movement: TillMovement): TillLine {
   closeEndedPeriods(view, by, till);
@@ -134,8 +135,9 @@ export function moveTillFromBox(view: View, name: TillName, box: BoxId): void {
 }
 
 /**
- * Runs `act`, which books an entry from the offline journal of `view.box`. It acts on the drawer that the
- * till keeps for that box, even if the till has since been moved or removed.
+ * Runs `act`, which books an entry from the offline journal of `view.box`. A till tracks the money of each
+ * box that has served it as a separate drawer. `act` works on the drawer of `view.box`, even if the till has
+ * since been moved or removed.
  */
 export function inDrawerOfBox<T>(
   view: View,
@@ -165,15 +167,17 @@ export function inDrawerOfBox<T>(
 }
 
 /**
- * A cash count clears a till's list of unclaimed money. If the count was made at the till's former box, this
- * keeps the list, because that count does not cover the coins at the current box.
+ * Counting a till's cash normally clears its list of money whose owner is unknown. This keeps the list if the
+ * count was made at a box that the till has since moved away from, because that count does not cover the
+ * coins at the current box.
  */
 const mergeUnclaimed = (before: TillState, after: Pick<TillState, "unclaimed">): TillState["unclaimed"] =>
   after.unclaimed ?? before.unclaimed;
 
 /**
- * Adds the money that a till's former boxes took in or paid out to the till's current drawer. If the drawer
- * has been counted since, that count booked the money as a difference, and the difference is reversed here.
+ * After a till has moved to another box, adds the money that its former boxes took in or paid out to the
+ * till's current drawer. If a cashier has counted the drawer since the move, that money was already booked as
+ * an unexplained difference. That difference is reversed here.
  */
 export function settleFormerDrawers(
   view: View,

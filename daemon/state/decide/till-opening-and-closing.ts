@@ -157,7 +157,8 @@ function actAtOpenTill(
 }
 
 /**
- * Records money in an automatic till whose owner is unknown. The money is counted when the till is emptied.
+ * Records that an automatic till took in money and that it is unknown who paid it. The money is counted when
+ * the till is emptied.
  */
 function reportUnclaimed(
   command: Command<"report-unclaimed">,
@@ -169,8 +170,8 @@ function reportUnclaimed(
 }
 
 /**
- * Books a till command from the journal of a box that was cut off, and returns the result that box gave.
- * Refuses only amounts that no box would have accepted.
+ * Books a till command from the offline journal of a box, and returns the same result that the box gave while
+ * offline. Refuses only invalid amounts, which no box would have accepted.
  */
 export function bookJournalledTillCommand(
   command: DrawerCommand,
@@ -220,9 +221,10 @@ function applyDrawerCommand(
 }
 
 /**
- * Records the opening of a till. If the cashier declares a top-up, that amount is booked as coming from the
- * accountant. If not, and the drawer was empty, the whole starting cash (`float`) is. Any other change in the
- * cash is booked as a difference.
+ * Records the opening of a till. `float` is the starting cash. If the cashier declares that part of it was
+ * added (`topped`), that part is booked as coming from the accountant. If nothing is declared and the drawer
+ * was empty, all of `float` is booked that way. Any other change in the cash is booked as an unexplained
+ * difference.
  */
 function writeOpening({ float, topped }: Command<"open-till">, view: View, action: TillAction): void {
   const { name } = action.till;

@@ -109,8 +109,8 @@ type Command<N extends keyof TillCommands> = CommandOf<TillCommands, N>;
 const maxTills = 200;
 
 /**
- * Adds or changes a till. Moving it to another box starts a new receipt series; an open till can move only if
- * its box was removed.
+ * Adds or changes a till. Moving a till to another box starts a new series of receipt numbers. An open till
+ * can be moved only if its current box was removed from the cluster.
  */
 function setTill(command: Command<"set-till">, view: View): Till | Refusal {
   const { name, box } = command.till;
@@ -188,9 +188,10 @@ function mayCorrectTill(view: View, by: Actor): boolean {
 }
 
 /**
- * Adds a till line with the till's next receipt number. In a cluster, the till's box has reserved the number
- * that follows `after`. The request is refused if later numbers have already been issued, because the box may
- * issue more numbers while it is cut off.
+ * Adds an entry to a till's cash book, with the till's next receipt number. In a cluster, the till's box has
+ * reserved the number that follows `after` for this request. If that box is then cut off, it can issue
+ * further numbers on its own. The request is therefore refused if numbers beyond `after` have already been
+ * issued.
  */
 export function recordReceipt(
   view: View,
@@ -205,8 +206,8 @@ export function recordReceipt(
 }
 
 /**
- * Adds the line of a payment taken while the box was cut off, even if the till has since been closed, moved
- * or removed.
+ * Adds a payment to a till's cash book that a box took while cut off from the cluster. Works even if the till
+ * has since been closed, moved or removed.
  */
 export const recordOfflinePayment = (
   view: View,
@@ -321,8 +322,8 @@ function takeBackPayment(
     till,
     ...taxReversal(view, { user: paid.user, payment, before: 0, after: amount }, past),
   };
-  // Reversing a bounced cheque or making an administrator's correction may leave the user in debt. A cashier
-  // or a card reader can give back only the credit that the user has left.
+  // Reversing a bounced cheque, or an administrator's correction, is allowed to leave the user in debt. A
+  // cashier or a card reader can give back only the credit that the user has left.
   const limit = forms.cheque !== 0 || (isCounted && by.kind !== "box") ? "none" : "overdraft";
   const moved = moveCreditWithRow(reversal, view, stamp, {
     movement: "till-payment",

@@ -28,8 +28,8 @@ export interface CreditCommands {
     answer: { balance: Money; alone?: true; receipt?: string };
   };
   /**
-   * Corrects a balance. With `own`, only paid-in money changes and grants are left alone, as for a purchase
-   * at a machine or an imported balance.
+   * Corrects a user's balance. With `own`, only the money that the user paid in changes, and granted money is
+   * left alone. That is used, for example, for a purchase at a machine or an imported balance.
    */
   adjust: { input: { user: UserId; amount: Money; reason: string; own?: true }; answer: { balance: Money } };
   /** Gives free credit that expires on the day `next` and is never paid out. */

@@ -1,6 +1,6 @@
-// Computes the VAT of payments, charges and refunds. VAT is due either on prints or on payments, and each
-// amount is taxed exactly once, even if the rule changes between a payment and the print or refund that
-// follows it.
+// Computes the VAT of payments, charges and refunds. A setting (the VAT rule) decides whether VAT is due when
+// users pay in or when they print. Each amount is taxed exactly once, even if that setting changes between a
+// payment and a later print or refund.
 import { type Account, ownMoney } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
 import { ownerOf, type RowId, rowId, type UserId, vatCorrectionCommandId } from "../../domain/ids.ts";
@@ -22,8 +22,8 @@ import { findMoneyRow, findRow } from "./rows.ts";
 type RowVat = Pick<MoneyRow, "vat" | "moreVat" | "untaxed" | "prepaid">;
 
 /**
- * Returns the VAT of an incoming payment under the current rule, and records that rate with the user's
- * credit.
+ * Returns the VAT of an incoming payment under the current VAT rule. Also records the rate with the user's
+ * credit, so that the same money is not taxed again when it is spent.
  */
 export function taxPayment(view: View, user: UserId, amount: Money): RowVat {
   const permille = paymentRateAt(view.get(keys.vat), view.today);
@@ -93,8 +93,9 @@ interface Charge {
 }
 
 /**
- * Returns the VAT of a charge. Credit that the user paid in is taxed now unless it was taxed on payment;
- * granted credit and debt follow the current rule.
+ * Returns the VAT of a charge. The part paid with money that the user paid in is taxed now, unless it was
+ * already taxed when it was paid in. The part paid with granted credit, or left as debt, is taxed by the
+ * current VAT rule.
  */
 export function taxCharge(view: View, { before, after, permille }: Charge): RowVat {
   const rule = view.get(keys.vat);
@@ -145,8 +146,8 @@ function takeLatestParts(view: View, user: UserId, amount: Money): readonly Cred
 }
 
 /**
- * Says whether VAT rates are recorded with each user's credit. They are not until the rule first changes,
- * because until then all credit is taxed alike.
+ * Whether the state records, for each user's credit, the VAT rates at which it was paid in. That starts only
+ * when the VAT rule first changes, because until then all credit is taxed alike.
  */
 const tracksCreditParts = (view: View): boolean => view.get(keys.vat)?.earlier !== undefined;
 

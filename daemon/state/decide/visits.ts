@@ -15,8 +15,8 @@ import { addCard } from "./credentials.ts";
 
 export interface VisitCommands {
   /**
-   * Starts a visit (printing without an account). `index` and `digits` describe the visitor's print code;
-   * `session` opens their browser session as in `open-session`.
+   * Starts a visit (printing without an account). `index` is the keyed hash of the visitor's print code, and
+   * `digits` is the code's length. `session` opens the visitor's browser session, as in `open-session`.
    */
   "begin-visit": {
     input: {
@@ -32,8 +32,8 @@ export interface VisitCommands {
     answer: User;
   };
   /**
-   * Turns a visit into an account when the visitor buys a card. The money stays, and the card signs in to it.
-   * Idempotent for the same card.
+   * Turns a visitor's temporary user into a permanent one when the visitor buys a card. The balance is kept,
+   * and the card signs that user in. Repeating the command with the same card changes nothing.
    */
   "sell-card": {
     input: { user: UserId; login: string; displayName: string; index: string; ends?: string };

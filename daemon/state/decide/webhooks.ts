@@ -27,8 +27,8 @@ export interface WebhookCommands {
   };
   "remove-webhook": { input: { hook: string }; answer: { done: true } };
   /**
-   * A box claims a webhook or reports its delivery progress. `failure` is set if the receiver accepted
-   * nothing. `mine` is false if another box is delivering.
+   * A box claims the delivery of a webhook's events, or reports its progress. `failure` is set if the
+   * receiver accepted no event. In the answer, `mine` is false if another box is already delivering them.
    */
   "report-webhook": {
     input: {

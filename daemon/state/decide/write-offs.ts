@@ -1,5 +1,5 @@
-// Undoes the write-off of a debt when the charge or reversal that caused the debt is undone. Otherwise a
-// refund would turn the forgiven amount into money that the user owns.
+// Undoes the write-off of a debt when the cause of the debt is undone, for example when the charge is
+// refunded. Otherwise the user would both be forgiven the debt and receive the same amount as credit.
 import { type Account, ownMoney, takeMoney } from "../../domain/account.ts";
 import { money } from "../../domain/money.ts";
 import { contraAccountOf, movements } from "../../domain/movement.ts";
@@ -20,8 +20,8 @@ interface RefundedAccount {
 }
 
 /**
- * Recovers a written-off amount from the money that a refund or a won dispute added, and returns the updated
- * account.
+ * Takes a written-off debt back out of the money that was just returned to the user, and returns the updated
+ * account. The money comes from a refund, or from a payment dispute that was won.
  */
 export function reclaimWriteOff(
   view: View,

@@ -56,8 +56,8 @@ export const copierQueries: QueryTable<CopierQueries> = {
 type Query<N extends keyof CopierQueries> = QueryOf<CopierQueries, N>;
 
 /**
- * Answers the query `copier-terms`. Returns undefined if the copier or user is unknown, or the user is
- * closed, leaving or expired.
+ * Answers the query `copier-terms`: the conditions under which a user can copy at a copier. Returns undefined
+ * if the copier or the user is unknown, or if the user is closed, leaving or expired.
  */
 export function computeCopierTerms(
   state: StateReader,

@@ -11,8 +11,8 @@ export interface DirectoryQueries {
   source: { input: { source: SourceName }; answer: Source | undefined };
   run: { input: { source: SourceName }; answer: SourceRun | undefined };
   /**
-   * The user to whom a directory would give this id, including a user who existed before the directory listed
-   * them.
+   * Finds a user by the id that is derived from their directory entry. Also finds a user who has a different
+   * id because they existed before the directory listed them.
    */
   "person-of-source": { input: { user: UserId }; answer: User | undefined };
 }

@@ -24,9 +24,9 @@ export interface JobQueries {
   /** Oldest first. */
   jobs: { input: JobFilter; answer: readonly Job[] };
   /**
-   * Other people's held jobs that a user may release, oldest first. These are the jobs of people who
-   * delegated to the user. If `operates` is set, they also include the jobs of people in the user's operator
-   * scope, or everybody's jobs if the user has the "Admin" right at one of `printers`.
+   * Other people's held jobs that a user is allowed to release, oldest first. These are the jobs of people
+   * who delegated to the user. `operates` adds the jobs of the people that the user is responsible for as an
+   * operator. It adds everybody's jobs if the user has the "Admin" right at one of `printers`.
    */
   "shared-jobs": {
     input: { user: UserId; operates: boolean; printers?: readonly PrinterName[] };
@@ -56,8 +56,8 @@ export interface JobFilter {
   /** Jobs without an owner. */
   readonly unclaimed?: boolean;
   /**
-   * Only jobs that a box may process on its own: those scheduled for later, those that failed before anything
-   * was sent, and those whose document is worth analysing again.
+   * Selects only jobs on which a box can act without a user: those scheduled for later, those that failed
+   * before anything was sent to the printer, and those whose document is worth analysing again.
    */
   readonly open?: true;
 }

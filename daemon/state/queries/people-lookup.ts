@@ -23,8 +23,8 @@ export const findActiveUser = (state: StateReader, id: UserId | undefined): User
 };
 
 /**
- * Look-ups by login and by mail address. An address matches only if it came from a directory or an
- * administrator, and only one user has it.
+ * Finds users by login and by mail address. A mail address finds a user only if a directory or an
+ * administrator supplied it, and no other user has the same address.
  */
 export const peopleLookups = (state: StateReader): PeopleByName<User> => ({
   byLogin: (login) => findActiveUser(state, state.get(keys.login("local", login))),

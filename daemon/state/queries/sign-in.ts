@@ -17,8 +17,8 @@ export interface SignInQueries {
   /** Sessions of one user, oldest first. */
   sessions: { input: { user: UserId }; answer: readonly BrowserSession[] };
   /**
-   * Browser sessions opened with this ticket of an identity provider; all of the provider's sessions if
-   * `ticket` is absent.
+   * Lists the browser sessions that were opened by signing in at an identity provider with this `ticket`.
+   * Without `ticket`, lists all sessions opened through that provider.
    */
   "sessions-of-ticket": {
     input: { provider: ProviderName; ticket?: string };

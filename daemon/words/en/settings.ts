@@ -1,5 +1,5 @@
-// English texts for the names and descriptions of settings in forms. The box sends them, so they are not
-// bundled with the pages.
+// English names and descriptions of the settings, as shown in forms. The box sends these texts to the
+// browser, so they are not bundled with the web pages.
 export const settings = {
   "box.name": { label: "Name of the box", what: "The name people see." },
   currency: { label: "Currency", what: "The currency of all amounts." },

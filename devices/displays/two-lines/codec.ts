@@ -2,8 +2,8 @@
 // every display has. Pure.
 
 /**
- * esc-pos: customer displays of cash registers; matrix-orbital: modules with HD44780 characters behind a
- * serial adapter.
+ * The command sets of two-line displays. "esc-pos" is used by the customer displays of cash registers.
+ * "matrix-orbital" is used by modules with HD44780 characters behind a serial adapter.
  */
 export type DisplayCommands = "esc-pos" | "matrix-orbital";
 

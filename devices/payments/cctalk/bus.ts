@@ -1,5 +1,5 @@
-// The serial bus that all ccTalk devices of a terminal share. Sends one request at a time, drops its echo,
-// and retries if no complete reply arrives.
+// The serial bus that all ccTalk devices of a terminal share. Sends one request at a time, ignores the
+// request's echo on the bus, and retries if no complete reply arrives.
 import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
 import type { PaymentFaultCode } from "../faults.ts";
@@ -66,8 +66,9 @@ export class CctalkBus {
   }
 
   /**
-   * Sends a command that a device need not support. Returns undefined if the device refuses the command, or
-   * ignores it while answering other commands. An ignored command is never sent again.
+   * Sends a command that not every device supports. Returns undefined if the device refuses the command, or
+   * ignores it while still answering other commands. A command that a device ignored is never sent to that
+   * device again.
    */
   async optional(
     to: BusAddress,

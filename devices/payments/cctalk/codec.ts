@@ -59,8 +59,8 @@ function crcOf(frame: Uint8Array): number {
 }
 
 /**
- * An event as two numbers. The first is the coin's or note's position; if it is 0, the second is an error or
- * status code.
+ * An event of a coin acceptor or bill validator, as two numbers. The first is the device's number (its
+ * "position") for the kind of coin or note. If the first is 0, the second is an error or status code.
  */
 export type MoneyEvent = readonly [a: number, b: number];
 
@@ -111,9 +111,9 @@ export const bufferedEvents = ({ counter, events }: EventReply): readonly MoneyE
 export const decodeAscii = (data: Uint8Array): string => String.fromCharCode(...data);
 
 /**
- * Parses the name of a coin or note: `EU200A` is 200 cents, `DK2K0A` 2000 øre, `EU0010A` ten times the
- * scaling factor for notes. Returns undefined if the position is not programmed or the name has no whole
- * value.
+ * Parses the name that a device gives to a kind of coin or note. `EU200A` is 200 cents, and `DK2K0A` is 2000
+ * øre. The note `EU0010A` is ten times the scaling factor that the bill validator reports. Returns undefined
+ * if no coin or note is programmed there, or the name has no whole value.
  */
 export function parseMoneyName(
   data: Uint8Array,
@@ -125,8 +125,8 @@ export function parseMoneyName(
 }
 
 /**
- * Lists the byte sequences that a PIN may stand for: makers expect its four digits as numbers or as
- * characters. `49.50.51.52` gives the bytes directly.
+ * Lists the byte sequences to try for a device's PIN. Some makers expect the four digits as numbers, and
+ * others as ASCII characters. A PIN written with dots, such as `49.50.51.52`, gives the bytes directly.
  */
 export function pinEncodings(pin: string): readonly (readonly number[])[] {
   if (pin === "") return [];

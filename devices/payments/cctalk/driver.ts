@@ -54,9 +54,9 @@ export const cctalkOptions = z.strictObject({
 const openPollMs = 200;
 const closedPollMs = 1_000;
 /**
- * Interval of the devices' self-checks and of hopper checks. They run only while no money is being accepted.
- * A hopper that does not answer blocks the bus for so long that a coin acceptor would close for lack of
- * polling.
+ * Interval between the devices' self-checks, and between checks of the coin hoppers. These checks run only
+ * while no money is being accepted. The reason is that a hopper that does not answer blocks the bus, and a
+ * coin acceptor closes itself if it is not polled for that long.
  */
 const inspectEveryMs = 5_000;
 /** A long timeout for opening, because each optional command that a device lacks costs more than a second. */

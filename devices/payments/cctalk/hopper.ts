@@ -26,8 +26,8 @@ const headers = {
 const enableCode = 165;
 
 /**
- * Bits in the two registers of header 163. Overcurrent and faults of the exit sensor block payouts until a
- * reset.
+ * Bits in the two status registers that a hopper returns for ccTalk command (header) 163. `blocked` covers
+ * overcurrent and faults of the exit sensor, which block payouts until the hopper is reset.
  */
 const testBits = { blocked: 0x0139, timeout: 0x0002, hasPin: 0x8000 } as const;
 const levelBits = { isLow: 0x01, hasSensor: 0x10 } as const;
@@ -37,8 +37,9 @@ const pollMs = 100;
 const maxPayoutMs = 60_000;
 
 /**
- * What a payout command must carry before the number of coins: the serial number, or any eight bytes after a
- * request for the cipher key.
+ * The security bytes that a hopper expects in a payout command, before the number of coins. "serial" means
+ * the hopper's serial number. "cipher" means any eight bytes, provided that the hopper's cipher key was
+ * requested first.
  */
 export type HopperKey = "serial" | "cipher";
 

@@ -1,5 +1,5 @@
-// One coin acceptor or bill validator on the bus. It accepts money and reports each coin and note exactly
-// once, using the device's own counters.
+// One coin acceptor or bill validator on the ccTalk bus. This code lets it accept money, and uses the
+// device's own counters to report each coin and note exactly once.
 import type { CashPosition, CashTaken } from "../../cash.ts";
 import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault } from "../../faults.ts";
@@ -38,14 +38,16 @@ const leverEvent = 254;
 const routes = { giveBack: 0, stack: 1 } as const;
 const stackerAndEscrow = 3;
 /**
- * Event codes of a bill validator about its stacker. The fault codes mean that the stacker is removed,
- * faulty, full or jammed. The repair codes mean that it is in order or has been put back.
+ * Event codes that a bill validator reports about its stacker, the container for accepted notes. The fault
+ * codes mean that the stacker is removed, faulty, full or jammed. The repair codes mean that the stacker is
+ * in order or has been put back.
  */
 const stackerFaults = [11, 13, 14, 15];
 const stackerRepairs = [10, 12];
 const unknownBillStacked = 21;
 /**
- * After this many replies that are not a list of events, the device is not of the kind that the settings say.
+ * After this many replies that cannot be parsed as a list of events, assume that the device is not of the
+ * configured kind (coin acceptor or bill validator).
  */
 const maxInvalidReplies = 5;
 
@@ -68,8 +70,9 @@ export interface IntakeParts extends ValueSource {
 }
 
 /**
- * A coin acceptor or bill validator. It is opened and closed with ccTalk's inhibit mask (one bit for each
- * coin or note), and also with the master inhibit if the device has one.
+ * A coin acceptor or bill validator. Accepting money is switched on and off with ccTalk's inhibit mask, which
+ * has one bit for each kind of coin or note. The master inhibit, a single switch for all money, is used as
+ * well if the device has one.
  */
 export class MoneyIntake {
   readonly #parts: IntakeParts;
@@ -132,8 +135,8 @@ export class MoneyIntake {
       await this.#report(reply, newEvents);
     }
     if (!this.#open) return;
-    // Detect a power loss by checking whether the device's inhibit mask was cleared, because the event
-    // counter may look unchanged.
+    // A power loss clears the device's inhibit mask (the kinds of coin or note that it accepts). Check the
+    // mask to detect a power loss, because the event counter might look unchanged.
     const isMaskSet = await this.#isMaskSet();
     if (isMaskSet === undefined) await this.#admit(true);
     else if (!isMaskSet) await this.begin();
@@ -160,8 +163,8 @@ export class MoneyIntake {
   }
 
   /**
-   * Says whether the device's inhibit mask, which a power loss clears, is still set. Returns undefined if the
-   * device does not report its mask.
+   * Whether the device's inhibit mask still enables any kind of coin or note. A power loss clears the mask.
+   * Returns undefined if the device does not report its mask.
    */
   async #isMaskSet(): Promise<boolean | undefined> {
     const { bus, at } = this.#parts;

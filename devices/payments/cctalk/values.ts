@@ -18,8 +18,8 @@ export const maxPositions = 16;
 const tokenCountry = "TK";
 
 /**
- * Returns cents by position, with 0 for positions that are not accepted. Throws DeviceFault if none is
- * accepted.
+ * Returns the value in cents of each kind of coin or note, in the order in which the device numbers them.
+ * Kinds that are not accepted get 0. Throws DeviceFault if no kind is accepted.
  */
 export async function readMoneyValues(source: ValueSource): Promise<readonly number[]> {
   const { at, country, configured } = source;
@@ -60,8 +60,8 @@ async function readNames({
 }
 
 /**
- * Returns the cents per unit in a note's name. The validator reports a factor and the number of decimal
- * places.
+ * A bill validator names each note with a number of units, such as 10 in `EU0010A`. Returns how many cents
+ * one unit is worth, computed from the factor and the number of decimal places that the validator reports.
  */
 async function readScalingFactor({ bus, at, kind, country }: ValueSource): Promise<number | undefined> {
   if (kind === "coins") return 1;

@@ -1,5 +1,6 @@
-// The driver for vending-machine card readers, over MDB through a Qibixx adapter; the box acts as the vending
-// machine. An MDB sale has one amount, which is captured or refunded in full.
+// The driver for bank card readers of the kind built into vending machines. It speaks MDB, the
+// vending-machine bus, through a Qibixx adapter, with the box in the role of the vending machine. An MDB sale
+// has one amount, which is captured or refunded in full.
 import { z } from "zod";
 import { defineDriver } from "../../define.ts";
 import { MdbAdapter } from "./adapter.ts";

@@ -1,6 +1,7 @@
-// Drives a bank card reader through the MDB adapter's cashless master mode. The adapter keeps its state when
-// the daemon restarts, so that state is read before anything is sent. The reader is never reset during a
-// sale, because MDB treats a reset after an approval as a successful sale.
+// Drives a bank card reader through the MDB adapter's "cashless master" mode, in which the adapter acts as a
+// vending machine. The adapter keeps its state when the daemon restarts, so that state is read before
+// anything is sent. The reader is never reset during a sale, because MDB treats a reset after an approval as
+// a successful sale.
 import type { CardPayControls } from "../../cashless.ts";
 import type { Timers } from "../../driver-interface.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
@@ -187,7 +188,8 @@ export class CashlessMaster implements CardPayControls {
   }
 
   /**
-   * Switches the adapter's cashless master mode on if it is off, and gives the card reader a moment to start.
+   * Switches on the adapter's "cashless master" mode, in which it drives a card reader, unless that mode is
+   * already on. Then gives the card reader a moment to start.
    */
   async #bringUp(): Promise<void> {
     const { adapter } = this.#parts;

@@ -48,8 +48,8 @@ export class CashlessSlave implements VendingControls {
 
   async start(): Promise<void> {
     const isOver = (): boolean => this.#approvedAt === undefined;
-    // The adapter's first reply may be about the previous sale. Such a reply does not show whether the
-    // adapter was already on.
+    // The adapter's first reply might report how the previous sale ended, instead of answering the command to
+    // switch on. Such a reply does not show whether the adapter was already on.
     const reply = await this.#switchOn();
     if (reply.is !== "inactive" && reply.is !== "disabled") {
       if (!isOver()) await this.#adapter.next(isOver, resumeMs);
@@ -108,8 +108,8 @@ export class CashlessSlave implements VendingControls {
       const isPaid =
         cents !== undefined && this.#isStarted && (await this.#report.asked(cents, item).catch(() => false));
       if (this.#request !== request) {
-        // The vending machine has dropped its sale request meanwhile. Do not approve the request, because the
-        // machine could take the approval as payment for its next sale.
+        // The vending machine has withdrawn its request for payment in the meantime. Do not send an approval,
+        // because the machine could take it as payment for its next sale.
         if (isPaid) await this.#report.ended("failed");
         return;
       }

@@ -37,8 +37,9 @@ export const formatMdbAmount = (cents: number): string =>
   `${Math.floor(cents / 100)}.${String(cents % 100).padStart(2, "0")}`;
 
 /**
- * Returns the text of an error line for one role, without its quotes: `d,ERR,"-1"` gives `-1`. In errors the
- * role's letter may be a capital.
+ * Returns the text of an error line from the adapter, without its quotes: `d,ERR,"-1"` gives `-1`. Only lines
+ * that start with `side`, the letter for the adapter's role, are considered. In error lines that letter can
+ * be a capital.
  */
 function errorText(line: string, side: "c" | "d"): string | undefined {
   const [first = "", word, ...rest] = line.split(",");
@@ -48,8 +49,9 @@ function errorText(line: string, side: "c" | "d"): string | undefined {
 }
 
 /**
- * "no-reader": the adapter polls and nothing answers. "disabled": a reader answers but is not enabled.
- * "card": the reader has a card and waits for an amount.
+ * The state of a bank card reader, as the MDB adapter reports it. "no-reader": the adapter polls and nothing
+ * answers. "disabled": a reader answers but is not enabled. "card": the reader has a card and waits for an
+ * amount.
  */
 export type ReaderState =
   | "off"
@@ -128,8 +130,8 @@ export function isOtherCurrency(code: string, currency: string): boolean {
 export type MachineState = "inactive" | "disabled" | "enabled" | "session";
 
 /**
- * A report from the adapter when it acts as a vending machine's card reader. A request without `cents` had no
- * readable price.
+ * A report from the adapter when it acts as a vending machine's card reader. "asked" is the machine's request
+ * for payment; its `cents` is absent if the price was unreadable.
  */
 export type MachineLine =
   | { readonly is: MachineState | "delivered" | "failed" | "reset" | "already-on" | "no-session" }

@@ -1,6 +1,7 @@
-// The driver for USB readers that act as a keyboard. They are read through hidraw, and a udev rule hides
-// their input from other programs. A number ends with Enter, Tab or a pause. An rf IDEAS reader in SDK mode
-// also appears as a keyboard, but types nothing and is polled.
+// The driver for USB card readers that act as a keyboard and type the card's number. They are read through
+// hidraw, and a udev rule hides their input from other programs. A number ends with Enter, Tab or a pause. An
+// rf IDEAS reader can be set to "SDK mode", in which it still appears as a keyboard but types nothing. Such a
+// reader is polled for cards instead.
 import { z } from "zod";
 import { readerOptions } from "../../card-options.ts";
 import { closeOnFailure } from "../../card-polling.ts";
@@ -9,8 +10,8 @@ import { applyKeyReport, endTextOnSilence, isTyping, nothingTyped, type TypedTex
 import { detectPcProxMode, pollPcProx, watchForSdkMode } from "./pcprox.ts";
 
 /**
- * After the process has stalled, timers fire before the reports that arrived meanwhile. This extra delay lets
- * those reports be handled first.
+ * If the process has stalled, expired timers fire before the HID reports that arrived during the stall are
+ * read. This extra delay lets those reports be handled first.
  */
 const lastChanceMs = 1;
 

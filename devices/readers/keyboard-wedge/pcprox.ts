@@ -38,9 +38,9 @@ async function detectSdkMode(device: HidDevice, timers: Timers): Promise<boolean
 const polledPaths = new Set<string>();
 
 /**
- * Asks the reader whether it is in SDK mode. Returns `unknown` if the reader does not answer; it is then
- * treated as a keyboard. If the silent reader was last seen in SDK mode, throws DeviceFault reader-silent
- * instead.
+ * Asks an rf IDEAS reader whether it is in SDK mode, in which it must be polled instead of typing card
+ * numbers. Returns `unknown` if the reader does not answer; it is then treated as a keyboard. If a reader
+ * that does not answer was last seen in SDK mode, throws DeviceFault reader-silent instead.
  */
 export async function detectPcProxMode(
   device: HidDevice,
@@ -61,8 +61,9 @@ export async function detectPcProxMode(
 const modeRetryMs = 10_000;
 
 /**
- * Keeps asking a reader of unknown mode. If it turns out to be in SDK mode, reports it as lost, so that it is
- * reopened and polled.
+ * Keeps asking a reader for its mode, after it first failed to answer. It might turn out to be in SDK mode,
+ * in which it types nothing and must be polled. It is then reported as lost, so that it is reopened and
+ * polled.
  */
 export function watchForSdkMode(
   keyboard: Closable,

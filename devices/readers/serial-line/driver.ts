@@ -14,8 +14,9 @@ import { isVersionResponse } from "./twn4-codec.ts";
 const twn4 = { vendorId: 0x09d8, productId: 0x0420 };
 
 /**
- * Guesses a reader's protocol, so that only ELATEC's readers are probed with a command. Their USB name lists
- * the firmware, in which PRS means the Simple Protocol.
+ * Guesses a card reader's protocol from its USB vendor id and name, so that only ELATEC's readers are sent a
+ * test command. The USB name of an ELATEC reader includes its firmware, where "PRS" stands for ELATEC's
+ * Simple Protocol.
  */
 function guessProtocol({ vendorId, name = "" }: Partial<FoundPort> = {}): "lines" | "twn4" | "either" {
   if (vendorId !== twn4.vendorId && !name.includes("TWN4")) return "lines";
@@ -41,8 +42,8 @@ export const serialLine = defineDriver({
     let link: Twn4Link | undefined;
     const handleLine = (text: string | undefined): void => {
       if (link) link.receive(text);
-      // The reply to the probe came too late. Report the reader as lost, so that it is reopened and probed
-      // again.
+      // This is a late reply to the command that tested for ELATEC's Simple Protocol, not a card number.
+      // Report the reader as lost, so that it is reopened and tested again.
       else if (protocol === "either" && isVersionResponse(text))
         report.lost(new DeviceFault("reader-silent", "ELATEC TWN4"));
       else void report.read(text, rules);

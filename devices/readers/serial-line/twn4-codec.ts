@@ -52,8 +52,8 @@ export function decodeSearch(results: string): readonly Sighting[] | undefined {
 }
 
 /**
- * Removes the padding of a left-aligned identifier, such as the 26 bits of HID Prox. Leaves the identifier
- * unchanged if any padding bit is set.
+ * Removes the padding from a card identifier that does not fill whole bytes and is left-aligned, such as the
+ * 26 bits of HID Prox. Leaves the identifier unchanged if any padding bit is set.
  */
 function withoutPadding(id: string, bits: number): string {
   const padding = 4 * id.length - bits;

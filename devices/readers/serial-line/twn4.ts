@@ -98,8 +98,8 @@ export class Twn4Link {
         this.#waiting = undefined;
         resolve(received);
       };
-      // After the process has stalled, timers fire before the bytes that arrived meanwhile are read, so wait
-      // one more tick for them.
+      // If the process has stalled, this timer fires before the bytes that arrived during the stall are read.
+      // Wait one more tick for those bytes.
       let cancel = this.#timers.after(withinMs, () => {
         cancel = this.#timers.after(1, () => end(undefined));
       });

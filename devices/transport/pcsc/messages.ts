@@ -1,8 +1,8 @@
 // Messages between the daemon and the process that calls libpcsclite. Bytes are hexadecimal text.
 
 /**
- * State of a slot as PC/SC writes it: flags in the low 16 bits, and above them a count of insertions and
- * removals.
+ * The state of a reader's card slot, as PC/SC reports it. The low 16 bits of `state` are flags. The bits
+ * above them count how often a card was inserted or removed.
  */
 export interface SlotState {
   readonly slot: string;

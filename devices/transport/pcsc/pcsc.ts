@@ -24,8 +24,9 @@ export interface PcscPlaces {
 }
 
 /**
- * Idle time before the helper process that lists readers is stopped. It is longer than the interval of the
- * search for a missing device, and than the interval at which the console's page polls.
+ * Idle time before the helper process that lists readers is stopped. It is longer than the pause between two
+ * searches for a missing device, and longer than the pause between two polls by the admin console, so the
+ * helper keeps running during both.
  */
 const listerIdleMs = 15_000;
 /**
@@ -46,8 +47,8 @@ export function createPcsc(
       const usb = await listUsbReaders(usbDevices);
       try {
         const slots = await lister.list(usb);
-        // List USB again: pcscd may take seconds to start, and a reader plugged in meanwhile must not be
-        // mistaken for a non-USB one.
+        // List the USB readers again, because pcscd may have taken seconds to start. A USB reader that was
+        // plugged in during that time would otherwise be mistaken for a non-USB reader.
         return joinReaders(await listUsbReaders(usbDevices), slots);
       } catch (error) {
         if (usb.length === 0) throw error;
@@ -125,9 +126,9 @@ class SlotLister {
 }
 
 /**
- * Finds out whether polkit denied us access or pcscd is stopped. pcscd hangs up on a denied user, and
- * libpcsclite may report that as either of the two faults. So this tests whether pcscd's socket accepts
- * connections.
+ * Tells apart two faults: polkit denies us access to pcscd, or pcscd is stopped. libpcsclite's error cannot
+ * be trusted for this, because pcscd hangs up on a denied user and the library then reports either fault. So
+ * this tests whether pcscd's socket accepts connections.
  */
 function diagnoseFault(fault: DeviceFault, socket: string): Promise<DeviceFault> | DeviceFault {
   if (fault.code !== "pcscd-stopped" && fault.code !== "pcscd-refuses") return fault;

@@ -1,4 +1,5 @@
-// Joins pcscd's slots and the kernel's USB devices into physical readers, each with one or more slots. Pure.
+// Matches the card slots that pcscd reports with the USB devices that the kernel reports. The result is a
+// list of physical card readers, each with one or more slots. Pure.
 import { DeviceFault } from "../../faults.ts";
 import type { FoundPort } from "../port.ts";
 

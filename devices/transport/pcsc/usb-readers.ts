@@ -1,5 +1,5 @@
-// Lists USB smart-card readers from sysfs, because pcscd reports neither their ids nor their sockets, and
-// omits readers that it cannot use.
+// Lists USB smart-card readers from sysfs. pcscd is not enough for this: it does not report a reader's USB
+// ids or the USB socket that it is plugged into, and it omits readers that it cannot use.
 import { readdir, readFile, readlink, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { UsbReader } from "./readers.ts";

@@ -109,8 +109,8 @@ async function waitForReplication({ peers, voters }: Member, ledger: StateStore)
 }
 
 /**
- * Waits until the outbox of new ledger rows is empty, which means that every box has copied those rows into
- * its own ledger.
+ * Waits until every box has copied the new ledger rows into its own ledger. New rows wait in an outbox in the
+ * shared store until then, so this polls until the outbox is empty.
  */
 async function waitForEmptyOutbox(ledger: StateStore): Promise<void> {
   while ((await ledger.range("/k/row/", { limit: 1 })).items.length > 0) await systemClock.sleep(pollMs);

@@ -1,5 +1,6 @@
-// Benchmarks catching up after a disconnection. A box that is cut off from the cluster keeps taking money and
-// notes it in its local journal. After the box reconnects, the whole journal is booked.
+// Benchmarks catching up after a disconnection. A box that is cut off from the cluster keeps accepting money
+// and notes each payment in a local journal. After the box reconnects, every journal entry is recorded in the
+// cluster's accounts.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { money } from "../../../daemon/domain/money.ts";

@@ -1,6 +1,6 @@
-// Measures how many bytes another box exchanges over the network when a 10 MB document is sent to one box and
-// released there. Both boxes are observers. Proxies count all their traffic, and the idle traffic is
-// subtracted.
+// Measures the network traffic of one box while a 10 MB document is sent to a different box and released for
+// printing there. Both boxes are observers (cluster members that do not vote). Proxies count all their
+// traffic, and the traffic that flows when they are idle is subtracted.
 import { randomBytes } from "node:crypto";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { printJob } from "../../e2e/box-process.ts";

@@ -1,6 +1,6 @@
-// Benchmarks two hundred observers that join real voters with one list of tokens. The observers are simulated
-// in this process, each with its own certificate, listener and connection; their disk and start-up time are
-// not measured.
+// Benchmarks two hundred observers (boxes that do not vote) joining a cluster of real voting boxes, using one
+// list of join tokens. The observers are simulated in this process, each with its own certificate, listener
+// and connection; their disk and start-up time are not measured.
 import { type Feed, peerFeed, RequestRejected, type Token } from "../../../cluster/index.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
@@ -53,7 +53,8 @@ export async function measureManyObservers({ boxes }: Site): Promise<Figure[]> {
 }
 
 /**
- * Ignores the "no-member" rejection: a voter learns of a new box a moment after the voter that admitted it.
+ * Ignores the "no-member" rejection, which a box can get just after it joined the cluster. Only the voting
+ * box that admitted it knows it at once; the other voting boxes learn of it a moment later.
  */
 function ignoreNoMember(error: unknown): undefined {
   if (!(error instanceof RequestRejected) || error.code !== "no-member") throw error;

@@ -8,8 +8,8 @@ export const releasesPerBox = 40;
 /** Number of journal entries that the cut-off box writes. */
 export const journalEntryCount = 10_000;
 /**
- * Number of observers that join with one list of tokens, and the number and interval of the changes that they
- * receive.
+ * The load for the benchmark of many observers (boxes that do not vote): how many join the cluster with one
+ * list of join tokens, how many state changes they then receive, and the interval between the changes.
  */
 export const observerLoad = { boxes: 200, changes: 400, everyMs: 50 };
 /** Idle time before memory is measured. */

@@ -1,6 +1,6 @@
-// Tests the keeper, which moves new ledger rows from the store's outbox into the ledger. Wherever the keeper
-// is interrupted, each row reaches the ledger exactly once, and leaves the outbox only after that. Uses the
-// real store.
+// Tests the ledger writer (the "keeper"). New ledger rows first wait in an outbox in the key-value store, and
+// the writer moves them into the ledger. Wherever the writer is interrupted, each row must reach the ledger
+// exactly once, and leave the outbox only after that. Uses the real store.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,5 +1,6 @@
-// Tests erasing personal text from the ledger. For a row that has a salt, the hash chain covers only a hash
-// of the personal text, so the text itself can be deleted. Older rows have no salt and stay unchanged.
+// Tests erasing personal text from the ledger. Ledger rows are linked by a hash chain that reveals any
+// change. For a row that has a salt, the chain covers only a hash of the personal text, so the text can be
+// deleted without breaking the chain. Older rows have no salt and stay unchanged.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
-// Tests that titles in the ledger are encrypted on disk and searchable by word, and that the hash chain and
-// the dump are the same as without encryption.
+// Tests that job titles in the ledger are encrypted on disk and can still be searched by word. Encryption
+// must change neither the ledger's hash chain nor a dump of the ledger.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
-// Tests that the ledger's latest verification is remembered for the status page and `doctor`, whoever
-// requested it.
+// Tests that the result of the ledger's latest verification is remembered, no matter who requested the
+// verification. The status page and the `doctor` command show that result.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -12,8 +12,9 @@ test("rows whose ids, times and places say nothing of their order reach the ledg
   fc.assert(
     fc.property(shuffled, fc.boolean(), (places, isJournal) => {
       const { rows } = new Ledger().fill(50);
-      // Make each ledger row the first of its own transaction. Rows from a disconnected box's journal carry
-      // timestamps from the time of the outage.
+      // Give each ledger row index 0, as if it were the first row of a separate transaction. With
+      // `isJournal`, also change the timestamps: the rows then stand for ones that a disconnected box noted
+      // in its local journal, which carry times from during the outage.
       const waiting = rows.map((row, i) => ({ ...row, index: 0, at: isJournal ? (places[i] ?? 0) : row.at }));
       const mixed = waiting.toSorted(
         (a, b) => (places[waiting.indexOf(a)] ?? 0) - (places[waiting.indexOf(b)] ?? 0),

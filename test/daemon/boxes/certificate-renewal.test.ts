@@ -1,5 +1,5 @@
-// Tests renewing a box's certificate over the years. A voter renews it before it expires, a box that is alone
-// renews its own, and the box is never left without a certificate.
+// Tests renewing a box's certificate over the years. In a cluster, a voting box issues the new certificate
+// before the old one expires. A standalone box renews its own. A box is never left without a certificate.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,5 @@
-// Tests ledger replication: voters wait for each other but not for observers, which still receive all rows.
+// Tests copying the ledger to all boxes of a cluster. The voting boxes wait for each other to copy new ledger
+// rows. They do not wait for observers (boxes that do not vote), but observers must still receive every row.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

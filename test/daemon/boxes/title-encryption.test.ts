@@ -1,5 +1,5 @@
-// Tests that job titles are encrypted in the store once every box can decrypt them, and are plain text to
-// queries and decisions.
+// Tests that job titles are encrypted in the store as soon as every box of the cluster can decrypt them. The
+// code that answers queries or decides on commands must still see the titles as plain text.
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -15,8 +15,9 @@ import {
 const facts = (pages: string): PackedFacts => ({ pages, copiesInside: 1, engine: "any" });
 
 /**
- * Returns the pages in the order in which one reads the folded booklet. First, from the outermost sheet
- * inwards, each sheet's front right and back left. Then, outwards, the other halves.
+ * Returns the pages in the order in which one reads the folded booklet. First, going from the outermost sheet
+ * inwards, come the right half of each sheet's front and the left half of its back. Then, going outwards
+ * again, come the other two halves of each sheet.
  */
 function readFolded(order: readonly number[]): number[] {
   const inwards: number[] = [];

@@ -1,5 +1,5 @@
-// Tests the API contract: input is validated, undeclared fields are stripped from responses, money moves
-// once, and refusals carry a readable message.
+// Tests the API contract. Input is validated, undeclared fields are stripped from responses, a repeated
+// request moves money only once, and refusals carry a readable message.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { contract } from "../../../daemon/contract.ts";

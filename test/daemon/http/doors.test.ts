@@ -1,5 +1,5 @@
-// Tests authorisation: every route of the contract with every role at every listener, and the forms of access
-// that must be refused.
+// Tests authorisation. Every API route is called with every role, through each of the box's HTTP listeners.
+// Also tests the forms of access that must be refused.
 import assert from "node:assert/strict";
 import { request } from "node:http";
 import { test } from "node:test";
@@ -47,7 +47,8 @@ test("every route answers exactly those the matrix names", async () => {
     t: async () => it.web,
     s: async () => it.socket,
   };
-  // Ignore "end-run" commands. A directory import that an allowed request started sends one later, by itself.
+  // Counts the commands that the box has proposed, except "end-run". An earlier, permitted request can start
+  // a directory import, and that import sends "end-run" by itself some time later.
   const proposed = (): number => it.box.proposals.filter(({ name }) => name !== "end-run").length;
   const opened = new Map<string, Endpoint>();
   for (const [route, allowed] of Object.entries(matrix)) {

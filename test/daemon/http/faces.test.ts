@@ -1,5 +1,5 @@
-// Tests the box's read-only endpoints: its home page, health probes, metrics, findings, and a terminal's live
-// view.
+// Tests the box's read-only endpoints: its home page, health probes, metrics, the list of detected problems
+// ("findings"), and a terminal's live view.
 import assert from "node:assert/strict";
 import { request } from "node:http";
 import { createInterface } from "node:readline";

@@ -81,7 +81,8 @@ type Plain<T> = T extends string | number | boolean | undefined
     : { -readonly [K in keyof T]: Plain<T[K]> };
 
 test("every schema says what is in it", () => {
-  // Compile-time check that the ledger's and the terminals' types have nothing that the OpenAPI schemas lack.
+  // Compile-time check that the OpenAPI schemas describe everything in the TypeScript types of ledger rows
+  // and terminal screens.
   const rows: (row: Plain<Row>) => z.input<typeof documentedSchemas.Row> = (row) => row;
   const screens: (
     screen: Plain<Exclude<Screen, { state: "countdown" }>>,

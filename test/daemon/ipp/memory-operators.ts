@@ -1,5 +1,5 @@
-// Administrator operations of the in-memory print service. Each is recorded, and applied if it has a visible
-// effect on the queues.
+// The administrator's operations on the in-memory print service. Every call is recorded. An operation is also
+// carried out if it has a visible effect on the print queues.
 import type { QueueName } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";

@@ -191,8 +191,8 @@ test("a print server goes on with the next job where the box refuses one, whatev
   const { path } = await fixture("document-a4.pdf");
   const print = (title: string) => run("lp", ["-h", host, "-d", "queue", "-U", "amelie", "-t", title, path]);
   const receive = service.receive.bind(service);
-  // Each way to fail a document: job deleted during the upload, not possible, too large, damaged, and a bug
-  // in the box.
+  // Each way in which receiving a document can fail: the job was deleted during the upload, the operation is
+  // not possible for the job, the document is too large, the document is damaged, or the box has a bug.
   for (const why of [
     "job-not-found",
     "job-not-possible",

@@ -1,5 +1,6 @@
-// Tests allowances: credit lent to a box so that it can still charge a user while cut off. The box where the
-// user is gets one, returns it when the user leaves, and the next box that the user visits fetches it.
+// Tests allowances. An allowance is part of a user's credit, lent to a box so that the box can still charge
+// the user while cut off from the cluster. A box gets an allowance while the user is at that box, and returns
+// it when the user leaves. The next box that the user visits then fetches it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../daemon/domain/money.ts";

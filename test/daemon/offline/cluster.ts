@@ -132,8 +132,8 @@ export class Cluster {
   }
 
   /**
-   * Restores the store's keys and values from a saved copy, as restoring a backup does. The state gets a new
-   * incarnation id.
+   * Restores the store's keys and values from a saved copy, as restoring a backup does. The store gets a new
+   * incarnation id, which distinguishes the restored state from the state before the restore.
    */
   restore({ keys: saved, revision }: DurableKeys): void {
     const meta = JSON.parse(saved.get(keys.meta)?.value as string) as { incarnation: string };

@@ -1,5 +1,5 @@
-// Tests that a journal keeps every acknowledged entry through kills and a full disk, and reports it when it
-// cannot.
+// Tests the journal that a box writes while it is cut off from the cluster. The journal keeps every
+// acknowledged entry through kills and a full disk, and reports when it cannot.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,5 +1,5 @@
-// A small test cluster: an executor, and boxes whose links a test can cut. The journals are real and on disk;
-// time stands still until a test advances it.
+// A small test cluster: a command executor, and boxes whose connections to it a test can cut. Each box writes
+// its offline journal to a real disk. Time stands still until a test advances it.
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { defaultConfig } from "../../../config/index.ts";

@@ -1,5 +1,5 @@
-// Tests that titles in a cut-off box's journal are encrypted in its files, and read back with the same hash
-// chain.
+// Tests that job titles are encrypted in the files of the journal that a box writes while cut off from the
+// cluster. Reading the journal back must give the same chain of hashes over its entries.
 import assert from "node:assert/strict";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
-// Fixture for jobs that print on arrival, without a card: real decisions, a simulated printer and inspector,
-// and a manual clock.
+// Fixture for jobs that print as soon as they arrive, without a card. It uses the real decision logic, a
+// simulated printer, a simulated document inspector, and a manual clock.
 import assert from "node:assert/strict";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import { type DocumentFacts, plainTicket } from "../../../daemon/domain/document.ts";

@@ -140,8 +140,9 @@ test("power cut on a real file system: what was acknowledged survives what was n
     child.kill("SIGKILL");
     await exited;
     await unmount();
-    // Mount a copy of the disk image. A sandbox that inherited our mounts keeps the old file system alive,
-    // and mounting the original image again would reuse that file system.
+    // Mount a copy of the disk image, not the original. A sandboxed process that inherited our mounts keeps
+    // the old file system alive after we unmount it. Mounting the original image again would reuse that live
+    // file system.
     await run("cp", ["--sparse=always", image, after]);
     await mounted(after);
     await assertRecovered(t, directory, reported);

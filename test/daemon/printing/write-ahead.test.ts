@@ -29,7 +29,8 @@ const buildJobFile = (name: string, bytes = 30_000): JobFile => ({
 });
 
 /**
- * Opens a log in its own directory. `add` writes a file without syncing, as the spool does, and then logs it.
+ * Opens a write-ahead log in its own directory. The returned `add` writes a file without syncing it, as the
+ * spool does, and then adds the file to the log.
  */
 async function openTestLog(t: TestContext) {
   const directory = await createTempDirectory(t);

@@ -1,5 +1,5 @@
-// Tests that the box's secrets are generated once, persist and are readable only by its Unix user, and that
-// its hashes reveal nothing.
+// Tests that the box's secrets are generated once, persist, and are readable only by the box's Unix user.
+// Also tests that the hashes that the box computes reveal nothing about their input.
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,5 +1,6 @@
-// Tests searching the activities that prints can be charged to, among a user's own few or a site's five
-// thousand. The most recently used comes first, and a user can charge only permitted activities.
+// Tests searching for an activity (such as a project) to charge a print to, among a user's own few activities
+// or a site's five thousand. The most recently used activity comes first, and a user can charge only
+// permitted activities.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// The authority that an observer box needs to send each command. It is written down separately from the
-// command definitions, so that tests can compare the two.
+// For each command, the authorisation that an observer (a box that does not vote in the cluster) needs to
+// send it. This is written down separately from the command definitions, so that tests can compare the two.
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import type {
   BoxId,

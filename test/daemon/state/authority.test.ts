@@ -1,5 +1,6 @@
-// Tests which commands an observer box may send, given that it might be stolen. Each command is allowed on
-// the box's own authority, only with a user's browser session, or never.
+// Tests which commands an observer (a box that does not vote in the cluster) is allowed to send, given that
+// such a box could be stolen. Each command is in one of three groups: the box can send it on its own, only
+// with a user's browser session, or never.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type BoxId, type CommandId, type UserId, userAccount } from "../../../daemon/domain/ids.ts";

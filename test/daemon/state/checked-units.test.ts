@@ -1,5 +1,6 @@
-// Tests that a ledger row names an activity only if the sender may use that activity or a print rule chose
-// it. Also tests that the user must confirm a release again if a print rule has changed what they were shown.
+// Tests that a print is recorded in the ledger under an activity (such as a project) only if the sender is
+// allowed to use that activity or a print rule chose it. Also tests that a user must confirm a release again
+// if a print rule has changed what the user was shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";

@@ -1,5 +1,5 @@
-// Tests what the box has learned about how a printer counts pages: which jobs this causes to be flagged for
-// review, and when the box discards what it learned.
+// Tests the box's stored knowledge of how a printer counts pages. Covers which jobs are flagged for review
+// because of that knowledge, and when the box discards it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";

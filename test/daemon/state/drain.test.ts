@@ -1,5 +1,6 @@
-// Tests booking the journal that a box wrote while it was cut off. Every journal entry is booked once, in
-// order, and with the outcome that the box decided. None is refused.
+// Tests applying to the cluster's state the journal in which a box noted its actions while it was cut off.
+// Every journal entry is applied once, in order, and with the outcome that the box decided at the time. No
+// entry is refused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";

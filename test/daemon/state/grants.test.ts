@@ -1,5 +1,6 @@
-// Tests credit that is granted to a user. It is spent before the user's own money, expires on its date, and
-// is renewed each period. A refund goes back to the kind of credit that paid for the print.
+// Tests granted credit, which a user is given instead of paying for it. It is spent before the user's own
+// money, expires on its date, and is renewed each period. A refund goes back to the kind of credit (granted
+// or own) that paid for the print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ownMoney } from "../../../daemon/domain/account.ts";

@@ -1,5 +1,6 @@
-// Tests the details for reports that a job's ledger row carries. They reflect the moment when the job ended,
-// and are written only from feature level 2 on.
+// Tests the extra details that a job's ledger row carries for use in reports. They describe the moment when
+// the job ended. They are written only once the cluster has reached feature level 2 (the version of the
+// features that all its boxes support).
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DocumentFacts } from "../../../daemon/domain/document.ts";

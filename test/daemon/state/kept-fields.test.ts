@@ -1,5 +1,5 @@
-// Tests that fields added to a stored record by a newer version of Quoin survive every command that this
-// version applies to the record.
+// Tests forward compatibility of stored records. If a newer version of Quoin has added fields to a record,
+// every command of the current version must keep those fields when it changes the record.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
-// Tests an unanswered command that is retried at another box: if the retry was refused, the original must not
-// charge the user when it arrives late.
+// Tests a command that gets no answer and is retried at another box. If the retry was refused, the original
+// command must not charge the user when it finally arrives.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "../../../daemon/domain/ids.ts";

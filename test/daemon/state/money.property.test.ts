@@ -28,8 +28,8 @@ import { box, type World } from "./world.ts";
 type MoneyAct = Command<"top-up"> | Command<"adjust">;
 
 /**
- * Generates no A3 pages. How a printer counts them is a matter of interpreting its page count (page-count-evidence.ts),
- * not of pricing.
+ * Generates a random page, but never an A3 page. The way printers count A3 pages is a concern of
+ * page-count-evidence.ts, which interprets their page counts, and not of pricing.
  */
 const page: fc.Arbitrary<Page> = fc.record({
   color: fc.boolean(),

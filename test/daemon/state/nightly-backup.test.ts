@@ -1,5 +1,5 @@
-// Tests scheduling nightly backups: one box of a cluster makes each, failures are retried, and another box
-// takes over from a lost one.
+// Tests scheduling nightly backups. In a cluster, only one box makes each night's backup. A failed backup is
+// retried, and another box takes over if the responsible box is lost.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId } from "../../../daemon/domain/ids.ts";

@@ -182,8 +182,9 @@ test("a scope that is emptied is everywhere", () => {
 test("a person whose login is a program's name has no role of theirs", () => {
   const world = createSchool();
   addStaff(world, "api", ["cashier"]);
-  // Commands sent with the API token use the operator name "api". A user whose login is "api" is therefore
-  // stopped not here but by the HTTP listener (`hasPermission`).
+  // Commands sent with the API token carry the operator name "api", so this layer cannot tell them from the
+  // commands of a user whose login is "api". Such a user is stopped by the HTTP listener instead
+  // (`hasPermission`).
   assert.equal(refusal(world, topUp("api")), "done");
 });
 

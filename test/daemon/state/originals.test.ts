@@ -1,6 +1,6 @@
-// Tests files that a printer driver has already prepared, sent to a queue tied to that driver, to a raw queue
-// and to other queues. Covers when the file is passed through unchanged, its price, which options a
-// conversion loses, and files that print more pages than were counted.
+// Tests files that a printer driver has already prepared. They are sent to a queue tied to that driver, to a
+// raw queue and to other queues. Covers when such a file reaches the printer unchanged, its price, which
+// print options are lost if it is converted, and files that print more pages than the box counted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {

@@ -1,5 +1,6 @@
-// Property test with random actions on a few users' money. It keeps its own totals to check that no user gets
-// out more than was paid in for them, and that granted credit never pays off a debt.
+// Property test with random actions on a few users' money. The test keeps its own totals to check two rules:
+// no user is paid out more than was paid in for them, and credit that was granted for free never pays off a
+// debt.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addDays, dateAt } from "../../../daemon/domain/calendar.ts";

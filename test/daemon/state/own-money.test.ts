@@ -1,5 +1,5 @@
-// Tests every way in which a user could try to turn granted credit into their own money. Also tests that
-// reversing a payment can leave a debt, which only a new payment settles.
+// Tests every way in which a user could try to turn credit that was granted for free into their own money.
+// Also tests that reversing a payment can leave a debt, which only a new payment settles.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { spendableCredit } from "../../../daemon/domain/account.ts";

@@ -1,5 +1,6 @@
 // Property test that compares the product with an independent model written from the manual. It compares
-// prices, the quotas of user, department and activity, and both own and granted credit.
+// prices; the quotas of users, departments and activities; and both kinds of credit, the user's own money and
+// granted credit.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

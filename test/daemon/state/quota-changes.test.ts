@@ -1,5 +1,5 @@
-// Tests that a quota follows its user. Changing the quota's period, unit or size must never give the user a
-// second allotment of pages for the same days.
+// Tests that a user's quota usage carries over when the quota changes. Changing the quota's period, unit or
+// size must never give the user a second allotment of pages for the same days.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";

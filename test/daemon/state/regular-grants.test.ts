@@ -1,5 +1,5 @@
-// Tests that a recurring grant of credit follows its user. Changing the user's group or the grant's schedule
-// must never grant credit twice for the same days.
+// Tests recurring grants of credit. A user must never be granted credit twice for the same days, even if the
+// user's group or the grant's schedule changes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Span, spans } from "../../../daemon/domain/calendar.ts";

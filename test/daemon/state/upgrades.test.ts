@@ -1,6 +1,6 @@
-// Tests a cluster whose boxes run two software versions. New features wait until the last box is upgraded.
-// After that, a box with older software no longer executes commands. A switched-off box can be left out of
-// the wait.
+// Tests a cluster whose boxes run two software versions. New features stay off until the last box is
+// upgraded. Once they are on, a box with older software no longer executes commands. The cluster can be told
+// not to wait for a box that is switched off.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boxOutOfUseMs, getUpgradeStatus } from "../../../daemon/domain/box.ts";
@@ -123,8 +123,8 @@ test("after 30 days of silence an upgrade goes on without a box; back, it is wai
   world.from = box;
   assert.deepEqual([passOver(), lateIn(world)], [{ done: true }, []]);
 
-  // The box comes back before the cluster's feature level was raised, so the other boxes wait for its
-  // upgrade.
+  // The switched-off box comes back before the cluster has turned on the new features (raised its feature
+  // level). So the cluster waits for that box to be upgraded after all.
   reportStart(world, attic, first);
   assert.deepEqual([raise(world), lateIn(world)], [{ level: first }, [attic]]);
 

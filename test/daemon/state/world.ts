@@ -1,4 +1,5 @@
-// An in-memory state that replaces the store and its executor, for tests of `decide` and for the simulator.
+// An in-memory state that replaces the store and the command executor. Used by the simulator, and by tests of
+// `decide`, the function that decides the outcome of each command.
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";

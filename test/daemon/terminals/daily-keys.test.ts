@@ -1,5 +1,5 @@
-// Tests the key sequences that users type out of habit, on every screen of a terminal. A sequence must print
-// either what it usually prints, or nothing.
+// Tests the sequences of keypad keys that users type out of habit, starting from every screen of a terminal.
+// On an unexpected screen, such a sequence must print either what it usually prints, or nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";

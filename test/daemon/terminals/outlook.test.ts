@@ -1,5 +1,6 @@
-// Tests three things at a terminal: the warnings before a user confirms a print (stopped printer, missing
-// features, other printers), the prints of a user who has walked away, and typing a login.
+// Tests three things at a terminal. First, the warnings before a user confirms a print (stopped printer,
+// missing features, other printers). Second, what happens to the prints of a user who has walked away. Third,
+// typing a login.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";

@@ -1,5 +1,6 @@
-// Tests print rules and activities at a terminal: restoring colour, a suggested printer, and finding one
-// activity code among thousands.
+// Tests print rules and activities (such as projects, to which prints are charged) at a terminal: switching
+// back to colour after a rule forced black, a printer that a rule suggests, and finding one activity code
+// among thousands.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// Tests the code that runs a terminal's session logic: late, bad or missing answers from the box, concurrent
-// changes, and the terminal's state after it is closed.
+// Tests the code that runs a terminal's session logic. Covers answers from the box that are late, bad or
+// missing, changes that happen at the same time, and the terminal's state after the terminal is closed.
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";

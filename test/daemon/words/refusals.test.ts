@@ -1,5 +1,5 @@
-// Tests that every refusal and fault has a status code for each protocol, and a sentence that says whether
-// anything was printed or charged.
+// Tests that every refusal and fault has a status code for each protocol. Each must also have a message for
+// the user that says whether anything was printed or charged.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";

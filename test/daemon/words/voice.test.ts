@@ -14,8 +14,8 @@ const unidiomatic = {
 } as const;
 
 /**
- * Matches needless statements that nothing happened. They are allowed only for paper and money ("Nothing was
- * charged").
+ * Matches needless statements that nothing happened, such as "Nothing was changed". Such a statement is
+ * allowed only about printing or money ("Nothing was charged").
  */
 const needless = {
   en: /\bnothing (?:\w+ )*?(?:was|is|has been) (?:changed|done|saved|stored|lost|kept|made)\b/i,

@@ -1,5 +1,5 @@
-// Tests the ccTalk driver with each simulated coin hopper: the hopper's payout key, PIN and coin type, and
-// the conditions that block a payout.
+// Tests the ccTalk driver with each simulated coin hopper. Covers the key (a sequence of bytes) that the
+// hopper requires in a payout command, its PIN, its coin type, and the conditions that block a payout.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type HopperProfile, hoppers } from "../../fakes/cctalk/hoppers.ts";

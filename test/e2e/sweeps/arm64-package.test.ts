@@ -26,8 +26,9 @@ const magic = String.raw`\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00
 const mask = String.raw`\xff\xff\xff\xff\xff\xff\xff\x00\xff\xff\xff\xff\xff\xff\xff\xff\xfe\xff\xff\xff`;
 
 /**
- * Since Linux 6.7, a user namespace can have its own binfmt_misc table. The libraries are placed where the
- * sandboxed converters find them.
+ * The script registers QEMU for arm64 programs in its own user namespace; since Linux 6.7, a user namespace
+ * can have its own binfmt_misc table. It places the arm64 libraries where the sandboxed document converters
+ * find them.
  */
 const script = `set -e
 ip link set lo up

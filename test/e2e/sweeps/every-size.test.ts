@@ -1,6 +1,6 @@
-// Opens every page of the console, portal, first run and terminal at phone, small and desktop size, in both
-// languages. No page may be wider than its window, no label cut off, and no phone target too small. The
-// screenshots go onto contact sheets.
+// Opens every page of the console, portal, setup assistant and terminal at phone, small and desktop size, in
+// both languages. A page must not be wider than its window or have a label cut off. On a phone, no control
+// must be too small to touch. The screenshots are collected on contact sheets (overview images).
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";

@@ -114,8 +114,9 @@ async function faultOf(
     async () => (await fetchEndedJobs(box)).find((each) => each.queue === queue.name),
     jobMs,
   );
-  // In PCL, the blank backs of sheets are counted too. Some Samsung drivers put both copies into the file and
-  // also ask the printer for two copies; they do so with or without a box.
+  // The acceptable page counts for the job. In PCL, the blank backs of sheets are counted too. The count can
+  // also double, because some Samsung drivers put both copies into the file and also ask the printer for two
+  // copies; they do so with or without a box.
   const wanted = /\) HP-PCL XL|\x1b\*r/.test(before)
     ? [6, 8, ...(before.includes("@PJL SET COPIES=2") ? [12, 16] : [])]
     : [6];

@@ -1,6 +1,6 @@
-// Tests upgrading two real boxes one after the other: the new command is refused while versions are mixed and
-// works afterwards, and no downgrade is possible. `npm run soak:upgrade` is the longer test, with users at
-// three boxes.
+// Tests upgrading two real boxes one after the other. A command that only the new version has is refused
+// while the versions are mixed, and works afterwards. No downgrade is possible. `npm run soak:upgrade` is the
+// longer test, with users at three boxes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { proxyLinks } from "../../rig/proxies.ts";
@@ -18,8 +18,8 @@ test("boxes of two versions share a ledger; what is new begins with the last of 
   await using site = await Site.start({ boxes: 2, links: proxyLinks() });
   await site.formCluster(1);
   await site.sendWithRetries(0, "PUT", `printers/${printerName}`, { uri: site.printer.uri });
-  // Upgrade the observer first, so that a voter with the old version executes commands from a box with the
-  // new one.
+  // Upgrade the non-voting box first. The voting box, which still has the old version, then has to execute
+  // commands from a box with the new version.
   for (const i of [1, 0]) {
     await site.stop(i);
     await site.restart(i, next.program);

@@ -2,9 +2,10 @@
 // them. Sources: Money Controls SR5 ccTalk protocol manual TSP073 1.6, page 5 (inhibits at power-up, events,
 // the poll watchdog); Azkoyen "Modular X6 ccTalk" protocol manual E 10210, pages 11, 14, 25, 40 to 43 and 64
 // (NAK, PIN, "L66 compatibility", counters in RAM); Innovative Technology NV11 manual set GA963-2, section 5
-// (address, CRC); ashaduri/qt-cctalk (bill events, blank ids, value codes). Assumed, for want of the manuals'
-// command tables: the SR3 is an SR5 with 12 positions and no master inhibit; the SR5's accept counter
-// survives a power loss; the X6 in L66 mode and the NV11 have none.
+// (address, CRC); ashaduri/qt-cctalk (bill events, blank ids, value codes). The manuals' command tables were
+// not available, so three things are assumed. The SR3 behaves like an SR5 with 12 coin positions and no
+// master inhibit. The SR5's counter of accepted coins survives a power loss. The X6 in L66 mode and the NV11
+// have no such counter.
 import { ascii, nextEvent, type Peripheral, type Reply, threeBytes } from "./line.ts";
 
 export interface AcceptorProfile {

@@ -170,8 +170,8 @@ function createLink(request: Json, server: ProviderServer): ProviderResponse {
 }
 
 /**
- * Answers Order/Get, which returns transactions but no `orderStatus` or `orderDetails`, and an error before
- * the first attempt.
+ * Answers PayZen's Order/Get request. The answer lists the order's transactions, but has no `orderStatus` or
+ * `orderDetails`. Before the first payment attempt, the answer is an error.
  */
 function getOrder({ orderId, operationType }: Json, { payments }: ProviderServer): ProviderResponse {
   const all = payments.filter(({ order }) => order === orderId).flatMap(transactionsOf);

@@ -1,5 +1,5 @@
-// Builds a simulated next version as a separate checkout: one feature level higher, with a command and a
-// field that this version does not know.
+// Builds a simulated next version of the product as a separate checkout. That version has the next higher
+// feature level, and adds a command and a field that the current version does not know.
 
 import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { removeDirectory, startBoxProcess } from "../../e2e/box-process.ts";

@@ -1,5 +1,6 @@
-// Performs a rolling upgrade of real boxes while users print at all of them. Both versions run together for a
-// given time; then the new features start and downgrades are refused.
+// Upgrades real boxes one at a time while users print at all of them. The old and the new version run side by
+// side for a given time. Once all boxes are upgraded, the new features are enabled and downgrades are
+// refused.
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { findViolations } from "../audit.ts";
 import { waitForFinalState } from "../final-state.ts";
@@ -75,9 +76,9 @@ export async function runRollingUpgrade({ boxes, mixedMs, say }: RollingOptions)
 }
 
 /**
- * Returns the order in which to upgrade the boxes, with the leading voter in the middle. At first, a leader
- * on the old version then decides the commands of upgraded boxes. Later, an upgraded leader may decide the
- * commands of old boxes.
+ * Returns the order in which to upgrade the boxes, with the cluster's leader in the middle. The leader
+ * executes the commands of all boxes. So at first, a leader on the old version executes commands from
+ * upgraded boxes. Later, an upgraded leader might execute commands from old boxes.
  */
 async function planUpgradeOrder(site: Site): Promise<number[]> {
   const decides = (await site.findLeader()) ?? 0;

@@ -138,8 +138,8 @@ export class VisitWorkload {
       };
       try {
         await printJob(ipp, this.#document, login, title);
-        // Record the job by its title only, because at the box that prints it, the same job number can belong
-        // to another job.
+        // Record the job by its title, not by its job number. The job can be printed at a different box,
+        // where the same number might belong to another job.
         this.#history.submissions.push({ ...submission, fate: "done", endedAt: systemClock.monotonic() });
         return { title, from };
       } catch (error) {

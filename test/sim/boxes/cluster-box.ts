@@ -72,8 +72,8 @@ export class SimClusterBox {
   #reader: SimReader | undefined;
   #running = new Set<ReservationId>();
   /**
-   * Jobs with a release request in progress, which recovery must leave alone
-   * (daemon/printing/jobs/release.ts).
+   * Jobs for which a request to print is in progress. Recovery, which ends abandoned credit reservations,
+   * must leave these jobs alone (daemon/printing/jobs/release.ts).
    */
   #deciding = new Set<JobId>();
   #serial = 0;
@@ -264,8 +264,8 @@ export class SimClusterBox {
       outcome !== undefined && !isRefusal(outcome) ? (outcome as ReservationAnswer) : undefined;
     const isHere = reserved !== undefined && (await this.#waitForReservation(reserved.id));
     if (life === this.life) this.#deciding.delete(job.id);
-    // If this box does not see the reservation in time, it does not print, and recovery voids the reservation
-    // later.
+    // The box prints only if the job's credit reservation reaches its local state in time. Otherwise,
+    // recovery cancels the reservation later.
     if (!isHere) return reserved ? undefined : outcome;
     const { id, quote } = reserved;
     this.#running.add(id);
@@ -274,8 +274,8 @@ export class SimClusterBox {
   }
 
   /**
-   * Waits up to two seconds for the reservation to appear in the box's replica or journal
-   * (daemon/accounting.ts).
+   * Waits up to two seconds for the credit reservation to appear in the box's copy of the cluster's state or
+   * in its local journal (daemon/accounting.ts).
    */
   async #waitForReservation(id: ReservationId): Promise<boolean> {
     const { time } = this.#town;
@@ -310,8 +310,8 @@ export class SimClusterBox {
   }
 
   /**
-   * Settles or voids a reservation, retrying until the box can answer. `out` is undefined if nothing was sent
-   * to the printer.
+   * Ends a credit reservation by charging or cancelling it, and retries until the box can answer. `out` is
+   * the printer's page count, or undefined if nothing was sent to the printer.
    */
   async #end(job: JobId, id: ReservationId, out: number | undefined): Promise<void> {
     const { time } = this.#town;
@@ -333,8 +333,9 @@ export class SimClusterBox {
       if (outcome === undefined) await clockOf(time, life).sleep(retryMs);
     }
     if (!life.alive) return;
-    // After a refusal, keep the job in `sending`. If no box knows the job yet, recovery tries again once the
-    // job appears (`daemon/printing/jobs/release.ts`).
+    // If the command to end the reservation was refused, keep the job in `sending`. The reason can be that no
+    // box knows the job yet. Recovery then tries again once the job appears
+    // (`daemon/printing/jobs/release.ts`).
     if (!isRefusal(outcome)) this.#durable.sending.delete(job);
     if (out !== undefined && !isRefusal(outcome) && !(outcome as SettlementAnswer).heldAgain)
       this.#durable.ended.add(job);
@@ -342,8 +343,8 @@ export class SimClusterBox {
   }
 
   /**
-   * Ends this box's open reservations that no release in progress is handling. If the document was sent to
-   * the printer, the printer's page count decides the charge.
+   * Recovery: ends this box's open credit reservations, except those of jobs that are being released or
+   * printed right now. If the document was sent to the printer, the printer's page count decides the charge.
    */
   #recover(): void {
     for (const { value } of this.offline?.replica.scan("/q/reservation/") ?? []) {

@@ -1,5 +1,5 @@
-// Simulates the leading voter: the production executor on an in-memory store, reached over links that lose,
-// duplicate and delay messages.
+// Simulates the box that leads the cluster. It runs the production command executor on an in-memory store.
+// The other boxes reach it over network links that lose, duplicate and delay messages.
 import {
   AmbiguousOutcome,
   createExecutor,

@@ -14,8 +14,8 @@ const firstSeeds: Partial<Record<Bug, number>> = {
   "what is drained undoes what is printed elsewhere": 11,
 };
 /**
- * Actions per simulation. Some bugs show in only one of five hundred short runs, but within a few runs of
- * this length.
+ * Number of actions in a long simulation. Some bugs show in only one of five hundred short simulations, but
+ * within a few simulations of this length.
  */
 const manyActions = 200;
 /** Few seeds here, because `npm run seeds` runs a thousand. */

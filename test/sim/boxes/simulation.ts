@@ -108,8 +108,8 @@ export class ClusterSimulation {
       tell: "auto",
     } as const;
     say({ name: "set-queue", by, makeDefault: true, queue });
-    // Create a browser session for a cashier. The observer box presents this session to prove that it may
-    // take payments too.
+    // Create a browser session for a cashier. The observer (a box without a vote in the cluster) presents
+    // this session to prove that it too is allowed to take payments.
     const observer = this.#branches.at(-1) as SimClusterBox;
     say({ name: "claim-box", by, user: "u-desk" as UserId, login: desk, displayName: desk, password: "-" });
     say({ name: "open-session", by, user: "u-desk" as UserId, hash: desk, address: "", agent: "" });
@@ -153,8 +153,9 @@ export class ClusterSimulation {
 
   #pay(branch: SimClusterBox): void {
     const { wallets } = this.#town;
-    // Sometimes repeat a payment with the same id, possibly after a restart. The repeat goes to the same box,
-    // because two boxes that are cut off from each other cannot detect it.
+    // Sometimes repeat a payment with the same id, possibly after a restart. Send the repeat to the box that
+    // took the original payment, because a box that is cut off from that one could not recognise the
+    // duplicate.
     const before = this.#payments.filter(({ at }) => at === branch);
     const again = before.length > 0 && this.#chance.is(0.3) ? this.#chance.pick(before) : undefined;
     const payment = again ?? {

@@ -1,5 +1,5 @@
-// The multi-box simulation's auditor: independent records of payments and paper at all boxes, and the
-// invariants of the cluster's state.
+// The auditor of the multi-box simulation. It keeps its own records of the payments and the printed paper at
+// all boxes, and checks the invariants of the cluster's state.
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
 import {
   type CommandId,
@@ -59,8 +59,9 @@ export class Wallets {
   prints(id: ReservationId, paper: Paper): void {
     const before = this.#paper.get(id);
     if (before?.at === paper.at) this.mistakes.push(`${id} was printed twice`);
-    // A box with a copied disk reuses the original box's reservation ids, so both may print under the same
-    // id. The copy is detected, and its sheets are not charged.
+    // A box that runs on a copy of another box's disk generates the same reservation ids as the original, so
+    // two prints can have the same id. The cluster detects the copied box, and the sheets that the copy
+    // printed are not charged.
     if (before) this.#doubled.add(id);
     else this.#paper.set(id, paper);
   }
@@ -74,8 +75,9 @@ export class Wallets {
   }
 
   /**
-   * Checks the invariants that always hold. If a box's disk was `copied`, the credit set aside for that box
-   * may be spent twice.
+   * Checks the invariants that must hold at every moment. `copied` says that a box's disk was cloned. The
+   * original and the clone can then both spend the credit set aside for that box, so this double spending is
+   * tolerated.
    */
   *checkInvariants(durable: DurableKeys, copied: boolean): Generator<string> {
     yield* this.mistakes;

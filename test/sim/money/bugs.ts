@@ -16,8 +16,9 @@ const parse = (text: string | undefined): Fields | undefined =>
   text === undefined ? undefined : (JSON.parse(text) as Fields);
 
 /**
- * Builds a bug that alters the store records that a command reads under a key prefix. If the altering
- * function returns undefined, the record is hidden.
+ * Builds a deliberate bug in which one kind of command misreads the store. Every record that the command
+ * reads under the key `prefix` is passed through `change`. If `change` returns undefined, the command sees no
+ * record.
  */
 const misreading =
   (name: CommandName, prefix: string, change: (record: Fields) => Fields | undefined): PlantedBug["plant"] =>

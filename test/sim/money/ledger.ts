@@ -13,8 +13,8 @@ export class SimLedger {
   readonly rows: Row[] = [];
   readonly #rowsByAct = new Map<string, { readonly row: Row; readonly revision: number }[]>();
   /**
-   * For each store key in the outbox of ledger rows, the last decision that wrote the key. That decision is
-   * the one that was committed.
+   * New ledger rows are first written to the store, under outbox keys. This map holds, for each such key, the
+   * last command result (decision) that wrote it. The last one is the one that was committed.
    */
   readonly #decisions = new Map<string, Omit<Booking, "rows">>();
 

@@ -1,6 +1,6 @@
-// One seeded simulation of a school's money. On working days, people pay, print and change groups while links
-// are cut and boxes crash; days to months pass between them. The auditor observes everything, and queries the
-// product whenever all boxes are linked.
+// One seeded simulation of a school's money. On each simulated working day, people pay, print and change
+// groups while network links are cut and boxes crash. Days to months pass between two working days. The
+// auditor observes everything, and queries the product whenever all boxes are connected.
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import type { Action, Scene } from "./actions/action.ts";

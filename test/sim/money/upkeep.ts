@@ -8,8 +8,9 @@ import { admin } from "./school.ts";
 import type { Site } from "./site.ts";
 
 /**
- * Processes payment notifications, closes users whose time has ended (such as visitors), books due and
- * expired grants, closes the tills' finished periods, and prunes the store.
+ * Runs the periodic housekeeping. It processes payment notifications, closes expired accounts (such as
+ * visitors'), adds granted credit that is due and removes granted credit that has expired. It also closes the
+ * tills' finished accounting periods and prunes the store.
  */
 export async function runUpkeep(site: Site): Promise<void> {
   const { office, clock, ledger, boxes } = site;
@@ -33,8 +34,8 @@ export async function runUpkeep(site: Site): Promise<void> {
 }
 
 /**
- * Voids those of a box's reservations for which nothing was sent to a printer, and cancels the jobs still
- * held at that box.
+ * Cancels a box's credit reservations for jobs of which nothing was sent to a printer. Also cancels the jobs
+ * that are still waiting at that box.
  */
 export async function clearJobs(box: SiteBox): Promise<void> {
   const jobs = () =>

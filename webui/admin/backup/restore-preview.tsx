@@ -13,8 +13,8 @@ import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
 /**
- * Shows a checked backup with the form that restores it. `restarts` is called with the box's previous start
- * time when the restart begins.
+ * Shows an uploaded backup that the box has checked, with the form that restores it. Restoring restarts the
+ * box. When that restart begins, `restarts` is called with the time at which the box last started.
  */
 export function BackupPreview({
   backup,

@@ -1,5 +1,5 @@
-// Confirmation form for an action on a box. Above the fields and the button, it explains what will happen,
-// what is required and how long the action takes. The form is a panel with its own URL, on phones too.
+// Confirmation form for an action on a box. The text above the form's fields explains what will happen, what
+// is required and how long the action takes. The form is shown as a panel with its own URL, even on phones.
 import { Button, Group, List, Stack, Text } from "@mantine/core";
 import { IconClock, IconListCheck, IconRoute } from "@tabler/icons-react";
 import type { ReactNode } from "react";

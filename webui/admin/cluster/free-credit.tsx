@@ -1,5 +1,5 @@
-// Form that frees the credit set aside for a box that is not expected back soon. It first shows the amount,
-// and the risk if the box is still running.
+// Form that takes back the users' credit that was set aside for a box to spend offline, when that box is not
+// expected back soon. The form first shows the amount, and the risk if the box is in fact still running.
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";

@@ -1,5 +1,5 @@
-// Recovery forms for a box that cannot continue unaided: it is halted, has lost the other voters, or was
-// removed from its cluster.
+// Recovery forms for a box that cannot continue without an administrator. The box has halted, or has lost
+// contact with the other voting boxes of its cluster, or was removed from its cluster.
 import { Button, Group, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
@@ -69,7 +69,8 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
 }
 
 /**
- * Form that lets a halted box print again. Entries that exist only in that box's local journal are given up.
+ * Form that lets a halted box print again. Whatever that box recorded only in its local journal, and never
+ * got into the cluster's ledger, is given up.
  */
 export function ResumeForm({ box, back }: OwnBoxActionProps) {
   const { say } = useWords();

@@ -1,5 +1,5 @@
-// Form that makes a box a voter or an observer. It first shows how many voters there will be and how many of
-// them may fail.
+// Form that makes a box a voting member of the cluster (voter) or a non-voting one (observer). It first shows
+// how many voters there will be, and how many voter failures the cluster can then survive.
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAction } from "../../shared/actions.ts";

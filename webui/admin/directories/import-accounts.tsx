@@ -101,8 +101,8 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
 }
 
 /**
- * Shows the total of the imported list, and the sum of the budgets before and after the import. The two sums
- * must differ by that total.
+ * Shows the total credit in the imported file, and the sum of all budgets before and after the import. The
+ * difference between the two sums must equal the file's total.
  */
 function BudgetTotals({ credit }: Pick<AccountsPreview, "credit">) {
   const { say, money } = useWords();

@@ -201,8 +201,8 @@ function ColumnMapping({
 }
 
 /**
- * Asks which product the imported list comes from. Also shows the total credit in that list, and the total
- * credit before and after the import, for comparison.
+ * Asks which product the imported list of users comes from. For comparison, it also shows the total credit in
+ * the imported list, and the total credit of all users before and after the import.
  */
 function CreditTotals(props: {
   readonly credit: NonNullable<ImportPreview["credit"]>;

@@ -1,4 +1,5 @@
-// Form for a source of users, either an LDAP directory or a list file: its connection, mapping and schedule.
+// Form for a source from which users are synchronised: an LDAP directory, or a file that lists users. It sets
+// the connection, the mapping of the source's data to users, and the sync schedule.
 import { Button, FileButton, Group, SegmentedControl, Stack, Switch, Text, TextInput } from "@mantine/core";
 import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";

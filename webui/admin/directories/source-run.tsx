@@ -1,5 +1,5 @@
-// Shows the last sync of a user source: its result, the rejected users, and the confirmation needed when many
-// users would be closed.
+// Shows the last sync of a user source, such as an LDAP directory: its result and the rejected users. If the
+// sync would close many user accounts, it also asks for confirmation.
 import { Alert, Button, Group, Loader, Stack, Text } from "@mantine/core";
 import { IconListSearch, IconRefresh } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";

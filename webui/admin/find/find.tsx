@@ -78,8 +78,8 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
   const [commandId, setCommandId] = useState<string>();
   const finding = useSearchResults(typed);
   const found = finding.groups.flatMap((group) => group.found);
-  // Look the pending command up in the latest search results, because someone may change the job or user
-  // concerned while the confirmation is shown.
+  // Look up the command that awaits confirmation in the latest search results, instead of keeping a copy.
+  // Someone else might change its job or user while the confirmation is shown.
   const pendingCommand = found.flatMap((result) =>
     "deed" in result && result.deed.id === commandId ? [result.deed] : [],
   )[0];

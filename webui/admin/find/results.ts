@@ -63,8 +63,8 @@ const headingsQuery = (language: string) =>
   });
 
 /**
- * Fetches the lists that the search covers, such as printers and queues, but only those that the user may
- * see.
+ * Fetches the data that the search covers, such as printers and queues. It fetches only what the signed-in
+ * user has permission to see.
  */
 function useLists(search: string) {
   const { language } = useWords();

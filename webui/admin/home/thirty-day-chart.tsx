@@ -12,8 +12,8 @@ import { roundUpAxisMax } from "./scale.ts";
 
 const height = 220;
 /**
- * Smallest maximum of each axis, used when little was printed: ten pages, and one currency unit. Half of each
- * value is also a round number.
+ * Lowest values at which the chart's axes end, used when little was printed: ten pages, and one currency
+ * unit. The midpoint of each axis is then a round number too.
  */
 const minPages = 10;
 const minMoney = 10_000;

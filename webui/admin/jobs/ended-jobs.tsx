@@ -59,8 +59,9 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
       tools: <ApproveChargesButton chosen={selectedJobs} done={() => setSelected(new Set())} />,
     };
   const columns = useMemo(() => {
-    // Hide the activity and price columns when they are empty. Most sites use no activity codes. A job has a
-    // price that was not charged only if its queue merely records jobs.
+    // Hide the activity and price columns when they are empty. Most sites use no activity codes. The price
+    // column shows a price that was not charged, which exists only for jobs on a queue that records jobs
+    // without charging for them.
     const isColumnShown = (key: JobColumn): boolean =>
       (key !== "activity" && key !== "price") ||
       (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);

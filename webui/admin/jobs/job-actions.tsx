@@ -109,8 +109,8 @@ export function JobActions({ chosen, done, unclaimed = false }: Props) {
 }
 
 /**
- * Runs a bulk action on jobs, and offers an undo where possible. A change of owner or queue can be undone,
- * and so can a deletion for a few seconds. A release cannot.
+ * Runs an action on several jobs at once, and offers an undo where possible. A change of owner or queue can
+ * be undone. A deletion can be undone for a few seconds. Releasing jobs for printing cannot be undone.
  */
 export function useJobAction(jobs: readonly JobView[], done: () => void) {
   const words = useWords();

@@ -1,5 +1,5 @@
-// Lets an administrator approve unverified charges after checking the printout, which takes them off the
-// review list.
+// Lets an administrator approve a job's charge that the box could not verify, after checking the printout.
+// Approving removes the job from the list of charges to review.
 import { Button, Text } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
@@ -35,8 +35,8 @@ export function ApproveChargeButton({ job }: { readonly job: JobView }) {
 }
 
 /**
- * Approves several charges at once. An old printer that reports no page counts can fill the whole review
- * list.
+ * Approves several unverified charges at once. This is needed because one old printer that reports no page
+ * counts can fill the whole list of charges to review.
  */
 export function ApproveChargesButton({
   chosen,

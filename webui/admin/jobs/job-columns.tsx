@@ -35,8 +35,8 @@ export function buildJobColumns(
 }
 
 /**
- * Table column with the money saved on each job, either through the one kind of saving that `by` names or
- * through all kinds.
+ * Table column with the money saved on each job. `by` names the one kind of saving to show, or is "any" for
+ * the sum of all kinds.
  */
 export function buildSavingsColumn({ say, money }: Words, by: SavingFilter): Column<JobView> {
   const savingOf = ({ saved = {} }: JobView): number =>

@@ -45,8 +45,8 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
   const { say } = useWords();
   const [fields, setFields] = useState(before);
   /**
-   * Number of already saved fields, which come first in the list. Their names are in the ledger and cannot be
-   * changed.
+   * Number of custom job fields that are already saved. They come first in `fields`. Their names appear in
+   * the ledger, and so cannot be changed.
    */
   const [savedCount, setSavedCount] = useState(before.length);
   const isNew = (i: number): boolean => i >= savedCount;

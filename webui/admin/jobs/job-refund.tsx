@@ -33,8 +33,8 @@ export function JobRefund({ job }: { readonly job: JobView & JobMoney }) {
 }
 
 /**
- * State of the refund fields. The amount and the page count are derived from each other until the user has
- * typed both.
+ * State of the refund form's amount and page count. As long as the user has typed only one of the two, the
+ * other is calculated from it.
  */
 function useRefundSize(paid: number, whole: Pages) {
   const [typedPages, setPages] = useState<number | string>();

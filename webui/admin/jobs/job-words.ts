@@ -51,7 +51,8 @@ export const formatJobNumber = ({ number, box }: JobView): string =>
   box === undefined ? String(number) : `${number}@${box}`;
 
 /**
- * Returns a job's title, or a placeholder: an unclaimed job's title is hidden and a deleted job's is erased.
+ * Returns a job's title, or a placeholder if there is none. The title is hidden while a job has no owner yet,
+ * and is erased when a job is deleted.
  */
 export function formatJobTitle({ say }: Pick<Words, "say">, { title, login, held, state }: JobView): string {
   if (title !== "") return title;

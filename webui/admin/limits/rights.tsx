@@ -201,8 +201,8 @@ interface Row extends GroupRights {
 }
 
 /**
- * Orders the rows of the matrix: groups that have rights set, then "everybody else", then groups that have
- * none set.
+ * Orders the rows of the access rights matrix: user groups that have rights set, then "everybody else", then
+ * user groups that have none set.
  */
 function buildRows(rights: readonly GroupRights[], units: readonly UnitView[]): readonly Row[] {
   const titles = new Map(units.map((unit) => [foldForSearch(unit.name), unitTitle(unit)]));
@@ -219,8 +219,8 @@ function buildRows(rights: readonly GroupRights[], units: readonly UnitView[]): 
 }
 
 /**
- * Combines the values (yes, no or unset) that several printer groups give one right. A single yes wins over
- * any no.
+ * Combines the settings (yes, no or unset) that one access right has in several printer groups. A single yes
+ * wins over any no.
  */
 const combineTicks = (ticks: readonly Tick[]): Tick =>
   ticks.includes(true) ? true : ticks.find((tick) => tick !== undefined);

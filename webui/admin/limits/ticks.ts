@@ -1,5 +1,5 @@
-// Saves changes to the rights matrix one at a time. A cell shows its new value before the box responds, so
-// two quick clicks move it two steps through unset, yes and no.
+// Saves changes to the access rights matrix one at a time. Each click moves a cell one step through unset,
+// yes and no. The cell shows its new value before the box responds, so two quick clicks move it two steps.
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";

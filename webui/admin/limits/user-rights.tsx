@@ -1,5 +1,5 @@
-// Lists the printer functions that a user may or may not use, each with the user group from which that right
-// comes.
+// Lists the printer functions that a user is allowed or forbidden to use, each with the user group from which
+// that setting comes.
 import { Anchor, Group, Skeleton, Text } from "@mantine/core";
 import { IconCheck, IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

@@ -33,8 +33,8 @@ export function ReloadableForm({ children }: { readonly children: (reload: () =>
   const reload = (): void =>
     void client
       .invalidateQueries()
-      // A live event may have cancelled the refetch and started another. Wait for that too, or the form would
-      // get stale data.
+      // A change notification from the box might have cancelled the refetch and started another one. Wait for
+      // that one too, or the form would get stale data.
       .then(() => client.refetchQueries({ fetchStatus: "fetching" }, { cancelRefetch: false }))
       .finally(() => setFormKey((previous) => previous + 1));
   return <Fragment key={formKey}>{children(reload)}</Fragment>;

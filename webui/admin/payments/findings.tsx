@@ -121,8 +121,9 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   const [login, setLogin] = useState(finding.login ?? "");
   const [amount, setAmount] = useState(finding.amount);
   const [reason, setReason] = useState("");
-  // For a reinstated payment (one whose reversal was undone), the administrator cannot choose the amount: it
-  // is the difference from the provider's total. The credit can go only to the original payer.
+  // For a reinstated payment (one whose reversal was undone), the administrator cannot choose the amount to
+  // credit. The amount is the difference between the box's total and the payment provider's total. The credit
+  // can go only to the original payer.
   const isFixed = finding.kind === "reinstated";
   const credit = isCredit
     ? { login: login.trim(), ...(isFixed || amount === undefined ? {} : { amount }) }

@@ -1,5 +1,5 @@
-// Takes back the credit of a payment that the bank reversed, for cases where the provider can no longer be
-// queried about it.
+// Takes back a user's credit after the bank reversed the payment for it. This is for cases where the box can
+// no longer query the payment provider about that payment.
 import { Button, Divider, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";

@@ -119,8 +119,8 @@ const trimPerson = (person: Person): Person =>
   ) as never;
 
 /**
- * Returns only the profile fields that differ. Unchanged fields must not be sent, because boxes on an older
- * release know only the first few fields.
+ * Returns only the profile fields that differ. Unchanged fields must not be sent, because boxes of the
+ * cluster that run an older release know only some of the profile fields.
  */
 const findChangedFields = (mine: Person, theirs: Person): Partial<Person> =>
   Object.fromEntries(
@@ -130,8 +130,9 @@ const findChangedFields = (mine: Person, theirs: Person): Partial<Person> =>
 function PersonForm({ user, locked }: { readonly user: UserView; readonly locked: LockedFields }) {
   const { say } = useWords();
   const [person, setPerson] = useState(personOf(user));
-  // The user as this form last saw them. Other forms on the page also raise the user's version number, so a
-  // newer version counts as an edit conflict only if this form's fields have changed.
+  // The user record as this form last saw it, for detecting edit conflicts. The record's version number alone
+  // is not enough, because other forms on this page raise it too. A newer version counts as a conflict only
+  // if the fields of this form have changed.
   const [baseline, setBaseline] = useState(user);
   const theirs = personOf(user);
   const isChangedElsewhere = !isSamePerson(theirs, personOf(baseline));

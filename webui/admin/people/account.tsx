@@ -95,8 +95,8 @@ function ClosedAccount({ user }: Props) {
 }
 
 /**
- * Page body for an open account. What a help desk needs daily is on the left, the user's settings on the
- * right, and rarely used sections come last.
+ * Page body for a user account that has not been closed. What a help desk needs daily is on the left, the
+ * user's settings are on the right, and rarely used sections come last.
  */
 function OpenAccount({ user }: Props) {
   return (

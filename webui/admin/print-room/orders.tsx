@@ -1,5 +1,5 @@
-// Print room page: the orders to quote, print and hand over, and the form for the papers and bindings on
-// offer.
+// Print room page. It lists the orders that staff must price, print or hand over. It also has the form for
+// the papers and bindings that the print room offers.
 import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";

@@ -30,8 +30,8 @@ export function PrintServersPage() {
 }
 
 /**
- * Commands to run as root on the CUPS server. They include the fingerprint if no public authority signed the
- * box's certificate.
+ * Shows the commands to run as root on the CUPS server. If no public authority signed the box's certificate,
+ * the commands include that certificate's fingerprint.
  */
 function CupsCommands() {
   const { say } = useWords();

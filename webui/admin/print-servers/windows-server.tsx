@@ -1,5 +1,5 @@
-// Takes over a Windows print server's queues: reads its printer list, creates the queues here, and generates
-// a script that redirects them.
+// Takes over a Windows print server's queues. It reads the server's list of printers, creates matching queues
+// on the box, and generates a script that redirects the server's queues to the box.
 import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";

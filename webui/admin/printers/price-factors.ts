@@ -9,8 +9,8 @@ export const formatFactor = (language: Language, permille: number): string => {
 };
 
 /**
- * Parses a factor into thousandths. Returns undefined if it is not a number, finer than a thousandth, too
- * large, negative, or 0 without `allowsZero`.
+ * Parses a price factor, typed as a decimal, into thousandths. Returns undefined if the text is not a number,
+ * has more than three decimals, is too large or is negative. Zero is accepted only with `allowsZero`.
  */
 export function parsePriceFactor(text: string, allowsZero = false): number | undefined {
   const amount = readFactor(text);
@@ -24,8 +24,8 @@ export function parsePriceFactor(text: string, allowsZero = false): number | und
 }
 
 /**
- * Multiplies an amount in ten-thousandths by a factor, rounding half up once per price line, as
- * daemon/domain/money.ts does.
+ * Multiplies an amount, in ten-thousandths of the currency unit, by a factor in thousandths. It rounds half
+ * up, once for each item of a price breakdown, as daemon/domain/money.ts does.
  */
 export const applyFactor = (amount: number, permille: number): number =>
   Number((BigInt(amount) * BigInt(permille) + 500n) / 1000n);

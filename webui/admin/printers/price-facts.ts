@@ -57,8 +57,8 @@ export function comparePrices(words: Words, mine: PriceFacts, theirs: PriceFacts
 }
 
 /**
- * Returns only the prices that were changed. Scheduling a change must not overwrite the other prices' future
- * values, which the form does not show.
+ * Returns only the prices that the administrator changed in the form. Other prices can already have a change
+ * scheduled, which the form does not show. Sending those prices too would overwrite their scheduled values.
  */
 export const findChangedPrices = (current: PriceFacts, previous: PriceFacts): Partial<PriceFacts> => ({
   ...findChangedFields(current, previous),

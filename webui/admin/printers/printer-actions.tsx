@@ -129,9 +129,9 @@ function PrinterStatus({ printer }: { readonly printer: PrinterView }) {
             say("admin.printer.can"),
             capabilities.length === 0 || reportsNoCapabilities(printer) ? undefined : capabilities.join(", "),
           ],
-          // Show this line only if the printer was never queried. The time in `askedAt` would mislead: it is
-          // when this data first arrived, not when the printer last responded. The printer's state already
-          // shows whether it responds.
+          // Show the "asked" entry only to say that the printer was never queried. Do not show the time in
+          // `askedAt`, which would mislead: it is when the printer's data first arrived, not when the printer
+          // last responded. The printer's state already shows whether it responds.
           [
             say("admin.printer.asked"),
             askedAt === undefined && !reportsNoCapabilities(printer)

@@ -159,8 +159,9 @@ function PrinterNameField({
 }
 
 /**
- * Offers a network search for printers, when adding a printer and when an existing one is unreachable. If
- * DHCP gave the unreachable printer a new address, the search finds it as a printer that is not added yet.
+ * Offers a network search for printers, when adding a printer and when an existing printer is unreachable. An
+ * unreachable printer might just have a new address from DHCP. The search then lists it among the printers
+ * that are not added yet.
  */
 function NearbyPrinters({
   printer,
@@ -182,7 +183,8 @@ function NearbyPrinters({
 
 /**
  * Chooses the queue that a new printer joins, because a printer is unusable without one. This is the default
- * pull queue or, if there are no queues yet, a new queue for this printer alone.
+ * pull queue (a queue whose jobs wait until their owner releases them). If there are no queues yet, it is a
+ * new queue for this printer alone.
  */
 function useQueueToJoin() {
   const may = usePermissions()("queues.change");

@@ -21,8 +21,9 @@ export const usageRulesOf = (printer: PrinterView | undefined): UsageRules => ({
 });
 
 /**
- * Returns only the restrictions that were changed, because a cluster in the middle of an upgrade refuses any
- * request that contains these fields.
+ * Returns only those of a printer's usage restrictions (opening hours, clearance, PIN) that were changed.
+ * Unchanged ones are left out, because a cluster in the middle of an upgrade refuses any request that
+ * contains one of these fields.
  */
 export function findChangedUsageRules(
   printer: PrinterView | undefined,
@@ -41,8 +42,8 @@ const weekdays = [1, 2, 3, 4, 5, 6, 7] as const;
 const monday = Date.UTC(2026, 0, 5);
 
 /**
- * Fields for a printer's first range of opening hours, its PIN requirement, and its clearance for
- * confidential documents.
+ * Fields for a printer's usage restrictions: its first range of opening hours, whether users must enter a
+ * PIN, and whether it is allowed to print confidential documents.
  */
 export function HoursAndClearance({
   change,

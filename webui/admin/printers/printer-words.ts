@@ -6,8 +6,9 @@ import { useWords, type Words } from "../../shared/words.tsx";
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
 
 /**
- * Returns a function that labels a printer's state. Pass the `uri` if known, so that a printer whose jobs the
- * box only counts gets a label of its own.
+ * Returns a function that gives the label for a printer's state. Pass that function the printer's `uri` if
+ * known. A `counted:` URI marks a printer whose jobs the box counts but does not send itself, and such a
+ * printer gets a special label.
  */
 export function usePrinterStateLabel(): (state: string, uri?: string) => string {
   const { say } = useWords();

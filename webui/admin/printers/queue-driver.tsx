@@ -1,6 +1,6 @@
-// Queue form fields that choose whether the box converts a printer driver's output or passes it through
-// unchanged, with the risks of passing it through. Also lists the passed-through jobs for which the printer
-// counted more pages than the box.
+// Queue form fields that choose whether the box converts the output of a computer's printer driver, or passes
+// it to the printer unchanged. They explain the risks of passing it on unchanged. Also lists the jobs passed
+// on in that way for which the printer counted more pages than the box did.
 import { Alert, Button, Group, MultiSelect, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -31,8 +31,9 @@ export const driverChoiceOf = (queue: QueueView | undefined): DriverChoice => ({
 });
 
 /**
- * Returns the queue's driver fields to save, or none if the choice is unchanged. Saving them again would tie
- * the driver to whatever models the printers are now.
+ * Returns the queue's printer driver settings to save, or nothing if they are unchanged. Saving ties the
+ * driver to the current models of the queue's printers. Saving unchanged settings would therefore tie it to a
+ * model that has changed since.
  */
 export function driverFieldsOf(
   choice: DriverChoice,
@@ -110,8 +111,8 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
 }
 
 /**
- * Lists passed-through jobs for which the printer counted more pages than the box did. Renders nothing if
- * there are none.
+ * Lists the jobs that the box passed to a printer unconverted, and for which the printer counted more pages
+ * than the box did. Renders nothing if there are none.
  */
 export function Overruns() {
   const { say, printerName } = useWords();

@@ -71,8 +71,8 @@ export const putQueue = (
   });
 
 /**
- * Switch that makes this the default queue, for jobs that name none. It cannot be turned off, only turned on
- * for another queue.
+ * Switch that makes this the default queue, which receives the jobs that name no queue. The switch cannot be
+ * turned off; the administrator makes another queue the default instead.
  */
 function DefaultQueueSwitch(props: {
   readonly checked: boolean;
@@ -279,8 +279,8 @@ function ModeField({ mode, change, atCard }: ModeFieldProps) {
 }
 
 /**
- * Chooses whether presenting a card releases jobs manually or automatically, for users who have no preference
- * of their own.
+ * Chooses whether a user's waiting jobs print automatically when the user presents a card, or must be
+ * released by hand. It applies to users who have no preference of their own.
  */
 function ReleaseModeSelect({
   release,

@@ -11,8 +11,8 @@ export interface SnmpFields {
 }
 
 /**
- * Says whether the SNMP fields were edited. Fields that were only opened must not overwrite the stored
- * passwords, which are never shown.
+ * Says whether the user edited a printer's SNMP fields. The stored passwords are never shown, so saving
+ * fields that were only viewed would overwrite those passwords.
  */
 export const isSnmpEdited = (
   saved: PrinterView["snmp"],

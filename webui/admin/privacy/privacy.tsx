@@ -136,8 +136,8 @@ function ComplianceDocuments() {
 }
 
 /**
- * Warns about ledger rows that an earlier version wrote with people's names in clear text. Those names are
- * covered by the ledger's integrity proof.
+ * Warns about ledger rows in which an earlier version of Quoin wrote people's names in clear text. The proof
+ * that the ledger has not been altered depends on those names.
  */
 function ClearTextWarning({ clear: { rows, last = 0 } }: Pick<PrivacyView, "clear">) {
   const { say, language, count } = useWords();

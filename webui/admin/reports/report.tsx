@@ -29,7 +29,8 @@ const formats = ["xlsx", "csv", "pdf"] as const;
 const maxRows = 1_000;
 
 /**
- * Returns the text key for an empty report. For some reports, empty does not mean that nothing was printed.
+ * Returns the translation key of the message for a report without rows. Some reports need their own message,
+ * because for them no rows does not mean that nothing was printed.
  */
 const emptyTextKeyOf = (name: ReportName) =>
   name === "alerts"

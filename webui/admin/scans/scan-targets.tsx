@@ -1,4 +1,5 @@
-// Form for where scans are delivered: the default, exceptions per group, and the shared folder with a test.
+// Form for where scans are delivered: the default destination, exceptions for user groups, and the shared
+// folder. The shared folder can be tested from the form.
 import {
   ActionIcon,
   Button,

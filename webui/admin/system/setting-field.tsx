@@ -22,8 +22,8 @@ export function SettingField({ setting, typed, error, type }: Props) {
   const isFixed = source === "file" || source === "flag" || source === "cluster";
   const change = (text: string): void =>
     type(text === value ? undefined : text === "" && setting.default === "" ? null : text);
-  // A choice, a yes/no setting or a commonly used setting shows its expected format only in the error message
-  // for an invalid value.
+  // Three kinds of setting have no format hint in their description: choices, yes/no settings and commonly
+  // used settings. They show the expected format only in the error message for an invalid value.
   const isPlain = setting.kind === "choice" || setting.kind === "yes" || setting.usual !== undefined;
   const description = isPlain ? (
     what

@@ -144,8 +144,8 @@ const FieldGrid = ({ children }: { readonly children: ReactNode }) => (
 );
 
 /**
- * Hides the advanced settings behind a button, unless `isOpen` is set. It is set during a search, and when an
- * advanced setting has an edit or an error.
+ * Hides the advanced settings behind a button, unless `isOpen` is set. The caller sets `isOpen` during a
+ * search, and when an advanced setting has been edited or has an error.
  */
 function AdvancedSettings({ isOpen, children }: { readonly isOpen: boolean; readonly children: ReactNode }) {
   const { say } = useWords();

@@ -1,5 +1,5 @@
-// Page of the tills' cash counts and their daily, monthly and yearly closings. It also offers the year's
-// archive, which can be verified without Quoin.
+// Page of the tills' cash counts, and of the closing of their accounts for each day, month and year. It also
+// offers a year's archive for download, which can be verified without Quoin.
 import { Button, Select } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

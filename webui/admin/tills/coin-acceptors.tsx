@@ -1,5 +1,6 @@
-// Lists the terminals' coin acceptors. Each shows how much it contains according to the ledger, and any money
-// that nobody claimed. A form for counting the coins is offered for when an acceptor is emptied.
+// Lists the terminals' coin acceptors. For each, it shows how much money the acceptor contains according to
+// the ledger, and any inserted money that nobody claimed. Staff who empty an acceptor enter the counted coins
+// in a form here.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";

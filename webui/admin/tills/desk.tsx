@@ -1,4 +1,4 @@
-// The cash desk page, built to serve a line of people quickly: the cashier reads a card or types a name,
+// The cash desk page, built to serve waiting customers quickly: the cashier reads a card or types a name,
 // types the amount, and presses Enter.
 import { Alert, Anchor, Button, Group, Select, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";

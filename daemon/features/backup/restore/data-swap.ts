@@ -90,8 +90,9 @@ export const discardRestore = (data: string): Promise<void> =>
   rm(join(data, progressFileName), { force: true });
 
 /**
- * Completes a restore once the box is running. The old data is kept, except for its spooled documents, whose
- * encryption keys belong to the box that was replaced.
+ * Completes a restore once the box is running. The data from before the restore is kept, except for its
+ * spooled documents. Those are deleted, since their encryption keys belong to the box that the restore
+ * replaced.
  */
 export async function completeRestore(data: string): Promise<void> {
   const progress = await readProgress(data);
@@ -158,8 +159,8 @@ async function listReplacedFiles(data: string, { places, ofAnother }: RestorePro
 }
 
 /**
- * Lists the files that were set aside, named as in {@link listReplacedFiles}; some entries are whole
- * directories.
+ * Lists the files that a restore moved out of the data directory, with names in the same form as
+ * {@link listReplacedFiles} uses. Some of the names are whole directories.
  */
 async function listSetAsideFiles(directory: string): Promise<string[]> {
   const names = await readdir(directory).catch(() => []);

@@ -1,6 +1,7 @@
 // Prepares the state after a cluster's backup is restored. The restoring box runs alone, and the other boxes
-// are marked as not yet rejoined (`awaited`). What they printed after the backup is unknown. So the credit
-// set aside for each stays blocked until it returns with its offline journal or is declared dead.
+// are marked as not yet rejoined (`awaited`). Nobody knows yet what those boxes printed after the backup was
+// made. So the credit that was set aside for each of them stays blocked, until that box rejoins with its
+// offline journal or is declared dead.
 import type { BoxRecord } from "../../../domain/box.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { BoxId } from "../../../domain/ids.ts";

@@ -71,8 +71,8 @@ export interface PrepareParts<Store extends RestoredStore> {
 const batchSize = 1_000;
 
 /**
- * Unpacks a backup's identity, state and ledger into `into` and verifies them. Throws {@link UnusableBackup}
- * or a disk-full Fault.
+ * Unpacks a backup into the directory `into` and verifies its contents: the box's identity files, the state
+ * and the ledger. Throws {@link UnusableBackup} or a disk-full Fault.
  */
 export async function unpackBackup<Store extends RestoredStore>(
   parts: PrepareParts<Store>,
@@ -196,8 +196,9 @@ function* recordsOf<T>({ projection }: RestoredStore, prefix: string): Generator
 
 interface RestoredRows {
   /**
-   * The rows from the backup's outbox. They go into the ledger now, because the restored store has lost their
-   * commit order.
+   * Ledger rows that were still waiting in the store's outbox, not yet written to the ledger, when the backup
+   * was made. They are written to the ledger now, because the restored store no longer knows the order in
+   * which they were committed.
    */
   readonly waiting: readonly OutboxRow[];
   /** Whether to add salts to old rows that lack them, so that names can be erased from those too. */

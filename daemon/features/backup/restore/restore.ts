@@ -38,8 +38,9 @@ export interface RestoreParts<Store extends RestoredStore> {
 }
 
 /**
- * Restores a backup into a data directory, starting a new incarnation of the store. Throws a data-damaged
- * Fault for a bad backup, and data-in-use if a box is running there.
+ * Restores a backup into a data directory. The restored store gets a new incarnation id, which distinguishes
+ * it from the store before the restore. Throws a data-damaged Fault for a bad backup, and a data-in-use Fault
+ * if a box is running in that directory.
  */
 export async function restoreBox<Store extends RestoredStore>(
   file: string,
@@ -101,7 +102,8 @@ const readRecoveryKey = (file: string): Promise<string | undefined> =>
 const passphraseFlaws: ReadonlySet<string> = new Set(["backup-sealed", "backup-passphrase"]);
 
 /**
- * Records the restore in the restored ledger, because the ledger that recorded the request has been replaced.
+ * Writes an entry about the restore into the restored ledger. The request to restore was recorded only in the
+ * previous ledger, which has now been replaced.
  */
 export async function recordRestore(
   accounting: Pick<Accounting, "execute">,

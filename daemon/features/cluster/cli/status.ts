@@ -8,8 +8,8 @@ import { formatBytes } from "../../../words/format.ts";
 import { fill, type Language, say } from "../../../words/index.ts";
 
 /**
- * A restart usually takes seconds, but longer if the box moves a large store or copies the whole state for
- * the first time.
+ * How long to wait for the box to restart. That usually takes seconds, but longer if the box moves a large
+ * store or copies the whole state for the first time.
  */
 const restartTimeoutMs = 120_000;
 const pollIntervalMs = 250;

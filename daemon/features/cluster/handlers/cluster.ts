@@ -52,8 +52,8 @@ export const clusterHandlers: Handlers<typeof clusterRoutes, ClusterContext> = {
 };
 
 /**
- * Runs an operation that restarts the box and returns the current start time. The client polls until that
- * time changes.
+ * Runs an operation that restarts the box, and returns the box's start time from before the restart. The
+ * client polls until the box reports a different start time.
  */
 async function runWithRestart(
   context: ClusterContext,

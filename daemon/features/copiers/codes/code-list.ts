@@ -39,7 +39,8 @@ export const withCodes = (core: Core, users: readonly User[]): readonly CodedUse
   });
 
 /**
- * Lists everybody who may use the copier, as the CSV file that it loads. People without a code are given one.
+ * Builds the CSV file of user codes that the copier imports. It lists everybody who is allowed to use the
+ * copier. People without a code are given one.
  */
 export async function exportCodes(
   core: Core,

@@ -17,8 +17,9 @@ import { findCodeMaker } from "./registry.ts";
 const maxNamedCodes = 5;
 
 /**
- * Records what an uploaded counter file proves about a copier. The copier evidently asks for user codes, so
- * no trial copies are needed. The file's columns show which counters it has.
+ * Records what an uploaded file of per-user counters proves about a copier. Such a file shows that the copier
+ * asks for user codes, so the operator need not make test copies. The file's columns show which counters the
+ * copier has.
  */
 async function learnFromFile(
   { accounting, clock, box, log }: Core,

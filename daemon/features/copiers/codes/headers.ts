@@ -39,7 +39,8 @@ const fillers =
 const notCharged =
   /\b(2 sided|duplex|combined|charge|limit|limitation|development|rx|received?|originals?)\b/;
 /**
- * Matches columns unrelated to copying, scanning or faxing. Prints are charged as jobs, and totals include
+ * Matches the headers of columns that are not about copying, scanning or faxing. That includes print
+ * counters, because prints are already charged as print jobs. It also includes totals, because they contain
  * prints.
  */
 const otherColumn =
@@ -58,8 +59,9 @@ export function parseCounterHeader(head: string): CounterHeader | "other" | unde
   if (rest === "" || notCharged.test(rest)) return "other";
   const isOther = otherColumn.test(rest);
   /**
-   * Removes from the header the words of the first kind that matches (such as one colour mode), and returns
-   * that kind. Words of a second kind stay in the header, so an ambiguous header ends up unrecognised.
+   * Finds the first alternative in `words` (such as one colour mode) that the column header mentions, removes
+   * its words from the header, and returns it. If the header also mentions a second alternative, those words
+   * stay, so an ambiguous header ends up unrecognised.
    */
   const take = <Kind extends string>(words: Readonly<Record<Kind, RegExp>>): Kind | undefined => {
     const kind = (Object.keys(words) as Kind[]).find((each) => rest.search(words[each]) >= 0);

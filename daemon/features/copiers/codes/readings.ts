@@ -78,9 +78,9 @@ export function applyCodeReading(
 }
 
 /**
- * Returns the counter values from which a user's new pages are counted. A column that earlier imports lacked
- * or did not recognise starts at its current value. The pages already in such a column may span years, so
- * they are listed for review instead of charged.
+ * Returns the counter values from which a user's new pages are counted. If earlier imports lacked a counter
+ * column or did not recognise it, counting starts at that column's current value. The pages already in such a
+ * column could have built up over years, so they are listed for review instead of charged.
  */
 function findBaseline(
   stored: Counts | undefined,
@@ -90,8 +90,8 @@ function findBaseline(
   if (stored === undefined) return { before: counts, unchecked: [] };
   if (Object.keys(stored).length === 0) return { before: zerosOf(counts), unchecked: [] };
   const before = { ...counts, ...stored };
-  // Quoin's second release added the large-paper columns to the totals, so counters that it stored can be too
-  // high.
+  // The second release of Quoin added the file's large-paper columns to the totals, so the counter values
+  // stored by that release can be too high.
   if (!reset && stored.copy !== undefined && !hasSizeCounters(stored) && hasSizeCounters(counts))
     for (const name of counterNames)
       if (name in counts) before[name] = Math.min(before[name] ?? 0, counts[name] ?? 0);

@@ -1,5 +1,5 @@
-// SNMP counters of Brother MFC and DCP models: a table with one typed row per function. Monochrome models
-// have only a copy total.
+// SNMP counters of Brother MFC and DCP models. They are in an SNMP table with one row per function, and each
+// row is identified by its type. Monochrome models have only a copy total.
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRowsByType } from "./tables.ts";
 

@@ -1,5 +1,5 @@
-// SNMP counters of Lexmark and Lexmark-built Dell models: the LEXMARK-MPS-MIB tables, whose typed rows differ
-// by model.
+// SNMP counters of Lexmark and Lexmark-built Dell models. They are in the LEXMARK-MPS-MIB tables, where each
+// row is identified by a type, and the rows differ by model.
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRows, selectRowsByType } from "./tables.ts";
 

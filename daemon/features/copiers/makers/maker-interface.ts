@@ -27,13 +27,13 @@ export interface CounterSource {
 }
 
 /**
- * One arrangement of SNMP counters used by a manufacturer's models. A machine has this layout if it answers
- * for the layout's black or total copy counter.
+ * One arrangement of SNMP counters used by a manufacturer's models. A machine is taken to have this layout if
+ * it returns a value for the layout's counter of black copies or of all copies.
  */
 export interface CounterLayout {
   /**
-   * Unique across manufacturers and stored with each reading. Rename a layout whenever it starts reading
-   * different counters.
+   * The layout's name, which is unique across manufacturers and is stored with each counter reading. Rename a
+   * layout whenever you change which counters it reads.
    */
   readonly name: string;
   /** The features that this layout counts on a fully equipped model, and how well each is verified. */
@@ -43,13 +43,13 @@ export interface CounterLayout {
   /** Set if the counters do not distinguish functions, so prints advance them too. */
   readonly countsPrints?: true;
   /**
-   * The counters that Quoin's second release already read from the same OIDs, so that its stored readings
-   * stay comparable.
+   * The counters that the second release of Quoin read from the same OIDs as this layout does. For these
+   * counters, readings stored by that release can still be compared with new ones.
    */
   readonly unchanged?: readonly CounterName[];
   /**
    * How far one side of large paper advances the counters, on machines set to count large paper twice. These
-   * values are assumed until an A3 trial measures them.
+   * values are assumed until an operator measures them with A3 test copies.
    */
   readonly assumedSteps?: LargeSteps;
   locate(source: CounterSource): CounterOids | Promise<CounterOids>;

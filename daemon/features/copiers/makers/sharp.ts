@@ -20,8 +20,9 @@ const layout: CounterLayout = {
     const rows = await source.rows([names]);
     const select = (pattern: RegExp) => selectRowsByName(rows, values, pattern);
     return {
-      // Counter names are in the language of the copier's panel and may not match. Fall back to index 4.4,
-      // which holds the copies on both models whose SNMP responses were recorded.
+      // Counter names are in the language of the copier's panel, so the English patterns might not match.
+      // Fall back to index 4.4, which holds the copy counters on the two models whose SNMP responses were
+      // recorded.
       copy: select(/^black&whitecopycount$/) ?? [`${values}.4.4.61`],
       "copy-color":
         select(/^(full|two|single)colou?rcopycount$/) ?? [63, 64, 80].map((kind) => `${values}.4.4.${kind}`),

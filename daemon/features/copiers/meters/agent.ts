@@ -96,8 +96,9 @@ async function walkTable(
     if (table.rows.size > maxRows)
       throw new Fault("printer-failed", "a table of counters without end", { retry: "later" });
     const rows = await line.rows(columns, rowsPerBatch, [...table.rows.keys()].at(-1));
-    // Only the first column has a value in every row. A column with gaps therefore returns rows beyond the
-    // last row of the first column. Drop those rows; the next batch reads them again.
+    // In an SNMP table, only the first column has a value in every row. Fetching a batch from a column with
+    // gaps therefore runs further down the table than the same batch from the first column. Drop the rows
+    // that have no first column yet; the next batch reads them again.
     const completeRows = [...rows]
       .filter(([, [first]]) => first !== undefined)
       .sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }));

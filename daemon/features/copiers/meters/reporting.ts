@@ -23,8 +23,8 @@ interface ReportingParts {
 }
 
 /**
- * Delay after a failed report. Reports fail while the box is cut off from the cluster or some box does not
- * support the command yet.
+ * How long to wait before retrying a failed attempt to record the detected counters. An attempt fails while
+ * this box is cut off from the cluster, or while some box does not support the command yet.
  */
 const retryMs = 60_000;
 const detectionTimeoutMs = 20_000;

@@ -12,8 +12,8 @@ import type { CopierMeter } from "./meter-interface.ts";
 const objectId = "1.3.6.1.2.1.1.2";
 
 /**
- * Creates the meter of the copier at an address. A reading fails where the copier has none of the maker's
- * layouts.
+ * Creates the object that reads the counters of the copier at an address over SNMP. A reading fails if the
+ * copier has none of the manufacturer's known counter layouts.
  */
 export function createSnmpMeter(
   address: string,
@@ -50,9 +50,10 @@ export function createSnmpMeter(
 }
 
 /**
- * Detects the most detailed profile that works at an address. Machines are often rebranded, so every
- * manufacturer's per-function layouts are tried, starting with the one the machine reports. Totals-only
- * layouts come last.
+ * Finds the manufacturer profile that reads the most detailed counters from the copier at an address.
+ * Machines are often rebranded, so the profiles of all manufacturers are tried, starting with the
+ * manufacturer that the machine reports. Counter layouts that count each function (copy, scan, fax)
+ * separately are tried first, and those with only totals last.
  */
 export const proposeMaker = (address: string, context: SnmpDeps, signal: AbortSignal): Promise<CopierMaker> =>
   new CopierAgent(address, context).look(signal, findMaker);

@@ -162,8 +162,8 @@ interface DumpedRow {
 }
 
 /**
- * Width of the longest row label. It is fixed because a dump is streamed, so its columns cannot be measured
- * first.
+ * Width of the longest label for a kind of ledger row. The width is fixed because the ledger dump is
+ * streamed, so its columns cannot be measured first.
  */
 const kindColumnWidth = 14;
 

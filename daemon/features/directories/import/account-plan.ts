@@ -170,7 +170,7 @@ const membershipsOf = (kind: AccountUnit, { department, activities = [] }: User)
 
 /**
  * Returns the reason, if any, why a user cannot join the department or activity `name`. `own` lists the
- * departments or activities that the user has or is about to join.
+ * departments or activities that the user already belongs to or is about to join.
  */
 function findMembershipProblem(
   kind: AccountUnit,

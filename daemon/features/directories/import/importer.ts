@@ -273,8 +273,8 @@ export class PeopleImporter {
   }
 
   /**
-   * Works out which cards in a spreadsheet row are new, and whether the row's print code differs from the
-   * user's current one.
+   * Works out which of the cards in an imported spreadsheet row are new to the user. Also checks whether the
+   * print code in that row differs from the user's current one.
    */
   #planCardsAndCode({ cards, code }: PersonRow, owner?: User): Pick<PersonStep, "cards" | "code"> {
     const { accounting, secrets } = this.#deps;
@@ -349,8 +349,8 @@ export class PeopleImporter {
   }
 
   /**
-   * Restores a user's profile. Returns false if it was edited since, and undefined if the import never
-   * changed it.
+   * Undoes an import's change to a user's profile. Returns false if the profile was edited after the import,
+   * and undefined if the import never changed it.
    */
   async #restore({ user: id, before, after }: ProfileChange, by: Actor): Promise<boolean | undefined> {
     const user = this.#deps.accounting.query({ name: "user", id });
@@ -367,8 +367,8 @@ export class PeopleImporter {
   }
 
   /**
-   * Restores a user's code. Returns false if it was changed since, and undefined if the import never changed
-   * it.
+   * Undoes an import's change to a user's print code. Returns false if the code was changed after the import,
+   * and undefined if the import never changed it.
    */
   async #restoreCode({ user, before, after }: CodeChange, by: Actor): Promise<boolean | undefined> {
     const { accounting } = this.#deps;

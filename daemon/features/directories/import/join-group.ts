@@ -4,8 +4,8 @@ import type { User } from "../../../domain/user.ts";
 import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 
 /**
- * Adds `group` to the plan's users, except for rows that name their own groups and users who come from a
- * directory.
+ * Puts the users of a planned import into `group`. Two kinds of users are skipped: those whose spreadsheet
+ * row names groups itself, and those who come from a directory.
  */
 export function addGroupToPlan(
   plan: ImportPlan,

@@ -1,5 +1,5 @@
-// Books the balances that users had in another product. Each user gets one adjustment per source product,
-// however often its list is imported.
+// Books the balances that users had in another print-management product. Each user gets one balance
+// adjustment per product, however often that product's user list is imported.
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
@@ -115,8 +115,9 @@ export class OpeningCredits {
 }
 
 /**
- * Returns the next unused command id with this prefix, or undefined if the last credit is booked and has not
- * been reversed.
+ * Returns the command id under which to book a user's imported balance: the first unused one of `prefix.1`,
+ * `prefix.2` and so on. Returns undefined if a balance was already booked under this prefix and has not been
+ * reversed.
  */
 export function nextCreditCommandId(
   isBooked: OpeningCreditDeps["isBooked"],

@@ -30,9 +30,9 @@ export const isPapercutRow = ({ cells }: SheetRow): boolean =>
   [1, 2].some((i) => /^$|\d/.test(cells[i] ?? "") && isRestrictedFlag(cells[i + 1]));
 
 /**
- * Returns the column order if the file is a PaperCut user list, and undefined otherwise. Unless the operator
- * named PaperCut as the source (`isNamed`), most rows must look like PaperCut's, because an integer after a
- * login could also be a staff number.
+ * Returns the column order if the file is a PaperCut user list, and undefined otherwise. `isNamed` means that
+ * the operator said the file comes from PaperCut. Without that, most rows must look like PaperCut's, because
+ * an integer after a login could be a staff number instead of a balance.
  */
 export function detectPapercutColumns(
   rows: readonly SheetRow[],

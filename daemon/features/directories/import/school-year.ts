@@ -28,8 +28,8 @@ export interface YearChoices extends ImportChoices {
   /** When the leavers' accounts end, in ms since 1970. If absent, nobody leaves. */
   readonly leaveAt?: number | undefined;
   /**
-   * Free credit for everyone in the list, valid through the day `until`. Each user gets it once, even if the
-   * import is repeated.
+   * Free credit for everyone in the imported list of pupils, valid through the day `until`. Each user gets it
+   * once, even if the import is repeated.
    */
   readonly grant?: { readonly amount: Money; readonly until: string } | undefined;
   /** A page quota for each member of the group. */
@@ -131,8 +131,8 @@ export class SchoolYear {
   }
 
   /**
-   * Undoes a school year, or only one user's part of it (`only`). Users who have since printed, paid or been
-   * edited are left unchanged.
+   * Undoes the import that started a school year, for all users or just for the user `only`. Users who have
+   * since printed, paid or been edited are left unchanged.
    */
   async undo(id: string, by: Actor, only?: UserId): Promise<ImportUndoResult | Refusal> {
     const { accounting, isBooked, caughtUp, importer, records, zone } = this.#deps;
@@ -254,7 +254,7 @@ const includesGroup = (groups: readonly string[] = [], group: string): boolean =
   groups.some((each) => foldForSearch(each) === foldForSearch(group));
 
 /**
- * Says whether a user who is missing from the new year's list may be marked as leaving. Users from a
- * directory leave only when the directory says so, and users with a role always stay.
+ * Says whether the import is allowed to mark a user as leaving when they are missing from the new year's list
+ * of pupils. Users from a directory leave only when the directory says so, and users with a role always stay.
  */
 const mayLeave = ({ roles = [], sources = [] }: User): boolean => roles.length === 0 && sources.length === 0;

@@ -100,8 +100,8 @@ export class ImportRecords {
   }
 
   /**
-   * Saves the record, runs `action`, then marks the record as ended. The import cannot be undone while it
-   * runs.
+   * Saves an import's undo record, runs the import (`action`), then marks the record as ended. The import
+   * cannot be undone while it runs.
    */
   async during<T>(id: string, record: ImportRecord, action: () => Promise<T>): Promise<T> {
     await this.#write(id, record);

@@ -7,8 +7,9 @@ import type { UnitStep } from "./undo-records.ts";
 type StateAccess = Pick<Accounting, "query" | "execute">;
 
 /**
- * Undoes the import of one department or activity. Returns false if it must stay, because it has since got
- * members, prints or another budget. Returns undefined if the import stopped before reaching it.
+ * Undoes the import of one department or activity. Returns false if the department or activity must stay,
+ * because it has gained members, prints or a different budget since the import. Returns undefined if the
+ * import stopped before creating or changing it.
  */
 export async function undoUnitStep(
   accounting: StateAccess,

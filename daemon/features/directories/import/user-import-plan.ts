@@ -114,8 +114,9 @@ export function planImport(list: ImportedList, people: KnownPeople, currency: st
 }
 
 /**
- * Refuses a spreadsheet row that holds totals, or whose cells may have shifted into the wrong columns. A real
- * user called Total or Sum is accepted if the row has more than a login and a balance.
+ * Refuses a spreadsheet row that holds totals instead of a user, or whose cells appear to have shifted into
+ * the wrong columns. A real user called Total or Sum is accepted if the row has more than a login and a
+ * balance.
  */
 export function validateRowShape(list: ImportedList, row: SheetRow): RefusedRow | undefined {
   const hasDetails = (["name", "lastName", "email", "card"] as const).some((field) =>

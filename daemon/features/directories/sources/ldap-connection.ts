@@ -93,8 +93,8 @@ const closeWithProblem = (socket: Socket, problem: SourceProblem): SourceProblem
 };
 
 /**
- * Creates the LDAP client on an open socket. It must never reconnect by itself, because it would then read
- * anonymously and find fewer users.
+ * Creates the LDAP client on an open socket. The client must never reconnect by itself: the new connection
+ * would be anonymous, and an anonymous search would find fewer users.
  */
 async function createClient(
   socket: Socket,
@@ -133,8 +133,8 @@ async function createClient(
 }
 
 /**
- * Node's own rejection is off because `verifyCertificate` does the check, and can report which certificate
- * the server presented.
+ * Builds the TLS options. Node's own rejection of untrusted certificates is turned off, because
+ * `verifyCertificate` does that check and can also report which certificate the server presented.
  */
 const tlsOptions = ({ authority }: DirectoryAccess, host: string): ConnectionOptions => ({
   host,

@@ -101,7 +101,8 @@ const requestedAttributes = (options: DirectoryOptions): string[] => [
 
 interface Position {
   /**
-   * The Active Directory domain controller and its update sequence number (USN). Other servers have no `usn`.
+   * Identifies the Active Directory domain controller that was read. `usn` is that controller's update
+   * sequence number (USN). Other kinds of LDAP servers have no `usn`.
    */
   readonly server: string;
   readonly usn?: string;

@@ -13,8 +13,9 @@ import {
 
 const text = (maxLength: number) => z.string().trim().max(maxLength);
 /**
- * A comma-separated list of attribute names. A single-valued field takes the first that has a value; a list
- * field takes all values.
+ * A comma-separated list of the LDAP attributes that fill one user field. A field that holds one value takes
+ * it from the first attribute that has a value. A field that holds a list takes the values of all the
+ * attributes.
  */
 const attributes = z
   .string()
@@ -79,8 +80,8 @@ export const directoryOptions = z.strictObject({
   filter: text(4000).exactOptional(),
   preset: z.enum(directoryPresets),
   /**
-   * Overrides the preset's attributes per field. An empty string means that the directory does not provide
-   * the field.
+   * For each user field, the LDAP attributes to read instead of those that `preset` chooses. An empty string
+   * means that the directory does not provide the field.
    */
   attributes: z.partialRecord(z.enum(mappedFields), attributes).default({}),
   /** The search base for groups. Defaults to `base`. */

@@ -1,5 +1,5 @@
-// The settings of a list file used as a recurring source of users: its name in the box's lists folder and its
-// column mapping. Pure.
+// The settings of a file from which users are synchronised regularly: the file's name in the box's folder for
+// user lists, and which user field each column holds. Pure.
 import { z } from "zod";
 import { importFields } from "../import/columns.ts";
 

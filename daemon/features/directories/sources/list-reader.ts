@@ -30,8 +30,8 @@ interface ListParts {
 const pageSize = 500;
 
 /**
- * Yields pages of validated users from the list's file, or from `document` if given. Returns the file's
- * change marker, and a problem if the file is unusable.
+ * Reads the users in a list file, or in `document` if given, and yields them in validated batches. Returns a
+ * marker by which a later change to the file can be detected. Also returns a problem if the file is unusable.
  */
 export async function* readList(
   { options, folder, clock, currency }: ListParts,
@@ -98,8 +98,8 @@ function checkRow(list: ImportedList, row: SheetRow, currency: string): CheckedP
 }
 
 /**
- * Maps a row to a user, with only the fields that the list has columns for. The login serves as the id if
- * there is none.
+ * Converts a row of a list file to a user, with only the fields that the file has columns for. If the row
+ * gives no id, the login is used as the id.
  */
 function personOfRow({ columns }: Pick<ImportedList, "columns">, { row, cells }: SheetRow): FoundPerson {
   const has = (field: ImportField): boolean => columns.some((column) => column.field === field);

@@ -5,8 +5,9 @@ import type { DirectoriesContext } from "../service.ts";
 import type { ListOptions } from "./list-options.ts";
 
 /**
- * Computes how much new credit a user source's list file would give, to decide whether that needs approval.
- * Returns undefined if there is none, so reading the same list every night needs no approval.
+ * Computes how much new credit a synchronised list file would give to users, to decide whether that needs
+ * approval. Returns undefined if it gives no new credit, so reading the same file every night needs no
+ * approval.
  */
 export async function measureListedCredit(
   { sources }: DirectoriesContext,

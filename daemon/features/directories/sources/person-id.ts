@@ -26,9 +26,9 @@ export function binaryId(attribute: string, id: string): Buffer | string {
 }
 
 /**
- * Derives a Quoin user id from a source and the user's `personId` in it. The result is the same on every box,
- * and stays the same if the user leaves and returns. Pass `returnedAt` to get a new id for a user whose
- * account was removed.
+ * Derives a Quoin user id from a user source (a directory or list file) and the id that the source has for
+ * the user (`personId`). The result is the same on every box, and stays the same if the user leaves and
+ * returns. Pass `returnedAt` to get a new id for a user whose account was removed.
  */
 export const deriveUserId = (source: SourceName, personId: string, returnedAt?: number): UserId => {
   const hash = createHash("sha256")

@@ -53,7 +53,8 @@ function maxLengthOf(field: string): number {
 const toSingleLine = (text: string): string => text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ").trim();
 
 /**
- * Removes commas and equals signs from a group name, because they are separators in group lists and prices.
+ * Removes commas and equals signs from a group name. Those characters are separators in lists of groups and
+ * in lists of group prices.
  */
 const groupName = (name: string): string => toSingleLine(name).replaceAll(/\s*[,=]\s*/g, " ");
 

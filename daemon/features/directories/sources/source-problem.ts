@@ -54,8 +54,9 @@ export const isSourceProblem = (value: unknown): value is SourceProblem =>
   typeof value === "object" && value !== null && "problem" in value && typeof value.problem === "string";
 
 /**
- * Classifies a failure to bind with a user's own password. Any rejection counts as a wrong password, since
- * servers use various codes for locked or disabled accounts; connection problems are passed on.
+ * Classifies a failed LDAP bind with a user's own password. Any rejection by the server counts as a wrong
+ * password, since servers use various codes for locked or disabled accounts. Connection problems are returned
+ * unchanged.
  */
 export const toUserBindProblem = (found: SourceProblem): SourceProblem =>
   connectionProblems.some((problem) => problem === found.problem) ? found : { problem: "password-wrong" };

@@ -1,5 +1,5 @@
-// Closes groups, departments and activities that a source no longer uses, and reopens them when they have
-// members again. Their history is kept.
+// Closes the groups, departments and activities that a directory or list file no longer puts any user in.
+// Reopens them when they have members again. Their history is kept.
 import type { Accounting } from "../../../accounting.ts";
 import type { Actor } from "../../../domain/actor.ts";
 import type { SourceName } from "../../../domain/ids.ts";
@@ -21,7 +21,8 @@ export class SourceUnits {
 
   /**
    * Closes the groups, departments and activities that are now empty, and reopens those that have members
-   * again. One that an administrator closed is not linked to a source, so it stays closed.
+   * again. Only those linked to a user source are reopened. One that an administrator closed has no such
+   * link, so it stays closed.
    */
   async update(
     accounting: Pick<Accounting, "query" | "execute">,

@@ -5,7 +5,8 @@ import { ldapValuesOf, splitDn } from "./ldap-entry-mapping.ts";
 import type { DirectoryOptions } from "./ldap-settings.ts";
 
 /**
- * Finds the root of the directory tree, because entities are stored next to the users' branch, not under it.
+ * Finds the root of the LDAP directory tree. The search for SUPANN's organisational entities must start
+ * there, because they are stored next to the branch that holds the users, not under it.
  */
 const rootOf = (base: string): string => {
   const parts = splitDn(base);

@@ -1,5 +1,5 @@
-// Compares a source's current users with those imported from it before, to find who is new, changed or gone,
-// and whether suspiciously many have left. Pure.
+// Compares the users now in a directory or list file with those imported from it before. Finds who is new,
+// changed or gone, and whether suspiciously many have left. Pure.
 
 import type { UserId } from "../../../domain/ids.ts";
 import type { SourceRun } from "../../../domain/user-source.ts";
@@ -12,8 +12,8 @@ export interface KnownPerson {
   readonly name: string;
   readonly digest: string;
   /**
-   * True if the user has left or their account is closed. The stored hash of their data then no longer
-   * applies.
+   * True if the user has left or their account is closed. The stored hash of their data then cannot be used
+   * to skip them as unchanged.
    */
   readonly isGone: boolean;
   /** True if the user has left but is not closed yet, because a job of theirs was printing. */
@@ -80,8 +80,8 @@ export class SourceComparison {
   }
 
   /**
-   * Lists the users that the source has dropped or disabled. Dropped users are detected only after a `full`
-   * read.
+   * Lists the users who have disappeared from the source or are disabled in it. A disappearance can be
+   * detected only if the whole source was read (`full`).
    */
   leavers(full: boolean): readonly KnownPerson[] {
     return this.#known
@@ -97,8 +97,8 @@ const leaverLimitShare = 0.1;
 
 /**
  * Says whether so many users are leaving that an administrator must confirm it. Users who left in the last
- * seven days count too, because a broken directory may lose users gradually (49 an hour) as well as all at
- * once (5,000).
+ * seven days count too. This catches a broken directory that loses users gradually (say 49 an hour), as well
+ * as one that loses 5,000 at once.
  */
 export function hasTooManyLeavers(leavers: number, people: number, before: SourceRun["left"] = []): boolean {
   const recentLeavers = before.reduce((sum, { people: left }) => sum + left, 0);
@@ -110,8 +110,9 @@ export function hasTooManyLeavers(leavers: number, people: number, before: Sourc
 }
 
 /**
- * Leaves out new users who have the same login as a leaving user whose departure is not confirmed yet. This
- * matters when a directory tree is moved, which makes every user look both gone and new.
+ * Leaves out each new user who has the same login as a leaving user, while that departure is not confirmed
+ * yet. This matters when users are moved within the directory tree, which makes each of them look both gone
+ * and new.
  */
 export function withoutReplacements(
   changed: readonly ChangedPerson[],

@@ -341,8 +341,8 @@ export class SourceRuns {
   }
 
   /**
-   * Collects the users previously imported from a source, keyed by their id in that source. Also collects the
-   * groups, departments and activities that the source put them in.
+   * Collects the users previously imported from a directory or list file, keyed by the id that this source
+   * has for them. Also collects the groups, departments and activities that the source put them in.
    */
   async #loadKnownUsers(source: SourceName): Promise<Pick<RunComparison, "known" | "units">> {
     const { accounting, clock } = this.#deps;
@@ -454,8 +454,8 @@ export class SourceRuns {
   }
 
   /**
-   * Books a user's opening credit. The command id makes this happen once per source and user, even if the
-   * amount changes.
+   * Books the opening balance that a source gives a user. The command id is built from the source and the
+   * user, so the balance is booked only once, even if the source later gives a different amount.
    */
   async #giveCredit({ by, source }: RunContext, user: UserId, amount: Money | undefined): Promise<void> {
     const { accounting, language } = this.#deps;

@@ -10,7 +10,8 @@ const retryDelayMs = 30 * minuteMs;
 export type DueRun = "full" | "changes" | undefined;
 
 /**
- * Returns the kind of run that is due, if any. `zone` is the site's time zone, for the time of the full run.
+ * Returns which kind of user synchronisation is due, full or incremental, if any. `zone` is the site's time
+ * zone, in which the time of day of the full synchronisation (`at`) is given.
  */
 export function dueRun(
   { at, everyHours }: SyncSchedule,

@@ -19,8 +19,8 @@ export function rebuildEvent(
 ): { readonly id: string; readonly body: string } | Refusal {
   const delivery = last.find((each) => each.id === id);
   const [row] = delivery ? books.rowsAfter(delivery.row - 1) : [];
-  // Compare the event id, because after a backup is restored a different ledger row may have this sequence
-  // number.
+  // Check that the ledger row still belongs to this webhook event id. After a backup is restored, a different
+  // ledger row can have the same sequence number.
   const event = row && webhookEventId(hook, row.id) === id ? toWebhookEvent(row) : undefined;
   return event
     ? { id, body: formatWebhookBody(event) }

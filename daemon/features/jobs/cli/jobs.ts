@@ -252,8 +252,8 @@ async function release(
 }
 
 /**
- * Rethrows a lost connection as an unknown outcome: the release may have reached the box, and pages may have
- * been printed.
+ * Rethrows a lost connection as an error that says the outcome is unknown. The request to release the job
+ * might have reached the box, and pages might have been printed.
  */
 function rethrowAsUnknownOutcome(error: unknown): never {
   const gone = error instanceof BoxUnreachable && error.how !== "stranger";
@@ -322,8 +322,8 @@ function formatJobList(
 }
 
 /**
- * Formats a job's price, or the amount charged for it. This also covers jobs on a tracked queue, which are
- * only recorded.
+ * Formats a job's price, or else the amount charged for it. This also works for jobs on a tracked queue,
+ * which are only recorded and never held.
  */
 function formatPrice(context: Context, job: JobView): string {
   const amount = job.price ?? job.charged;

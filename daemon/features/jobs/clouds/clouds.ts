@@ -18,8 +18,8 @@ export interface CloudsParts extends CloudClientParts {
 }
 
 /**
- * A sign-in to a cloud service that is still in progress. It is encrypted into a token (the ticket), so that
- * any box can complete the sign-in.
+ * A sign-in to a cloud service that is still in progress. This data is encrypted into a token, called the
+ * ticket, so that any box of the cluster can complete the sign-in from the token.
  */
 interface PendingSignIn {
   readonly user: UserId;

@@ -136,8 +136,8 @@ async function readJson<T>(response: HttpStream, schema: z.ZodType<T>): Promise<
 }
 
 /**
- * Parses a PROPFIND response. It also lists the folder itself, which is recognised by having the shortest
- * path.
+ * Parses a WebDAV PROPFIND response into a folder's files. The response also lists the folder itself, which
+ * is recognised as the entry with the shortest path.
  */
 function parseListing(text: string): readonly CloudFile[] | Refusal {
   const root = readXml(text);

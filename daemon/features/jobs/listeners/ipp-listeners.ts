@@ -45,8 +45,8 @@ export interface IppListeners {
 }
 
 /**
- * Prepares the job listeners. They share one service, so a subscription made over IPP is also served over
- * IPPS.
+ * Prepares the IPP and IPPS listeners that receive jobs. They share one print service, so an event
+ * subscription made over IPP is also served over IPPS.
  */
 export async function createJobListeners(parts: JobListenerParts): Promise<IppListeners> {
   const { accounting, printing, secrets, signIn, clock, config, shutdown, box, version, identify } = parts;

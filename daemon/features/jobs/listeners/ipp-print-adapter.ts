@@ -50,14 +50,16 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
 }
 
 /**
- * Limits on hashing job PINs. Anybody can send a job with a PIN, and a hash takes 0.2 s. Job PINs therefore
- * get only one of the two hashing slots, so that a flood of such jobs cannot block sign-ins.
+ * Limits on hashing the PINs that protect jobs. Anybody can send a job with a PIN, and a hash takes 0.2 s.
+ * The box computes at most two hashes at a time, and sign-ins need them too. Job PINs get only one of the
+ * two, so that a flood of such jobs cannot block sign-ins.
  */
 const pinHashLimits = { mostRunning: 1, mostWaiting: 32, patienceMs: 0 };
 
 /**
- * How long a cancel request waits for the printer, which may take minutes to stop. Answering early is safe:
- * the box never resends a job by itself once sending has begun.
+ * How long a request to cancel a job waits for the printer, which can take minutes to stop. It is safe to
+ * answer before the printer has stopped, because the box never resends a job by itself once sending has
+ * begun.
  */
 const stopWaitMs = 1_000;
 
@@ -99,8 +101,8 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     const running = releases.running(id);
     if (running) {
       running.stop();
-      // A job still waiting for its printer ends at once, so its cancellation is on disk before the reply and
-      // survives a power cut.
+      // Wait briefly for the job to stop. A job that is still waiting for its printer stops at once, so its
+      // cancellation is on disk before the reply and survives a power cut.
       await Promise.race([endIfHeldAgain(running.done, id, by), clock.sleep(stopWaitMs)]);
       return { done: true };
     }
@@ -111,8 +113,9 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   };
 
   /**
-   * Cancels a job together with the jobs made from its further documents, since the client sees them all as
-   * one job. The last is cancelled first, so that it cannot start printing when an earlier one is cancelled.
+   * Cancels a job that has several documents. The box turns each further document into a job of its own, but
+   * the client sees them all as one job, so all are cancelled. The last is cancelled first, so that it cannot
+   * start printing when an earlier one is cancelled.
    */
   const cancelWhole = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
     for (const further of intake.furtherDocuments(id).toReversed())
@@ -141,8 +144,8 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
 
   const endedJobs = (): readonly EndedJob[] => accounting.query({ name: "ended-jobs" });
   /**
-   * For each purged queue, the time up to which ended jobs are hidden. Kept in memory only, like the ended
-   * jobs themselves.
+   * For each queue whose jobs a client has purged, the time up to which the queue's ended jobs are hidden.
+   * Kept in memory only, like the ended jobs themselves.
    */
   const purgedUntil = new Map<QueueName, number>();
 
@@ -248,8 +251,8 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
 }
 
 /**
- * Returns a function that splits a request into its documents, except on a raw queue, which must not change
- * any byte.
+ * Returns a function that splits the data of a print request into separate documents. Data sent to a raw
+ * queue is not split, because a raw queue must pass every byte on unchanged.
  */
 const createDocumentSplitter =
   (accounting: Pick<Accounting, "query">) =>

@@ -12,7 +12,8 @@ import type { LegacyJobs } from "./lpd-raw-intake.ts";
 export interface LegacyListenerLimits {
   readonly connections: number;
   /**
-   * Connections per client address. A forwarding print server needs several, but no client may take them all.
+   * Maximum number of connections from one client address. A print server that forwards jobs needs several,
+   * but one client must not use up all of the listener's connections.
    */
   readonly connectionsPerAddress: number;
   /** Idle timeout. It is long because old programs pause while they compute the next page. */

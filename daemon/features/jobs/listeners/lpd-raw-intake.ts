@@ -1,7 +1,7 @@
-// Accepts jobs over LPD and the raw port, with the same service and limits as IPP. The sender is known only
-// by an unverified name. The spool must know a job's owner before storing it, and LPD gives the owner in a
-// control file. A document that arrives before its control file therefore waits in an encrypted temporary
-// file.
+// Accepts jobs over LPD and the raw TCP port, with the same print service and limits as IPP. The sender is
+// known only by an unverified name. The spool must know a job's owner before storing the document, and LPD
+// names the owner in a separate control file. A document that arrives before its control file therefore waits
+// in an encrypted temporary file.
 import { type DocumentFormat, maxTicketCopies } from "../../../domain/document.ts";
 import { formatAsOriginal } from "../../../domain/driver-passthrough.ts";
 import type { JobId } from "../../../domain/ids.ts";

@@ -33,8 +33,9 @@ export function progressOf(running: RunningRelease): Progress {
 export function createOperatorService(parts: OperatorServiceParts): OperatorService {
   const { forget, accounting, releases, pools, delivery, monitor, log } = parts;
   /**
-   * Says whether a released job can go back to being held. It can if it is still waiting for its printer, or
-   * if the printer's trusted counter shows that no page was printed yet. Stopping any other job would end it.
+   * Says whether a job that was released for printing can go back to being held. It can if it is still
+   * waiting for its printer. It also can if the printer's page count is trusted and shows that no page was
+   * printed yet. Stopping any other job would end that job.
    */
   const maySuspend = (
     { reservation: { printer } }: RunningRelease,

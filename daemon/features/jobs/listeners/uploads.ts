@@ -59,8 +59,10 @@ export const createUploader =
   };
 
 /**
- * Says whether the declared media type allows plain text, since almost any file can be read as text. Browsers
- * send no type for unknown extensions, and on Windows declare CSV as Excel.
+ * Says whether an upload can be treated as plain text, judging by the media type that the browser declared.
+ * The content cannot decide this, since almost any file can be read as text. An empty type and Excel's type
+ * are accepted, because browsers send no type for unknown extensions, and on Windows they declare CSV files
+ * as Excel.
  */
 const mayBeText = (declared: string): boolean =>
   /^$|^text\/|^application\/(?:octet-stream|json|xml|vnd\.ms-excel)/.test(declared);

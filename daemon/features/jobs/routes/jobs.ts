@@ -50,8 +50,8 @@ export const jobView = z
     /** Account or project named by the client. */
     activity: z.string().exactOptional(),
     /**
-     * For an ended job: the activity code that the print client sent, if it matched no activity that could be
-     * charged.
+     * For an ended job: the code of the activity that the print client asked to charge the job to. Set only
+     * if that code matched no activity that could be charged.
      */
     namedActivity: z.string().exactOptional(),
     fields: jobFieldValues
@@ -66,15 +66,15 @@ export const jobView = z
     expected: z.int().exactOptional(),
     sheets: z.int().exactOptional(),
     /**
-     * The current price of a held job, or the final price of one for which no user was charged. Absent if
-     * unknown.
+     * For a held job, its current price. For an ended job that was not charged to any user, its final price.
+     * Absent if unknown.
      */
     price: moneyOut.exactOptional(),
     /** The box that keeps a second copy of the job's document. */
     copyOn: z.string().exactOptional(),
     /**
-     * Set if no box that has the document is reachable: the box that received the job, and when it last
-     * answered.
+     * Set if none of the boxes that store the job's document is reachable. Gives the box that received the
+     * job, and when that box last answered.
      */
     away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
     /** Refusal code that says why the job cannot be printed as it is. */
@@ -117,8 +117,8 @@ export const jobPlace = z.object({
   /** The activity to which a print rule charges the job. */
   ruledActivity: z.string().exactOptional(),
   /**
-   * A token that stands for what the print rules do to the job at this printer. Send it with the release
-   * request; if it is absent, send `none`.
+   * A token that stands for what the print rules do to the job at this printer. Send the token with the
+   * request that releases the job. If this field is absent, send `none` instead.
    */
   effect: z.string().exactOptional(),
   /** True if the owner may override a rule that prints the job in black. */
@@ -136,8 +136,8 @@ export const jobPlace = z.object({
 export type JobPlace = z.output<typeof jobPlace>;
 
 /**
- * The `effect` that the user was shown for the printer, or `none`. The release is refused if the rules now
- * have a different effect.
+ * The token for what the print rules do to the job (`effect`), as it was when the user was shown the printer,
+ * or `none`. The request to release the job is refused if the rules now have a different effect.
  */
 export const shownEffect = z.string().max(maxEffectLength).exactOptional();
 
@@ -215,8 +215,8 @@ export const jobRoutes = defineRoutes({
     body: z.strictObject({
       amount: z.int().min(0).exactOptional(),
       /**
-       * Number of pages to refund. Their price is refunded, unless `amount` is given. If omitted, the number
-       * of pages is proportional to the amount refunded.
+       * Number of pages to refund. The price of these pages is refunded, unless `amount` is given. If `pages`
+       * is omitted, it is computed in proportion to the amount refunded.
        */
       pages: z.int().min(0).max(1_000_000).exactOptional(),
       /** How many of the refunded pages are in colour. If omitted, the same proportion as in the job. */

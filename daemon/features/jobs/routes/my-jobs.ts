@@ -39,8 +39,8 @@ export const myJobView = jobView
     /** Finishings to choose from: those that a printer of the job's queue offers, and the current one. */
     finishings: z.array(finishing),
     /**
-     * Trays, paper types and other options to choose from: those that a printer of the job's queue offers,
-     * and the current ones.
+     * Trays, paper types and other print options to choose from. Lists the values that any printer of the
+     * job's queue offers, and the values that the job already has.
      */
     options: z.array(optionChoice),
     /** The paper size. `own` prints each page on paper of that page's size. */

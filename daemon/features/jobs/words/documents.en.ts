@@ -1,5 +1,5 @@
-// English texts for the reasons why a document cannot be printed, each with its effect on paper and money and
-// a remedy.
+// English texts for the reasons why a document cannot be printed. Each text also says what happened to paper
+// and money, and what to do about the problem.
 
 export const documents = {
   "refused.document-damaged": "This document is damaged. Save it again, then resend it.",

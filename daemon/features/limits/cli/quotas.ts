@@ -89,8 +89,8 @@ const quotaVerbs = (quota: Cli, run: RunCommand, language: Language): Cli =>
     .demandCommand(1, say(language, "cli.usage.verb"));
 
 /**
- * Shows the quotas of a user, group, department or activity. The JSON output has only the quotas set on that
- * owner; the table has every quota that applies to it.
+ * Shows the quotas of an owner: a user, group, department or activity. The JSON output has only the quotas
+ * set directly on that owner. The table has every quota that applies to the owner.
  */
 async function showQuotas(context: Context, owner: string): Promise<Output> {
   const params = parseQuotaOwner(context, owner);

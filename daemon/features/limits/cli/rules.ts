@@ -1,5 +1,5 @@
-// Commands `rule`, which manage print rules from typed conditions such as `pages>50 group=students` and
-// actions such as `two-sided`.
+// The `rule` commands, which manage print rules. A rule is entered as conditions, such as `pages>50
+// group=students`, and an action, such as `two-sided`.
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";

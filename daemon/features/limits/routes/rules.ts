@@ -16,8 +16,8 @@ const count = z.int().min(0).max(1_000_000);
 const names = z.array(text).min(1).max(50);
 
 /**
- * Builds the schema of a print rule's conditions from the given field schemas. For requests, these parse
- * names and amounts of money; for responses, they are plain types.
+ * Builds the schema of a print rule's conditions from the given schemas for a queue, a printer and an amount
+ * of money. Requests pass schemas that parse names and amounts; responses pass plain types.
  */
 const conditionSchema = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodType>(
   queue: Q,

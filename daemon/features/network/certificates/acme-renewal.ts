@@ -73,8 +73,8 @@ export class AcmeOrders {
   }
 
   /**
-   * Orders a certificate unless an order is already running, and reports the result through `arrived` or
-   * `failed`.
+   * Orders a certificate from the ACME server, unless an order is already running. Reports the result through
+   * the callback `arrived` or `failed`.
    */
   async order(): Promise<void> {
     const { clock, log, account, failed, arrived } = this.#parts;

@@ -132,8 +132,8 @@ export const renewalTimeOf = ({ facts: { from, until } }: CertificateBundle): nu
   Math.round(from + ((until - from) * 2) / 3);
 
 /**
- * Says whether a certificate needs renewing. A certificate that is not valid yet also does, because the clock
- * must have been changed since it was issued.
+ * Says whether a certificate needs renewing. That includes a certificate that is not valid yet, because the
+ * box's clock must have been changed since the certificate was issued.
  */
 export const isRenewalDue = (bundle: CertificateBundle, now: number): boolean =>
   now < bundle.facts.from || now >= renewalTimeOf(bundle);

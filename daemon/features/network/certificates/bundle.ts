@@ -74,8 +74,8 @@ function describeCertificate(leaf: X509Certificate, chain: readonly X509Certific
 }
 
 /**
- * Finds the common name in a subject, else its organisation. Node writes one part a line:
- * "C=FR\nO=School\nCN=print.example".
+ * Returns the common name in a certificate's subject, or the organisation if there is no common name. Node
+ * formats a subject with one attribute per line: "C=FR\nO=School\nCN=print.example".
  */
 export function commonNameOf(subject: string | undefined): string {
   const parts = (subject ?? "").split("\n");

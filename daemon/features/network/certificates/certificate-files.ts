@@ -25,7 +25,7 @@ export interface AcmeAccount {
 
 /**
  * Records where the active certificate comes from. `acme` is set as soon as ACME is configured, but `source`
- * changes only once the ordered certificate has arrived.
+ * becomes "acme" only once the ordered certificate has arrived.
  */
 export interface CertificateChoice {
   readonly source: CertificateSource;
@@ -54,8 +54,8 @@ export class CertificateFiles {
   }
 
   /**
-   * Reads a bundle, or returns undefined if it does not exist. Throws a data-damaged Fault if it is
-   * unreadable.
+   * Reads a stored certificate with its private key and chain. Returns undefined if the file does not exist.
+   * Throws a data-damaged Fault if the file is unreadable.
    */
   async bundle(name: BundleName): Promise<CertificateBundle | undefined> {
     const text = await this.#read(`${name}.pem`);

@@ -1,5 +1,6 @@
-// Chooses the TLS certificate for each client: an uploaded or ACME certificate for the names it covers,
-// otherwise the box's own. Either can be replaced without restarting the listeners.
+// Chooses the TLS certificate for each client. An uploaded or ACME certificate is used for the host names
+// that it covers. For all other names, the certificate from the box's own authority is used. Either can be
+// replaced without restarting the listeners.
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext, type Server } from "node:tls";
 import { defined } from "../../../domain/defined.ts";
@@ -263,8 +264,8 @@ export class Certificates {
     const boxNames = namesOfBox(names(), this.#local);
     const certifiedNames = new Set(this.#own?.facts.names);
     // Reissue the certificate if it lacks one of the box's names or addresses, or if it has a DNS name that
-    // the box no longer uses. An IP address that the box no longer has may stay, since the box may get it
-    // back.
+    // the box no longer uses. An IP address that the box no longer has is no reason to reissue, since the box
+    // might get that address back.
     const isMissing = [...boxNames.dns, ...boxNames.ip].some((name) => !certifiedNames.has(name));
     const hasStaleName = [...certifiedNames].some(
       (name) => /[a-z]/.test(name) && !name.includes(":") && !boxNames.dns.includes(name),
@@ -282,8 +283,8 @@ export class Certificates {
   }
 
   /**
-   * Saves the new certificate, then records the choice, then deletes the old one, so that a crash at any
-   * point leaves a usable certificate.
+   * Installs an uploaded or ACME certificate. Saves the new certificate, then records that it is the active
+   * one, then deletes the old certificate. In this order, a crash at any point leaves a usable certificate.
    */
   async #install(
     source: "uploaded" | "acme",

@@ -12,7 +12,8 @@ export interface CertificateNames {
 }
 
 /**
- * The most IP addresses in a certificate. A machine with more has temporary addresses, which users never see.
+ * Maximum number of IP addresses to put in a certificate. A machine with more than this has temporary
+ * addresses, which users never see.
  */
 const maxAddresses = 64;
 
@@ -45,8 +46,8 @@ export function namesOfBox(configured: readonly string[], local: string): Certif
   ];
   const ip = Object.values(networkInterfaces())
     .flatMap((all) => all ?? [])
-    // Skip IPv6 link-local addresses: clients append their own interface to them, which no certificate can
-    // contain.
+    // Skip IPv6 link-local addresses. A client appends the name of its own network interface to such an
+    // address, and no certificate can contain that suffix.
     .filter(({ address }) => !/^fe[89ab]/i.test(address))
     .map(({ address }) => address);
   return { dns: [...new Set(dns.filter(isDnsName))], ip: [...new Set(ip)].slice(0, maxAddresses) };

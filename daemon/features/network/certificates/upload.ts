@@ -28,8 +28,8 @@ export interface BundleOptions {
 /** Browsers reject shorter RSA keys. */
 const minRsaBits = 2048;
 /**
- * Tolerance for a certificate that is not yet valid because the box's clock is behind. Clients check with
- * their own clocks.
+ * A certificate is accepted up to this long before its validity starts, in case the box's clock is behind.
+ * That does no harm, since clients check validity with their own clocks.
  */
 const clockSkewMs = 24 * 60 * 60_000;
 /** id-kp-serverAuth, RFC 5280 §4.2.1.12. */

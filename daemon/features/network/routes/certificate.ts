@@ -15,8 +15,9 @@ const certificateFacts = z.object({
   /** SHA-256 as browsers show it. */
   fingerprint: z.string(),
   /**
-   * Where the certificate's chain ends: at itself (`self`), at a public authority, at an uploaded one
-   * (`given`), or at a missing one (`open`).
+   * Where the certificate's chain of issuers ends. `self`: the certificate is self-signed. `public`: at a
+   * publicly trusted authority. `given`: at an authority that was uploaded with it. `open`: at an issuer
+   * whose certificate is missing.
    */
   end: z.enum(["self", "public", "given", "open"]),
 });
@@ -52,8 +53,8 @@ export const certificateView = z
 export type CertificateView = z.output<typeof certificateView>;
 
 /**
- * One uploaded file. A certificate is about 2 KB and a chain with its key seldom 10 KB; a request may be 64
- * KB.
+ * One uploaded certificate or key file, in base64. The size limit is ample: a certificate is about 2 KB, and
+ * a chain with its key seldom reaches 10 KB. A whole request is limited to 64 KB.
  */
 const file = z.base64().min(1).max(60_000);
 

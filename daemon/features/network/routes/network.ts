@@ -5,8 +5,8 @@ import { defineRoutes } from "../../../http/route.ts";
 import { done, time } from "../../../http/schemas/shapes.ts";
 
 /**
- * Whether the clock is trusted enough to close an accounting period, with its source (`by`) or the reason for
- * distrust (`why`).
+ * Whether the box's clock is trusted enough to close an accounting period. If it is, `by` says where the time
+ * came from. If it is not, `why` gives the reason.
  */
 export const clockView = z
   .object({

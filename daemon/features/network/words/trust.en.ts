@@ -1,5 +1,5 @@
-// English texts for the page that helps a device trust the box's certificate, and what does not work without
-// that.
+// English texts for the page that helps users make their device trust the box's certificate. They also
+// explain what does not work until the device trusts it.
 
 export const trust = {
   "trust.title": "Trust this box",

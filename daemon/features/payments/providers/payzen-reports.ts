@@ -106,8 +106,8 @@ export function readTransactions(orderId: string, listed: readonly JsonObject[])
 }
 
 /**
- * Parses a signed `V4/Payment` notification. It lists only one event's transactions, so anything but a plain
- * payment requires fetching the whole order.
+ * Parses a signed `V4/Payment` notification. A notification lists only the transactions of one event, not all
+ * those of the order. So for anything other than a plain payment, the whole order must be fetched.
  */
 export function readNotifiedPayment(notified: JsonObject): NotificationResult {
   const details = asJsonObject(notified["orderDetails"]);

@@ -36,7 +36,8 @@ export const stripeStep = (currency: string): Money =>
   minorUnit(zeroDecimals.includes(currency) || wholeOnly.includes(currency) ? 0 : 2);
 
 /**
- * The minimum charge from Stripe's table. An account that settles in another currency may have a higher one.
+ * Returns the smallest amount that Stripe's published table allows to be charged in this currency. A Stripe
+ * account that is paid out in another currency can have a higher minimum.
  */
 export const stripeMinAmount = (currency: string): Money =>
   money(Math.max(Math.round((minAmounts[currency] ?? 0.5) * currencyUnit), stripeStep(currency)));

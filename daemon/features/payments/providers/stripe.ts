@@ -198,8 +198,8 @@ async function searchPayment(
 }
 
 /**
- * Parses an event. Events arrive in any order and in the endpoint's API version, so refund and dispute events
- * are used only to tell which charge to fetch.
+ * Parses a Stripe event. Events can arrive in any order, and their format depends on the API version set for
+ * the webhook endpoint. So a refund or dispute event is used only to learn which charge to fetch from Stripe.
  */
 function readEvent(event: JsonObject): NotificationResult {
   const type = asJsonString(event["type"]);

@@ -25,8 +25,8 @@ const contractView = z
     amounts: z.array(moneyOut),
     offered: z.boolean(),
     /**
-     * URL for notifications, to enter at the provider. Absent if the boxes have no public name; they then
-     * poll the provider.
+     * The URL to which the payment provider should send notifications; it must be entered in the provider's
+     * settings. Absent if the boxes have no public host name. The boxes then poll the provider instead.
      */
     notification: z.string().exactOptional(),
     /** Address to which the provider sends people back. */

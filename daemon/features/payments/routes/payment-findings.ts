@@ -58,8 +58,8 @@ export const paymentFindingRoutes = defineRoutes({
     body: z.strictObject({
       login: login.exactOptional(),
       /**
-       * Amount to credit. It is required if the finding has no amount. If the finding has one, this may not
-       * be higher.
+       * Amount to credit. It is required if the payment problem being resolved (the finding) states no
+       * amount. If the finding states an amount, the credit must not exceed it.
        */
       amount: amount.exactOptional(),
       reason: text,

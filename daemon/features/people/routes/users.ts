@@ -44,8 +44,8 @@ export const userView = z
     groups: z.array(z.string()),
     release,
     /**
-     * Preferences for terminals: `titlesHidden` shows only each title's first letter, and `moreTime`
-     * lengthens sessions.
+     * The user's preferences for terminals. `titlesHidden` shows only the first letter of each job's title,
+     * and `moreTime` makes the user's terminal sessions last longer.
      */
     titlesHidden: z.boolean(),
     moreTime: z.boolean(),

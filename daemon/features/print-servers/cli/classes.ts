@@ -10,8 +10,9 @@ import { type BoxPools, type ClassOutcome, isPooled, originalMembersOf } from ".
 import type { RedirectRecord } from "../redirect-record.ts";
 
 /**
- * Extends the box's queue operations with `addPool`. A pool is first created like any redirected queue, so it
- * gets the same mode and trusted computer.
+ * Adds `addPool` to the operations on the box's queues. A printer pool is first created in the same way as
+ * the box's queue for any redirected CUPS queue. It therefore gets the same mode and trusts the same
+ * computer.
  */
 export function withPools({ client }: Context, box: BoxQueues): BoxPools {
   const fetchQueues = async () => (await client.call("GET /api/v1/queues", {})).queues;
@@ -33,9 +34,9 @@ export function withPools({ client }: Context, box: BoxQueues): BoxPools {
 }
 
 /**
- * Works out how a printer pool passes jobs on unconverted. The pool is raw if all its member queues are raw.
- * Otherwise it takes one member's driver, which then applies to the printers of all members that use that
- * driver.
+ * Works out the settings with which a printer pool passes jobs to its printers unconverted. If all its member
+ * queues are raw, the pool is raw too. Otherwise the pool takes the driver of the member named by `driverOf`.
+ * That driver setting then covers the printers of every member that uses the same driver.
  */
 function passThroughSettingsOf(
   members: readonly QueueView[],

@@ -255,8 +255,8 @@ async function connectBoxQueues(
 }
 
 /**
- * Turns off raw mode on a queue of the box, so that it parses documents and asks its printers which formats
- * they accept.
+ * Turns off raw mode (passing documents on unchanged) for a queue of the box. The box then parses the queue's
+ * documents and asks the queue's printers which formats they accept.
  */
 async function endRawMode({ client }: Context, queue: string): Promise<void> {
   const {

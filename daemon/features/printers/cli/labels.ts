@@ -1,5 +1,5 @@
-// Translates keywords for display: states of printers and devices, and kinds of rows. With `--json` the
-// keywords are printed unchanged.
+// Translates the API's keywords for display: the states of printers and devices, and the kinds of ledger
+// rows. With `--json` the keywords are printed unchanged.
 
 import { reasonsSentence } from "../../../words/reasons.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";

@@ -1,5 +1,6 @@
-// The `queue` options and commands for manufacturers' drivers: tying a queue to a driver, raw queues, and
-// overruns (jobs that printed more than was reserved).
+// The `queue` options and commands for printer manufacturers' drivers. They tie a queue to a driver, or make
+// a queue raw (it passes documents on unconverted). They also deal with overruns: jobs that printed more than
+// was reserved for them.
 
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { formatTable } from "../../../cli/text-columns.ts";

@@ -1,5 +1,5 @@
-// Handlers for manufacturers' drivers: inspect a driver's trial file, and list and clear overruns (jobs that
-// printed more than was reserved).
+// Handlers for printer manufacturers' drivers. They inspect a test document that a driver produced, and list
+// and clear overruns (jobs that printed more than was reserved for them).
 import type { JobId } from "../../../domain/ids.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { inspectTrialPage } from "../driver-trial.ts";

@@ -47,8 +47,8 @@ $store.Close()
 `;
 
 /**
- * Builds the script. Windows names the printer after the queue, so the script can detect that it is already
- * installed.
+ * Builds the PowerShell script that adds the printer. Windows names the printer after the box's queue, so the
+ * script looks for that name to tell whether the printer is already installed.
  */
 export function buildPowershellScript({
   name,

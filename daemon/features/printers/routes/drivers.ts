@@ -1,5 +1,5 @@
-// Routes for manufacturers' drivers: a queue's driver, trial files, and overruns (unconverted jobs that
-// printed more than was reserved).
+// Routes for printer manufacturers' drivers. They cover the driver that a queue is tied to, test documents
+// produced by a driver, and overruns (unconverted jobs that printed more than was reserved for them).
 import { z } from "zod";
 import { driverOptions, removedCommands } from "../../../domain/driver-file.ts";
 import { driverColors, driverLanguages } from "../../../domain/queue-driver.ts";

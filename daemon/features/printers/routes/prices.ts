@@ -84,15 +84,15 @@ export const priceRoutes = defineRoutes({
       /** Price per copy that is stapled, punched or both. */
       finishing: amount.exactOptional(),
       /**
-       * Prices per copy by kind of finish; replaces all stored ones. Staples, holes and booklets that are not
-       * listed cost `finishing`.
+       * Prices per copy for each kind of finishing. They replace all the stored finishing prices. Stapling,
+       * hole punching and booklets cost the general `finishing` price if they are not listed here.
        */
       finishes: finishPrices(amount).exactOptional(),
       /** Surcharges per sheet by paper type, such as `cardstock`; replaces all stored ones. */
       paperTypes: paperTypePrices(amount).exactOptional(),
       /**
-       * Prices at copiers; replaces all stored ones. By default a copy costs the same as a print, and scans
-       * and faxes are free.
+       * Prices for copies, scans and faxes made at copiers. They replace all the stored copier prices. By
+       * default a copy costs the same as a print, and scans and faxes are free.
        */
       copier: buildCopierPricesSchema(amount).exactOptional(),
       /**

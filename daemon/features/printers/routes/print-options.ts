@@ -8,8 +8,8 @@ import { optionName } from "../../../http/schemas/shapes.ts";
 const optionValue = z.string().refine(isOptionName);
 
 /**
- * Option values as IPP keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. The value `auto` (`none`
- * for a finish) unsets an option.
+ * Print option values as IPP keywords: `{ tray: "tray-2", staple: "staple-dual-left" }`. To unset an option,
+ * give it the value `auto`, or `none` if it is a finishing option such as stapling.
  */
 export const optionValues = z.partialRecord(optionName, optionValue);
 

@@ -121,8 +121,8 @@ const snmpPassword = z.union([z.literal(""), z.string().min(8).max(64)]).default
 
 const printer = z.object({ printer: printerName });
 /**
- * `kept` holds the removed printer's calibration and credentials, sealed. Send it back when adding the
- * printer again to restore them.
+ * `kept` holds the removed printer's calibration and credentials, encrypted. To restore them, send this value
+ * back when adding the printer again.
  */
 const removalResponse = done.extend({ kept: z.string() });
 

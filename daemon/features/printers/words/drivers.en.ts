@@ -1,5 +1,6 @@
-// English texts for vendor drivers: queues that pass their files through, what a conversion loses, and
-// overruns.
+// English texts about printer manufacturers' drivers: queues that pass a driver's files to the printer
+// unconverted, what is lost when such a file is converted, and overruns (jobs that printed more than was
+// reserved for them).
 
 export const drivers = {
   "driver.option.user-code": "the user code",

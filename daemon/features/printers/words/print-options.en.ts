@@ -1,5 +1,5 @@
-// English texts for print options (trays, paper types, output bins and finishes): choosing them, their
-// prices, and their absence at a printer.
+// English texts for print options (trays, paper types, output bins and finishing). They cover choosing the
+// options, their prices, and the messages shown when a printer lacks an option.
 
 export const printOptions = {
   "option.name.paperType": "Paper type",

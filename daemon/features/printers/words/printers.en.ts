@@ -1,5 +1,5 @@
-// English texts for a printer's page in the console and the box's findings about it, such as toner and the
-// test page.
+// English texts for a printer's page in the admin console, and for what the box reports about the printer,
+// such as its toner and its test page.
 export const printer = {
   "test-page": "Print a test page",
   "test-page.printing": "Printing a test page, free of charge.",

@@ -12,7 +12,8 @@ export interface StatementFacts {
 }
 
 /**
- * Extracts the organisation's name from the receipt issuer, which also includes its address and VAT number.
+ * Extracts the organisation's name from the text that identifies the issuer on receipts. That text also
+ * includes the organisation's address and VAT number.
  */
 const nameOf = (issuer: string): string => issuer.split(/[,\n]/)[0] ?? issuer;
 

@@ -127,8 +127,9 @@ export class ProviderSignIn {
   }
 
   /**
-   * Returns the user of a verified sign-in. One and the same browser must have started the sign-in (shown by
-   * `token`) and brought back the identity provider's response (shown by `proof`).
+   * Returns the user who completed a sign-in at an identity provider. The browser must present both `token`
+   * and `proof`. `token` shows that this browser started the sign-in, and `proof` shows that it also brought
+   * back the provider's response.
    */
   async entryOf(
     token: string,
@@ -275,8 +276,8 @@ export class ProviderSignIn {
   }
 
   /**
-   * Creates the user that a provider identified. Returns undefined if the name is not a valid login or is
-   * taken, even by a closed user.
+   * Creates an account for a person whom an identity provider has authenticated. Returns undefined if the
+   * person's name is not a valid login, or if that login is taken, even by a closed account.
    */
   async #add(
     { finds, domain }: IdentityProvider,
@@ -327,8 +328,8 @@ const stateIn = ({ query, form }: SignInCallback): string =>
   form["RelayState"] ?? new URLSearchParams(query).get("state") ?? "";
 
 /**
- * Says whether `named` is the user's current login. A former login may by now belong to someone who has not
- * been synchronised from the directory yet.
+ * Says whether `named` is the user's current login rather than a former one. A former login is not enough: it
+ * could by now belong to another person, who has not been synchronised from the directory yet.
  */
 function hasCurrentLogin({ login, sources }: User, named: string): boolean {
   const present = normalizeLogin(named);

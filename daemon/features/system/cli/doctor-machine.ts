@@ -48,8 +48,8 @@ export async function checkMachine(
   ];
   for (const problem of problems) findings.push(urgentFinding("config-invalid", { problem }));
   if (box === "silent") findings.push(urgentFinding("no-answer", { socket: join(data, "quoin.sock") }));
-  // A running box reports on its own tools and ports. If the box is not running, check them here, as the box
-  // would find them when it starts.
+  // A running box checks for itself that the external programs and network ports it needs are available. If
+  // the box is not running, check them here instead, to show what the box would find when it starts.
   if (box === "absent")
     findings.push(
       urgentFinding("not-running", { data }),

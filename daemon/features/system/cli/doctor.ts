@@ -78,8 +78,9 @@ const loadSettings = (context: Context, config: string | undefined): Promise<Set
 const answerTimeoutMs = 4_000;
 
 /**
- * Fetches the box's own findings. Returns "absent" or "silent" if the local box is not running or times out.
- * For a remote box, these errors are thrown.
+ * Fetches the problems and advice that the box reports about itself. For the box on this machine, returns
+ * "absent" if it is not running and "silent" if it times out. For a remote box, these errors are thrown
+ * instead.
  */
 async function fetchBoxReport(context: Context): Promise<BoxReport | "absent" | "silent"> {
   const client = context.clientWithin(answerTimeoutMs);

@@ -102,8 +102,8 @@ async function applyNetwork(
 }
 
 /**
- * Installs an update file. Skips a release that is already running or has failed, because a stick may stay
- * plugged in across restarts.
+ * Installs an update file from the USB stick. Skips a release that is already running or whose installation
+ * has failed before. A stick can stay plugged in across restarts, so the same file can be found again.
  */
 async function installUpdate({ client, language }: Context, file: string): Promise<string> {
   const { running, last } = await client.call("GET /api/v1/update", {});

@@ -9,8 +9,8 @@ import type { BoxStatus } from "../status.ts";
 import type { FindingFacts } from "./finding.ts";
 
 /**
- * Store usage at which to warn. Usage is normally far lower, so the first warning leaves an administrator
- * weeks to act.
+ * How full the replicated store must be, in percent, before the box warns. The store is normally far emptier,
+ * so the first warning leaves an administrator weeks to act.
  */
 const storeLargePercent = 40;
 const storeFullPercent = 80;

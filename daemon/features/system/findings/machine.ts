@@ -35,8 +35,8 @@ export function* checkSettings({ settings: { undone, waits } }: Core): Iterable<
 }
 
 /**
- * Reports that the clock is not trusted. This blocks nothing until an accounting period has to be closed, but
- * a clock that was changed should be checked before then.
+ * Reports that the box does not trust its clock. An untrusted clock blocks nothing until an accounting period
+ * has to be closed. It is reported early because a clock that was changed should be checked before then.
  */
 export function* checkClock({ clock: trust }: BoxStatus): Iterable<FindingFacts> {
   if (!trust.trusted) yield { level: trust.why === "unset" ? "advice" : "needs", code: `time-${trust.why}` };
@@ -62,8 +62,9 @@ export function* checkMachine(status: BoxStatus): Iterable<FindingFacts> {
 }
 
 /**
- * Reports certificate problems. The box's own certificate renews itself, and an ACME certificate is reported
- * when ordering it fails.
+ * Reports problems with the box's TLS certificate. Only an uploaded certificate gets a warning before it
+ * expires. A certificate that the box issued itself is renewed automatically, and an ACME certificate is
+ * reported when ordering it fails.
  */
 export function* checkCertificate(
   { certificates, clock }: SystemContext,

@@ -6,7 +6,8 @@ import type { SystemContext } from "../service.ts";
 import type { FindingFacts } from "./finding.ts";
 
 /**
- * Reports money in coin acceptors whose owner is unknown. The finding stays until a cashier counts the money.
+ * Reports money that was put into a coin acceptor but cannot be attributed to a user. The problem stays
+ * listed until a cashier counts the money.
  */
 export function* checkCoins({ accounting }: Core): Iterable<FindingFacts> {
   for (const { till, state } of accounting.query({ name: "tills" }))

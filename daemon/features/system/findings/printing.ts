@@ -35,8 +35,9 @@ export function* checkOverruns(core: Core): Iterable<FindingFacts> {
 }
 
 /**
- * Reports copiers whose pages are not being charged, either because their counters are not trusted or because
- * sign-ins at this box do not reach them. Also reports copiers for which a better counter profile exists.
+ * Reports copiers whose pages are not being charged. Either the box does not trust the copier's page
+ * counters, or sign-ins at this box do not reach the copier. Also reports copiers for which there is a better
+ * profile for reading their counters.
  */
 export function* checkCopiers({ accounting, copiers: counted }: SystemContext): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject } of accounting.query({ name: "copiers" }))
@@ -142,9 +143,9 @@ const describeSupply = (language: Language, { name, level = 0, waste }: Supply):
   fill(language, waste ? "supply.full" : "supply.left", { name: supplyName(language, name), level });
 
 /**
- * Says whether a printer is calibrated or needs no calibration. A folder that stands in for a printer needs
- * none, because its log is exact. Nor does a raw port or a print server, because neither can report what was
- * printed.
+ * Says whether a printer is calibrated (the box has tested how it reports printed pages) or needs no
+ * calibration. A folder that stands in for a printer needs none, because its log is exact. A raw port or a
+ * print server needs none either, because neither can report what was printed.
  */
 const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   countingOf(printer) !== undefined ||
@@ -176,8 +177,8 @@ export async function checkReviews({ books, clock }: Core): Promise<readonly Fin
 }
 
 /**
- * Reports pages that printers counted but that no job explains. All printers share one finding, because sites
- * with photocopying have such pages every day.
+ * Reports pages that printers counted but that no job explains. A single problem is reported for all printers
+ * together, because sites where people photocopy have such pages every day.
  */
 export async function checkUnexplainedPages(
   context: SystemContext,

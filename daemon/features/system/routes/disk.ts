@@ -6,7 +6,8 @@ const diskView = z
   .object({
     /**
      * Where the disk's encryption key is stored. The value `disk` means on the disk itself, which gives no
-     * protection. Absent if the box is not an appliance, in which case the host system manages the disks.
+     * protection. Absent if Quoin does not run as an appliance; the host operating system then manages the
+     * disks.
      */
     key: z.enum(["tpm", "stick", "disk"]).exactOptional(),
     /**

@@ -39,7 +39,7 @@ export const statusView = z
     engines: z.array(z.string()),
     /**
      * The state of the self-test, in which the box inspects and converts a test page. Present only while a
-     * newly installed update is on trial.
+     * newly installed update is on trial, that is, being checked before it is kept or rolled back.
      */
     selfTest: z.enum(["running", "passed", "failed"]).exactOptional(),
     memoryBytes: z.int(),
@@ -51,8 +51,8 @@ export const statusView = z
 export type StatusView = z.output<typeof statusView>;
 
 /**
- * A problem that the box found. Level `needs` means that someone must act, and `advice` that it works but
- * could be better.
+ * A problem that the box found. The level `needs` means that someone must act. The level `advice` means that
+ * the box works, but something could be improved.
  */
 export const finding = z
   .object({

@@ -37,8 +37,8 @@ export type TrialFailure =
   | { readonly is: "printer"; readonly name: string };
 
 /**
- * Lists what is wrong with the new system compared with the old. `status` is undefined if the box does not
- * respond.
+ * After a system update, lists what is wrong with the box compared with its condition before the update.
+ * `status` is undefined if the box does not respond.
  */
 export function findTrialFailures(
   before: UpdateBaseline,
@@ -46,8 +46,8 @@ export function findTrialFailures(
 ): readonly TrialFailure[] {
   if (status === undefined) return [{ is: "silent" }];
   const { store, books, users } = status;
-  // Some users may be deleted during the trial, even at other boxes. So the new system counts as faulty only
-  // if all users are gone.
+  // Users can legitimately be deleted while the updated system is being checked, even at other boxes. So a
+  // lower user count makes the update count as faulty only if all users are gone.
   const hasUsers = users > 0 || before.users === 0;
   const hasData =
     store.breaches.length === 0 && books.problem === undefined && books.rows >= before.rows && hasUsers;

@@ -32,8 +32,8 @@ const turnMs = 20 * 60_000;
 /** Updates may start only before this local hour, while printers are idle. */
 const untilHour = 5;
 /**
- * The number of update turns (time slots) before the schedule repeats. This many whole turns fit into a
- * five-hour night in any time zone.
+ * Boxes install updates in time slots called turns. This is the number of turns before the schedule repeats.
+ * This many whole turns fit into a five-hour night in any time zone.
  */
 const turnsPerCycle = 14;
 const timeoutMs = 60_000;
@@ -43,9 +43,9 @@ export const startUpdatePolling = (parts: ServerUpdateParts): ScheduledTask =>
   runEvery(checkIntervalMs, "look for an update", () => checkForServerUpdate(parts), parts);
 
 /**
- * Says whether it is this box's turn (time slot) to update. Each voting box has a turn of its own. No voting
- * box updates in the turn after that, in case the update runs late. Observer boxes share the turns that no
- * voting box has.
+ * Says whether the current time slot (turn) is this box's turn to install an update. Each voting box has a
+ * turn of its own. The turn right after it goes to no voting box, in case the update runs late. Observer
+ * (non-voting) boxes share the turns that no voting box has.
  */
 export function isUpdateTurnOf(box: BoxId, boxes: readonly Member[], now: number): boolean {
   if (boxes.length < 2 || !boxes.some(({ id }) => id === box)) return true;

@@ -1,5 +1,5 @@
-// Root-level access to the appliance's two system slots: writes an update into the inactive one and
-// configures the boot loader.
+// Root-level access to the appliance's two system partitions (slots). Writes an update into the partition
+// that is not running, and configures the boot loader.
 import { execFile } from "node:child_process";
 import { createHash, createPublicKey, type KeyObject } from "node:crypto";
 import { type FileHandle, mkdir, open, readdir, readFile } from "node:fs/promises";
@@ -22,8 +22,9 @@ const partition = (name: string): string => `/dev/disk/by-partlabel/quoin-${name
 const loaderMount = "/run/quoin-boot";
 
 /**
- * Reads the running release, its slot, and whether it is on trial. Throws on a machine that was not started
- * from the image.
+ * Reads which release is running, and from which of the two system partitions (slots). Also reads whether
+ * that release is on trial, that is, newly installed and not yet confirmed to work. Throws on a machine that
+ * was not started from the appliance image.
  */
 export async function readRunningSystem(): Promise<{
   readonly release: Release;

@@ -1,5 +1,5 @@
-// Runs the printing self-test while a new system is on trial, so that the updater can judge the system by the
-// result.
+// Runs the printing self-test while a system update is on trial (newly installed and not yet confirmed to
+// work). The updater uses the result to decide whether to keep the update.
 import { isFault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { SelfTestState } from "./boot-health-check.ts";
@@ -12,8 +12,9 @@ interface TrialParts {
 }
 
 /**
- * Starts the test and returns a function that reports its state without waiting, rerunning it if it failed.
- * That function returns undefined if no system is on trial.
+ * Starts the printing self-test, and returns a function that reports the test's state without waiting for it
+ * to finish. Calling that function also reruns the test if it has failed. The function returns undefined
+ * unless a system update is on trial (installed but not yet confirmed to work).
  */
 export function startTrialSelfTest({
   updates,

@@ -1,6 +1,7 @@
-// The updater. It runs as root, because the daemon may not write to the system partitions. systemd starts it
-// in three modes: `install` writes an update when the daemon asks for it; `trial` checks the first boot of a
-// new system; `settle`, on any other boot, records that an interrupted or rolled-back update has failed.
+// The updater. It runs as root, because the daemon is not allowed to write to the system partitions. systemd
+// starts it in one of three modes. `install` writes an update when the daemon asks for it. `trial` checks
+// that a newly installed system works on its first boot. `settle` runs on any other boot, and records an
+// interrupted or rolled-back update as failed.
 import { execFile } from "node:child_process";
 import { constants, existsSync } from "node:fs";
 import { open, readFile, rm } from "node:fs/promises";
@@ -90,8 +91,8 @@ async function readUpdateRequest(): Promise<UpdateRequest> {
 }
 
 /**
- * Verifies an update and writes it to the inactive slot. Returns that slot, or undefined if the update was
- * refused.
+ * Verifies an update and writes it to the system partition (slot) that is not running. Returns that slot, or
+ * undefined if the update was refused.
  */
 async function installFrom({ file, trialMinutes }: UpdateRequest): Promise<Slot | undefined> {
   const { release, slot } = await readRunningSystem();

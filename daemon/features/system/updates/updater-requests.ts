@@ -16,14 +16,16 @@ export interface UpdateRequest {
 }
 
 /**
- * The longest time, in minutes, that an update may stay on trial. A trial must end while a rollback is still
- * possible: 10 minutes after the last box is updated, the cluster raises its feature level, and then no box
- * can roll back.
+ * The longest time, in minutes, that an update is allowed to stay on trial (being checked before it is kept
+ * or rolled back). The trial must end while a rollback is still possible. Ten minutes after the last box is
+ * updated, the cluster enables the new version's features (it raises its feature level), and from then on no
+ * box can roll back.
  */
 const maxTrialMinutes = 8;
 
 /**
- * Parses an install request and clamps its trial length. Throws unless it names a file in the update folder.
+ * Parses a request to install an update. `trialMinutes`, the time that the new system gets to prove that it
+ * works, is clamped to the allowed range. Throws unless the request names a file in the update folder.
  */
 export function parseUpdateRequest(text: string): UpdateRequest {
   const { file, trialMinutes } = JSON.parse(text) as Partial<UpdateRequest>;

@@ -15,8 +15,8 @@ import { type UpdateRequest, type UpdateState, updateRequestFile } from "./updat
 
 export interface Updates {
   /**
-   * The running image's release, or undefined if this machine is not an appliance and is updated by its own
-   * system.
+   * Returns the release of the running appliance image. Returns undefined if this machine is not an
+   * appliance; the host operating system then takes care of updates.
    */
   running(): Promise<Release | undefined>;
   /** The progress or result of the latest update. */

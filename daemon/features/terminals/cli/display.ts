@@ -1,5 +1,6 @@
-// The `display` command, which shows a terminal's screen as text on the box's monitor. Until a terminal
-// exists, it shows a new box's address and setup code. Input comes from the terminal's own devices.
+// The `display` command, which shows a terminal's screen as text on the box's monitor. On a new box that has
+// no terminal yet, it shows the box's address and setup code instead. Input comes from the terminal's own
+// devices, such as its card reader and keypad.
 
 import { Client } from "../../../cli/client.ts";
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";

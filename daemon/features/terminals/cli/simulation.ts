@@ -1,5 +1,5 @@
-// The `sim` commands, which send cards, keys and coins to simulated devices. The settings must enable those
-// devices.
+// The `sim` commands, which simulate presenting a card, pressing keypad keys and inserting coins. They work
+// only if the settings enable simulated devices.
 
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";

@@ -88,8 +88,8 @@ async function findOnlyTerminal(context: Context): Promise<string> {
 }
 
 /**
- * Runs a session from standard input until it ends. Each line is `card NUMBER` or keys, and the screen is
- * printed after each.
+ * Runs a terminal session from standard input until the input ends. Each input line is either `card NUMBER`
+ * or keypad keys to press. The terminal's screen is printed after each line.
  */
 async function runFromPipe(context: Context, terminal: string, twoLines: boolean): Promise<Output> {
   const show = (screen: ScreenView): void => {

@@ -63,8 +63,8 @@ export const readerHandlers: Handlers<typeof readerRoutes, TerminalsContext> = {
   "POST /api/v1/terminals/{terminal}/devices": (context, { params, body, by, language }) => {
     const driver = body.driver ?? (body.address === undefined ? undefined : "network-line");
     if (driver === undefined) return refuse("bad-input", { field: "driver" });
-    // Only PC/SC readers may name a port. For any other driver the port is a file path, which the box would
-    // open.
+    // Accept a `port` only for PC/SC card readers. Any other driver treats the port as a file path, so the
+    // request could make the box open a file of the caller's choice.
     if (body.port !== undefined && driver !== "pcsc") return refuse("bad-input", { field: "port" });
     return addTerminalDevice(context, { ...params, by: by.name, language }, { ...defined(body), driver });
   },

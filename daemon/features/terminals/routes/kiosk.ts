@@ -1,5 +1,5 @@
-// Routes for kiosks, the touch screens beside printers. A kiosk is bound to one terminal by its own token,
-// and acts as that terminal's keypad.
+// Routes for kiosks, the touch screens beside printers. Each kiosk has a token that ties it to one terminal,
+// and it acts as that terminal's keypad.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { cardNumber, done, jobSecret, terminalName, time, typedLogin } from "../../../http/schemas/shapes.ts";
@@ -9,8 +9,8 @@ const terminal = z.object({ terminal: terminalName });
 const screenId = z.string().min(8).max(128);
 
 /**
- * The session's state, for the page to draw (see `Screen` in daemon/terminals/screen.ts). It never contains
- * secrets or the digits of a code.
+ * The state of the terminal's session, for the kiosk page to draw (see `Screen` in
+ * daemon/terminals/screen.ts). It never contains secrets or the digits of a code that the user is typing.
  */
 const screen = z
   .custom<Screen>((value) => typeof value === "object" && value !== null)
@@ -40,8 +40,8 @@ export const kioskView = z
     /** The address people print to. */
     uri: z.string().exactOptional(),
     /**
-     * The portal URL for the QR code. If the terminal has one printer, the URL preselects it and includes a
-     * code that changes every few minutes.
+     * The URL of the user portal, for the kiosk's QR code. If the terminal has exactly one printer, the URL
+     * preselects that printer and includes a code that changes every few minutes.
      */
     portal: z.string(),
     /** The terminal has a simulated reader, so the page shows the demo controls. */
@@ -141,8 +141,8 @@ export const kioskRoutes = defineRoutes({
         .max(64)
         .regex(/^[0-9#*]+$/),
       /**
-       * The number of cards that had been presented at the terminal when the touched screen was drawn. The
-       * key presses are ignored if another card has been presented since.
+       * The terminal counts the cards presented to it. This is the count at the time when the kiosk drew the
+       * screen that the user touched. If another card has been presented since, the key presses are ignored.
        */
       cards: cards.exactOptional(),
     }),

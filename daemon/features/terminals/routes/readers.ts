@@ -48,8 +48,8 @@ const pluggedInDevice = z
     productId: usbId,
     serialNumber: z.string().min(1).max(126).exactOptional(),
     /**
-     * Tells apart PC/SC readers whose USB ids and serial number are not unique: it holds the reader's USB
-     * socket or its name. A reader that is not on USB has the ids 0000.
+     * The USB socket or the name of a PC/SC reader. It tells apart readers that have the same USB ids and
+     * serial number. A reader that is not connected by USB has the USB ids 0000.
      */
     port: z.string().min(1).max(200).exactOptional(),
     /** The manufacturer's name for the device. */

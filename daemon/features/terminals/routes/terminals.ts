@@ -6,8 +6,8 @@ import { cardNumber, done, printerName, terminalName, time, version } from "../.
 const terminal = z.object({ terminal: terminalName });
 
 /**
- * A reader, keypad or payment device. Its times cover only the period since the box started, and no field
- * reveals which card or key was used.
+ * A terminal's card reader, keypad or payment device. The timestamps of its activity cover only the period
+ * since the box started. No field reveals which card was read or which keypad key was pressed.
  */
 const terminalDevice = z.object({
   name: z.string(),

@@ -1,5 +1,5 @@
-// English texts for terminals: a text screen (`screen.…`) and a two-line display of sixteen characters
-// (`pad.…`), which every line must fit.
+// English texts for terminals. The `screen.…` texts are for a text screen. The `pad.…` texts are for a
+// two-line display, and each of their lines must fit in sixteen characters.
 
 export const terminal = {
   "screen.idle": "Hold up your card, or type your code and press #.",

@@ -1,5 +1,5 @@
-// Sells cards from a dispenser at a terminal. The buyer's coins are credited to a visit (a temporary
-// anonymous user), which becomes the card's account once the card is dispensed and read. The current sale is
+// Sells cards from a dispenser at a terminal. The buyer's coins are credited to a temporary anonymous user (a
+// visit). Once the card is dispensed and read, that user becomes the card's account. The current sale is
 // saved to a file so that the box can finish it after a crash.
 import type { DispenserControls, DispenserReports } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
@@ -50,8 +50,9 @@ const ignoreSoldCardMs = 10_000;
  */
 const minVisitRemainingMs = 20 * 60_000;
 /**
- * After a crash, the coins of an unfinished sale are offered to the next buyer for this long. After that they
- * are listed as a visit's leftover credit.
+ * After a crash, the coins paid towards an unfinished card sale are offered to the next buyer for this long.
+ * After that they are listed as the leftover credit of the temporary anonymous user (visit) to whom they were
+ * credited.
  */
 const resumeSaleWindowMs = 5 * 60_000;
 /** The longest wait for inserted coins to be credited. */
@@ -173,8 +174,9 @@ export class CardSales {
   }
 
   /**
-   * Charges the price, reads the card and opens its account. If `shouldDispense` is false, it only waits for
-   * a card dispensed earlier.
+   * Charges the buyer for the card, dispenses and reads the card, and opens an account for it. If
+   * `shouldDispense` is false, no new card is dispensed; the box only waits for the card that was dispensed
+   * earlier.
    */
   async #finishSale(
     sale: CardSale,
@@ -211,8 +213,8 @@ export class CardSales {
   }
 
   /**
-   * Returns the dispensed card or a refusal. The card is saved to disk first, so it need not be read again
-   * after a crash.
+   * Reads the dispensed card and returns it, or a refusal. The card's details are saved to disk before
+   * returning, so the card need not be read again after a crash.
    */
   async #readCard(
     sale: CardSale,

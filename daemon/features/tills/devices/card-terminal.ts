@@ -1,6 +1,6 @@
-// Pays for one print job by payment card. The full amount is authorised when the job is released, and
-// reverted if none of the money was spent. Each step is saved to disk before it is sent to the card reader.
-// After a restart, the box can therefore finish a sale that the reader still has open.
+// Lets a user pay for one print job by payment card. The full amount is authorised when the job is released.
+// The authorisation is cancelled if none of the money was spent. Each step is saved to disk before it is sent
+// to the card reader. After a restart, the box can therefore finish a sale that the reader still has open.
 import type { CardPayControls, CardPayReports, DeviceFault } from "../../../../devices/index.ts";
 import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../domain/ids.ts";
 import { currencyUnit, type Money, money, zero } from "../../../domain/money.ts";
@@ -120,8 +120,8 @@ export class CardTerminal {
   }
 
   /**
-   * Settles all payments unless a print is still running. The reader has at most one open sale, which is the
-   * last payment in the file.
+   * Settles all card payments, unless a job is still printing. The card reader has at most one sale open at a
+   * time, and that sale is the last payment in the device's state file.
    */
   async #settleAll(): Promise<void> {
     const controls = this.#controls;
@@ -138,8 +138,9 @@ export class CardTerminal {
   }
 
   /**
-   * Decides how a payment ends. It is reverted if the reader still has the sale open and the credit is
-   * unspent; otherwise the card counts as debited.
+   * Decides whether a card payment is taken or reverted (cancelled). It is reverted if it could not be
+   * credited to the user. It is also reverted if the card reader still has the sale open and the user has not
+   * spent the credit. Otherwise the payment card counts as debited.
    */
   async #decideEnd(payment: CardPaymentRecord, isHeld: boolean): Promise<"take" | "revert"> {
     const { stage = "approved" } = payment;

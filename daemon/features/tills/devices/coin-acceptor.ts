@@ -1,5 +1,6 @@
-// Runs a coin acceptor at a terminal. Its slot is open while a user is signed in. Each coin is saved to disk
-// before it is reported, then credited exactly once by a command with a unique id.
+// Runs a coin acceptor at a terminal. The coin slot is open while a user is signed in. Each inserted coin is
+// saved to disk before it is reported. It is then credited to the user by a command with a unique id, so that
+// it is credited exactly once.
 import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -54,8 +55,8 @@ export class CashPoint {
   #slotQueue: Promise<void> = Promise.resolve();
   #booking = false;
   /**
-   * Sequence numbers of the coin pay-outs that are running now for a waiting user. The booking loop skips
-   * these, and reconciles only the other pay-outs.
+   * Sequence numbers of the coin pay-outs that are in progress, with a user waiting for the coins. The
+   * background loop that books cash movements skips these pay-outs, and reconciles only the others.
    */
   readonly #activePayOuts = new Set<number>();
   #cancelRetry: () => void = () => undefined;
@@ -120,8 +121,8 @@ export class CashPoint {
   }
 
   /**
-   * Closes the slot for the previous user before opening it for the next. While the device is disconnected,
-   * its coins still belong to the previous user.
+   * Closes the coin slot for the previous user before opening it for the next user. While the coin acceptor
+   * is disconnected, the slot cannot be closed, so any coins that it takes still belong to the previous user.
    */
   async #setSlot(): Promise<void> {
     const { file } = this.#parts;
@@ -180,8 +181,8 @@ export class CashPoint {
   }
 
   /**
-   * Books pending cash movements, oldest first. A pay-out whose hoppers are disconnected is skipped so that
-   * it does not block the rest.
+   * Books pending cash movements, oldest first. A coin pay-out is skipped if its hoppers (coin dispensers)
+   * are disconnected, so that it does not block the later movements.
    */
   #book(): void {
     if (this.#booking || this.#closed) return;

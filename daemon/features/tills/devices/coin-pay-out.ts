@@ -1,5 +1,6 @@
-// Pays out coins: debits the credit first, runs the hoppers, then re-credits whatever they did not dispense.
-// Hoppers keep a lifetime coin count, so after a crash the box can tell how many coins came out.
+// Pays out a user's credit in coins. It debits the user first, then runs the hoppers (coin dispensers), then
+// credits back whatever they did not dispense. Hoppers keep a lifetime coin count, so after a crash the box
+// can tell how many coins came out.
 import type { Hopper } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, TillName } from "../../../domain/ids.ts";

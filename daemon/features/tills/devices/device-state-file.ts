@@ -38,8 +38,9 @@ export interface CardPaymentRecord {
   readonly amount: Money;
   readonly at?: number;
   /**
-   * How far the payment has got; defaults to "approved". "take" and "revert" are the final decision to send
-   * to the reader.
+   * How far the card payment has got; defaults to "approved". "take" and "revert" mean that the box has made
+   * its final decision, to collect the money or to cancel the payment. That decision is what must be sent to
+   * the card reader.
    */
   readonly stage?: "requested" | "approved" | "take" | "revert";
 }

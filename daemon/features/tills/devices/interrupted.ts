@@ -1,5 +1,6 @@
-// Reports card payments and vending sales whose result the device never confirmed. They stay listed on the
-// terminal's till until the till is counted, so that staff can compare them with the device's own report.
+// Reports card payments and vending sales whose result the payment device never confirmed. They are listed on
+// the terminal's till until a cashier counts that till, so that staff can compare them with the device's own
+// report.
 import type { Accounting } from "../../../accounting.ts";
 import type { CommandId, TillName } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
@@ -26,8 +27,8 @@ export interface CashlessParts {
 export const bookingRetryMs = 5_000;
 
 /**
- * Lists an unconfirmed payment on the till. `at` is when the payment began; records written by older versions
- * lack it.
+ * Adds a payment whose result the payment device never confirmed to the till's list of such payments. `at` is
+ * when the payment began. It is absent for payments saved by older versions of Quoin.
  */
 export async function reportInterruptedPayment(
   parts: CashlessParts,

@@ -140,8 +140,8 @@ export class PaymentDevices {
   }
 
   /**
-   * Calls `changed` whenever cards become available or unavailable at any terminal. Returns an unsubscribe
-   * function.
+   * Calls `changed` whenever any terminal starts or stops having cards for sale. Returns a function that
+   * unsubscribes.
    */
   followSales(changed: () => void): () => void {
     this.#followers.add(changed);
@@ -265,8 +265,8 @@ const findDeviceAt = <T>(
 ): T | undefined => [...points.values()].find((each) => each.terminal === terminal)?.point;
 
 /**
- * Creates a terminal's till if it is missing and returns whether this box may use it. If the box may not
- * create it, an administrator has to.
+ * Creates the till for a terminal's coin acceptor if it is missing, and returns whether this box is allowed
+ * to use that till. If the box is not allowed to create the till, an administrator has to add it.
  */
 async function ensureTill(
   { accounting, box, zone, log }: PaymentDevicesParts,

@@ -137,8 +137,8 @@ export class VendingPoint {
   }
 
   /**
-   * Refunds a sale and returns whether the user ends up uncharged. The idempotent debit is repeated first,
-   * because it may never have been booked.
+   * Refunds a vending sale and returns whether the user ends up uncharged. The sale's debit might never have
+   * been booked, so it is sent again before the refund. That is safe, because the debit is idempotent.
    */
   async #refund(sale: VendingSale): Promise<boolean> {
     const { accounting, by } = this.#parts;

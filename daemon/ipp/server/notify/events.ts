@@ -68,8 +68,8 @@ export class QueueEvents {
   }
 
   /**
-   * Turns job tracking on or off. Jobs are compared with their previous state only while there are
-   * subscribers.
+   * Turns the detection of job changes on or off. It compares each job with its previous state, and is on
+   * only while some IPP client has a subscription.
    */
   listen(isEnabled: boolean): void {
     if (!isEnabled) this.#jobs = undefined;
@@ -85,8 +85,9 @@ export class QueueEvents {
   }
 
   /**
-   * Checks a queue, and optionally one job, for changes right now. Waiting would not do: a queue's jobs are
-   * counted only once a second, and the print service does not emit an event for every job.
+   * Checks a queue, and optionally one job, for changes right now. Waiting for the change to be noticed would
+   * not do: a queue's jobs are counted only once a second, and the print service does not emit an event for
+   * every job.
    */
   checkNow(queue: Queue, job?: number): void {
     this.#checkQueue(queue);

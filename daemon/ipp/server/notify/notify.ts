@@ -1,5 +1,5 @@
-// Connects queue events to subscriptions. All IPP listeners of a box share them, so a subscription made over
-// ipp also works over ipps.
+// Passes events of print queues on to IPP subscriptions. All IPP listeners of a box share the same
+// subscriptions, so one made over ipp also works over ipps.
 import type { QueueName } from "../../../domain/ids.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { PrintService } from "../print-service-interface.ts";

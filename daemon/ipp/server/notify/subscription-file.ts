@@ -38,7 +38,8 @@ export interface SubscriptionStorage {
 }
 
 /**
- * Opens the subscription file: loads the previous run's subscriptions, and writes changes in the background.
+ * Opens the file of IPP subscriptions. Loads those that were saved before the box restarted, and writes later
+ * changes in the background.
  */
 export async function openSubscriptionStorage(path: string, log: Log): Promise<SubscriptionStorage> {
   const text = await readFile(path, "utf8").catch(() => "[]");

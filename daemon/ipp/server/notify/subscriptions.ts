@@ -49,8 +49,8 @@ export const eventLifeSeconds = 300;
 const maxSubscriptionsPerAddress = 50;
 const maxSubscriptions = 1_000;
 /**
- * Limit per subscription. The oldest notifications are dropped, which clients see as a gap in the sequence
- * numbers.
+ * The most notifications kept for one subscription. Beyond that the oldest are dropped, which the client sees
+ * as a gap in the sequence numbers.
  */
 const maxNotifications = 64;
 /**

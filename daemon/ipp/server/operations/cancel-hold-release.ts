@@ -114,8 +114,8 @@ export async function holdJob(call: Call, context: IppContext): Promise<IppRespo
 }
 
 /**
- * Release-Job: lifts only the client's own `job-hold-until`. A job in `job-release-wait` still needs its
- * owner's card.
+ * Release-Job: lifts only a hold that the client itself set with `job-hold-until`. A job with the state
+ * reason `job-release-wait` still waits for its owner to release it with a card.
  */
 export const releaseJob = (call: Call, context: IppContext): Promise<IppResponse> =>
   changeHold(call, context, "no-hold");

@@ -85,8 +85,8 @@ export async function openIncomingDocument(
   if (found.isEmpty) return { ...found, format: declared.format ?? "application/octet-stream" };
   const original = formatAsOriginal(offer.queue, format);
   if (original) return { ...found, format: original };
-  // Print servers send driver output without declaring its format, so a detected format may also be one of
-  // `oldFormats`.
+  // Print servers send the output of printer drivers without declaring its format. So a format that the box
+  // detected by itself is also accepted if it is one of the legacy formats in `oldFormats`.
   const acceptedFormats =
     declared.format !== format ? [...offer.formats, ...offer.oldFormats] : offer.formats;
   if (!isRefusal(format) && acceptedFormats.includes(format)) return { ...found, format };

@@ -64,9 +64,10 @@ export function getJobs(call: Call, context: IppContext): IppResponse {
 
 /**
  * Yields unfinished jobs, oldest first, then ended ones, newest first (RFC 8011 §4.2.6.2). Unfinished jobs
- * are always included, because a held job may be reported as completed. On a pull queue the order of
- * completion is unknown, so the caller's own jobs come newest first. Android depends on that: it cancels the
- * first job listed, assuming that it is the one it just sent.
+ * are included even if the client asks for completed ones, because some clients are told that a held job is
+ * completed. On a queue in `pull` mode, jobs wait for their owners, so nobody knows in which order they will
+ * finish. There the caller's own jobs come newest first. Android depends on that: it cancels the first job
+ * listed, assuming that it is the one it just sent.
  */
 function* listCandidateJobs(
   call: Call,

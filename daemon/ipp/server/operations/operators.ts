@@ -60,8 +60,8 @@ export const restartPrinter: Handler = async (call, context) => {
 };
 
 /**
- * Purge-Jobs: cancels all jobs of a queue and removes its ended jobs from the list. The ledger still has
- * them.
+ * Purge-Jobs: cancels all jobs of a queue, and removes its ended jobs from IPP job listings. The jobs remain
+ * in the ledger.
  */
 export const purgeJobs: Handler = async (call, context) => {
   const answer = await cancelJobs(call, context);

@@ -99,8 +99,8 @@ const printerNameFor = ({ token, proven }: Call, { name }: Queue): string =>
   token === undefined || proven === undefined ? name : personalQueueName(name, proven.login);
 
 /**
- * Lists a queue's URIs. The first is the URI that the client used, with any personal token. The next is the
- * same URI under the other scheme (ipp or ipps).
+ * Lists a queue's URIs. The first is the URI that the client used, including the token that identifies the
+ * user if it is a personal URI. The next is the same URI under the other scheme (ipp or ipps).
  */
 function listQueueUris(call: Call, context: IppContext, queue: Queue): PrinterSubject["uris"] {
   const path = queuePath(queue.name, call.token);

@@ -218,7 +218,8 @@ function readSubmission(call: Call, context: IppContext): SubmissionRequest | Ip
 
 /**
  * Treats a request for colour as `auto`. CUPS (2.4.2), Android and Windows know only grey and colour, and ask
- * for colour when the user chose nothing. Taken literally, every monochrome printer would refuse those jobs.
+ * for colour when the user chose nothing. If the box took that request literally, every monochrome printer
+ * would refuse those jobs.
  */
 const relaxColorRequest = (ticket: Ticket): Ticket =>
   ticket.color === "color" ? { ...ticket, color: "auto" } : ticket;

@@ -81,9 +81,10 @@ const deviceId = ({ offer }: PrinterSubject): string =>
 const encodeVersion = (version: string): Uint8Array => Uint8Array.from(version.split(/\D+/, 3), Number);
 
 /**
- * Derives a queue's stable, name-based UUID (RFC 9562 §5.8). A personal queue URI gets a different UUID than
- * the announced URI. With the same UUID, Android would treat both as one printer and might print without a
- * user, and Windows would refuse to add the personal one.
+ * Derives a queue's stable, name-based UUID (RFC 9562 §5.8). A personal URI of the queue, whose token
+ * identifies a user, gets a different UUID than the publicly announced URI. With the same UUID, Android would
+ * treat both as one printer and might print without identifying the user. Windows would refuse to add the
+ * personal URI.
  */
 export function derivePrinterUuid(box: string, queue: string, token?: string): string {
   const seed = [box, queue, ...(token === undefined ? [] : [token])].join("/");

@@ -38,8 +38,8 @@ import {
 const mediaNames = ({ offer }: PrinterSubject): readonly string[] => offer.media.map((each) => each.name);
 
 /**
- * Entries of `media-col` for these sizes: the queue's default paper first, then plain paper, then the special
- * paper that is loaded.
+ * Builds the `media-col` values for these paper sizes. The queue's default paper comes first, then plain
+ * paper in each size, then any special paper that is loaded in the printers.
  */
 function listMediaCols(
   { offer }: PrinterSubject,
@@ -100,8 +100,9 @@ const layoutAttributes: readonly PrinterAttribute[] = [
     supported: ({ offer }) => setOf(name, tags.integer, offer.numberUp),
   })),
   declareTemplate("page-ranges-supported", ({ offer }) => boolean("page-ranges-supported", offer.pageRanges)),
-  // List only the members that select pages or documents, because no attribute can actually be overridden.
-  // The IPP Everywhere test suite expects the singular `document-number` too.
+  // No job attribute can actually be overridden for part of a job, so list only the members of `overrides`
+  // that select pages or documents. The IPP Everywhere test suite also expects the singular form
+  // `document-number`.
   declareTemplate("overrides-supported", () =>
     keyword("overrides-supported", "document-number", "document-numbers", "pages"),
   ),

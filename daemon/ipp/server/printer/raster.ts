@@ -57,8 +57,8 @@ export const rasterAttributes: readonly PrinterAttribute[] = [
 ];
 
 /**
- * Lists the values of `urf-supported`: version, copies, resolution, gray and colour, duplex. iOS lists no
- * printer without it.
+ * Lists the values of `urf-supported`, which describe the accepted Apple raster: version, copies, resolution,
+ * gray and colour, duplex. iOS does not show a printer that lacks this attribute.
  */
 export const listUrfValues = ({ color, duplex }: PrinterSubject["offer"]): readonly string[] => [
   "V1.4",

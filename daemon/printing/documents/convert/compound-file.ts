@@ -12,8 +12,8 @@ export interface CompoundFile {
 const signature = "d0cf11e0a1b11ae1";
 const entryBytes = 128;
 /**
- * Size limit of a compound file's directory. It has room for thousands of streams, and a worksheet or a
- * picture needs at most one.
+ * Size limit of a compound file's directory. The limit leaves room for thousands of streams. A worksheet or a
+ * picture needs at most one stream.
  */
 const maxDirectoryBytes = 4 * 1024 * 1024;
 const endOfChain = 0xfffffffe;

@@ -39,8 +39,8 @@ export interface Conversion {
    */
   make(order: ConversionSpec, original: SourceDocument, signal: AbortSignal): Promise<ConvertedDocument>;
   /**
-   * Rewrites a PCL document so that its own commands match the ordered sides, copies and paper. Throws Fault
-   * disk-full, or any error of the document's stream.
+   * Rewrites a PCL document so that its own commands match the job's settings for duplex, copies and paper.
+   * Throws Fault disk-full, or any error of the document's stream.
    */
   order(format: DocumentFormat, original: SourceDocument, pclOrder: PclOrder): Promise<ConvertedDocument>;
   /**

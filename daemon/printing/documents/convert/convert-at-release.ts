@@ -13,8 +13,8 @@ type Order = Parameters<Deliver>[0];
 type ReservedFacts = Pick<Reservation, "facts">;
 
 /**
- * Converts the order's document to PDF and calls `action` with it. Throws Fault data-damaged first if the PDF
- * differs from what was priced.
+ * Converts the document to be printed to PDF, and calls `action` with the result. If the PDF's pages differ
+ * from those that were priced, throws Fault data-damaged instead of calling `action`.
  */
 export async function withPdf<T>(
   order: Order,

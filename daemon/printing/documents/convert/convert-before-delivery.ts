@@ -61,8 +61,8 @@ export function withConversion(
     }
   };
   /**
-   * Delivers a format that only printers can render (PCL). It is sent unchanged except for its commands for
-   * sides, copies and paper.
+   * Delivers a document in a format that only printers can render (PCL). It is sent unchanged, except that
+   * its commands for duplex, copies and paper are rewritten.
    */
   const rewriteAndDeliver = async (
     { ticket, told }: PrintPlan,
@@ -93,7 +93,8 @@ export function withConversion(
     const plan = planPrint(ticket, facts, order.format, capabilities, accounting.query({ name: "engines" }));
     if (!("lacks" in plan) && passThroughFormats.includes(order.format))
       return rewriteAndDeliver(plan, order, ...rest);
-    // The driver checks the printer's current capabilities once more
+    // Deliver without conversion if none is needed, or if the printer seems to lack something that the job
+    // needs. The printer driver then checks the printer's current capabilities once more
     // (`daemon/printing/printers/drivers/ipp.ts`).
     if ("lacks" in plan || !plan.making) return deliver(order, ...rest);
     const { making: conversionOrder, told, format } = plan;

@@ -43,9 +43,9 @@ const devices: Readonly<Record<TargetFormat, (conversion: ConversionSpec) => rea
     resolutionArgument(conversion),
     `-dStripHeight=${conversion.stripHeight ?? 16}`,
   ],
-  // Colour PCL 5 is rendered as a 300 dpi image in landscape (see `landscapeSheetArguments`). For duplex, use
-  // Ghostscript's ljet4d device. Only ljet4d omits the paper size command on back sides, where that command
-  // would start a new sheet.
+  // Colour PCL 5 is rendered as a 300 dpi image in landscape (see `landscapeSheetArguments`). Grey PCL 5 uses
+  // Ghostscript's ljet4d device for duplex. Only ljet4d omits the paper size command on the back of a sheet,
+  // where that command would start a new sheet.
   "application/vnd.hp-PCL": ({ gray, sides }) =>
     gray ? [sides === "one-sided" ? "ljet4" : "ljet4d", pclResolution] : ["cljet5pr", "-r300"],
 };
@@ -127,8 +127,8 @@ const sheetArguments = ({ sheet }: Pick<ConversionSpec, "sheet">): string[] =>
   sheet ? ["-dFIXEDMEDIA", `-dDEVICEWIDTHPOINTS=${sheet[0]}`, `-dDEVICEHEIGHTPOINTS=${sheet[1]}`] : [];
 
 /**
- * Says whether pages must be rendered in landscape. The colour PCL 5 driver only takes paper long edge first,
- * so pages are rotated to the left and conversion.ts marks the document accordingly.
+ * Says whether pages must be rendered in landscape. Ghostscript's colour PCL 5 driver only takes paper long
+ * edge first. So the pages are rotated to the left, and conversion.ts then marks the document as landscape.
  */
 export const needsLandscape = ({ target, gray }: ConversionSpec): boolean =>
   target === "application/vnd.hp-PCL" && !gray;
@@ -170,8 +170,8 @@ function finalArguments(conversion: ConversionSpec, document: string): readonly 
 }
 
 /**
- * Returns the PostScript that flips back sides as the printer expects. Empty for PWG and Apple raster, whose
- * backs `rewrite-raster.ts` flips later.
+ * Returns the PostScript that flips the back of each sheet as the printer expects. Empty for PWG and Apple
+ * raster, because `rewrite-raster.ts` flips those pages later.
  */
 function buildFlipBacksProcedure({ target, sides, back }: ConversionSpec): string {
   const transform = backTransform(back, sides);

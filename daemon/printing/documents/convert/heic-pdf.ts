@@ -11,8 +11,8 @@ import { writePicturePdf } from "./picture-pdf.ts";
 
 const folder = join(scratchFolder, "heic");
 /**
- * The converter's output paths. If a file holds several pictures they are numbered, and the first is the one
- * that phones show.
+ * The paths to which libheif's converter writes. If a HEIF file holds several pictures, the output files are
+ * numbered, and the first is the picture that phones show.
  */
 const singlePicturePath = join(folder, "picture.jpg");
 const firstPicturePath = join(folder, "picture-1.jpg");

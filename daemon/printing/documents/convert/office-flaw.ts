@@ -1,5 +1,5 @@
-// Finds out why LibreOffice cannot open an office document: it has a password, or is damaged. LibreOffice
-// itself reports both alike.
+// Finds out why LibreOffice cannot open an office document: the document has a password, or is damaged.
+// LibreOffice itself reports both cases in the same way.
 import type { DocumentFormat } from "../../../domain/document.ts";
 import type { RefusalCode } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
@@ -39,8 +39,8 @@ export function diagnoseOfficeFailure(
 }
 
 /**
- * The main stream of each binary Office format, with a modern format that the same LibreOffice component
- * reads.
+ * The name of the main stream in each old binary Office format, such as .doc or .xls. Each is paired with a
+ * modern format that the same LibreOffice component reads, to check whether that component is installed.
  */
 const mainStreams = [
   ["WordDocument", "application/vnd.oasis.opendocument.text"],

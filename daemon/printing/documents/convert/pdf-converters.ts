@@ -33,8 +33,9 @@ const libreOfficeLibraryFor = (format: DocumentFormat): string =>
   /spreadsheet/.test(format) ? "libsclo.so" : /presentation/.test(format) ? "libsdlo.so" : "libswlo.so";
 
 /**
- * Says whether a LibreOffice library is installed, by following the program's symlink to its folder. With any
- * other packaging, all are assumed to be present.
+ * Says whether a LibreOffice library is installed, by following the program's symlink to its folder and
+ * looking there. If LibreOffice is packaged differently, so that this folder has no `soffice.bin`, every
+ * library is assumed to be present.
  */
 function hasLibreOfficeLibrary(program: string, part: string): boolean {
   const folder = dirname(realpathSync(program));

@@ -1,13 +1,13 @@
-// Makes copies of a raster for a printer that cannot. The pages of one copy are re-read for each, so 999
-// copies take no extra disk space.
+// Produces several copies of a raster document for a printer that cannot make copies itself. One copy is
+// stored and read again for each further copy, so 999 copies take no extra disk space.
 import type { ConversionSpec } from "../../../domain/conversion-plan.ts";
 import type { RasterFormat } from "../../../domain/raster.ts";
 import type { Scratch } from "./encrypted-temp-file.ts";
 import { writeFileHeader } from "./write-raster.ts";
 
 /**
- * Returns the whole file. `pages` holds one copy without the file's header; `pageEnds` are the offsets at
- * which its pages end.
+ * Returns the complete raster file with all copies. `pages` holds the pages of one copy, without the file
+ * header. `pageEnds` are the offsets in `pages` at which each page ends.
  */
 export function repeatRasterCopies(
   pages: Scratch,

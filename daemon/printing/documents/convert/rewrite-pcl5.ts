@@ -1,5 +1,5 @@
-// Rewrites a PCL 5 document so that it requests only the ordered sides, copies and paper. This is needed
-// because its own commands override the job settings sent to the printer.
+// Rewrites a PCL 5 document so that it requests only the duplex mode, copies and paper that were chosen for
+// the job. This is needed because the document's own commands override the job settings sent to the printer.
 import type { Sides } from "../../../domain/document.ts";
 import { sizeOfMedia } from "../../../domain/paper-size.ts";
 import { fromPclPaperNumber, toPclPaperNumber } from "../inspect/pcl5-page.ts";
@@ -54,8 +54,8 @@ export async function* rewritePcl5(
 }
 
 /**
- * The prefix of page-control commands. Combined commands are rewritten one by one, so that any of them can be
- * dropped.
+ * The prefix of PCL's page-control commands. PCL can combine several commands after one prefix. These are
+ * written out as separate commands, so that any of them can be dropped.
  */
 const pageControlPrefix = "\x1b&l";
 
@@ -72,8 +72,8 @@ class Pcl5Rewriter {
   readonly #lastValues = new Map<string, number>();
 
   /**
-   * Values of ESC & l # A: `#paper` is forced on all pages, and `#firstPaper` applies until the document
-   * names its paper.
+   * Paper sizes, as the numbers used in the PCL command ESC & l # A. `#paper` is forced on all pages.
+   * `#firstPaper` applies until the document selects a paper size itself.
    */
   readonly #paper: number | undefined;
   readonly #firstPaper: number | undefined;
@@ -145,8 +145,8 @@ class Pcl5Rewriter {
   }
 
   /**
-   * If the document's own paper was shorter than the forced one, sets the text length so that pages still
-   * break at the same lines.
+   * Returns the command that sets the text length (lines per page), if the document's own paper is shorter
+   * than the paper forced on it. Pages then still break at the same lines.
    */
   #textLengthCommand(ownPaper: number): string {
     const [ownHeight, forcedHeight] = [ownPaper, this.#paper ?? ownPaper].map(

@@ -1,5 +1,5 @@
-// Rewrites the sides, copies and paper that a PCL XL document sets, to match the ordered ones (HP, PCL XL
-// Feature Reference, BeginPage and EndPage).
+// Rewrites the duplex mode, copies and paper that a PCL XL document sets, to match those chosen for the job
+// (HP, PCL XL Feature Reference, BeginPage and EndPage).
 import type { Sides } from "../../../domain/document.ts";
 import { mediaSize } from "../../../domain/paper-size.ts";
 import { createPclXlReader, toPclXlMediaNumber } from "../inspect/pclxl.ts";

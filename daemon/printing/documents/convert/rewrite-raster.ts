@@ -20,16 +20,16 @@ export interface RewriteParts {
 }
 
 /**
- * A few bytes can expand to a whole page, so the decoder is fed small pieces and the event loop can run
- * between them.
+ * The raster decoder is fed pieces of this size, so that the event loop can run between them. They are small
+ * because a few bytes of input can expand to a whole page.
  */
 const pieceBytes = 512;
 const maxBusyMs = 10;
 /** The largest width or height of a page, in dots. A0 at 1200 dpi is 39 732 by 56 173 dots. */
 const maxDots = 65_536;
 /**
- * A back side that must be flipped vertically is buffered in memory, encoded. An A4 photograph at 600 dpi
- * takes 105 MB.
+ * Memory limit for a page that must be flipped vertically because it is on the back of a sheet. Such a page
+ * is buffered whole, in encoded form. An A4 photograph at 600 dpi takes 105 MB.
  */
 const maxTurnedBytes = 128 * 1024 * 1024;
 

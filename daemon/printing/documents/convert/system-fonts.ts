@@ -10,8 +10,8 @@ export interface FontFile {
 }
 
 /**
- * Limits for `fc-list`. They assume that its caches exist; rebuilding them for hundreds of fonts takes
- * seconds.
+ * Resource limits for fontconfig's `fc-list` program. They assume that fontconfig's caches already exist,
+ * because rebuilding the caches for hundreds of fonts takes seconds.
  */
 const limits = { addressBytes: 512 * 1024 * 1024, cpuSeconds: 10, fileBytes: 1024 * 1024, openFiles: 256 };
 

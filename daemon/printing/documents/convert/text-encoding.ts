@@ -62,8 +62,8 @@ function decodeMixed(bytes: Uint8Array): {
 }
 
 /**
- * Give up once stray bytes outnumber multi-byte characters by this much, so that a file in another encoding
- * is not decoded byte by byte.
+ * Stop decoding a file as UTF-8 once its invalid bytes outnumber its valid multi-byte characters by this
+ * many. A file in another encoding is then not decoded byte by byte to its end.
  */
 const maxStrayExcess = 1_000;
 
@@ -121,8 +121,8 @@ const tieRatio = 0.99;
 
 async function detectLegacyEncoding(bytes: Uint8Array): Promise<string> {
   const sample = sampleNonAsciiLines(bytes);
-  // In Latin scripts, non-ASCII bytes occur singly among ASCII letters. Whole words of them indicate another
-  // script.
+  // In text in a Latin script, non-ASCII bytes occur singly among ASCII letters. Whole words of non-ASCII
+  // bytes indicate another script.
   const adjacentHighBytes = sample.filter((byte, at) => byte >= 0x80 && (sample[at + 1] ?? 0) >= 0x80).length;
   const isLatin = sample.filter(isLetter).length >= adjacentHighBytes;
   const isOld = symbolInWord.test(decodeAs(western, sample));

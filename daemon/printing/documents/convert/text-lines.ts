@@ -82,8 +82,8 @@ export const textWidthOf = (text: string): number =>
     : splitGraphemes(text).reduce((columns, letter) => columns + graphemeWidthOf(letter), 0);
 
 /**
- * Matches the start of a right-to-left paragraph, and the mark to put before its continuation lines
- * (Unicode's UAX #9, rules P2 and P3).
+ * `rightToLeftStart` matches the start of a right-to-left paragraph. When such a paragraph is wrapped,
+ * `rightToLeftMark` goes before each further line (Unicode's UAX #9, rules P2 and P3).
  */
 const rightToLeftStart = /^[^\p{L}\u200e\u200f]*(?:\u200f|[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff])/u;
 const rightToLeftMark = "\u200f";

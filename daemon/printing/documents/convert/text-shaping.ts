@@ -37,7 +37,8 @@ interface Run {
 const bidi = (bidiFactory as unknown as typeof bidiFactory.default)();
 
 /**
- * Scripts whose letters depend on their neighbours. A run of text is shaped by the rules of a single script.
+ * Writing systems in which a letter's shape depends on its neighbours. Each stretch of text is shaped by the
+ * rules of a single writing system.
  */
 const shapedScripts = [
   "Arabic",

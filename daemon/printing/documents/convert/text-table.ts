@@ -15,8 +15,8 @@ const separators = [
 const minRows = 3;
 const sniffBytes = 200;
 /**
- * The share of rows that must have the same number of fields. Not all, because some programs omit trailing
- * empty fields.
+ * The share of rows that must have the same number of fields for a text to count as a table. It is below 100
+ * % because some programs omit empty fields at the end of a row.
  */
 const minUniformShare = 0.8;
 

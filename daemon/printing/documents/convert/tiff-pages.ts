@@ -34,8 +34,9 @@ export const firstTagValue = (page: TiffPage, tag: number, fallback: number): nu
   page.numbers(tag)[0] ?? fallback;
 
 /**
- * Layouts by magic number (42 TIFF, 43 BigTIFF): where the first page's offset is stored, and the sizes of a
- * count, an entry and an offset.
+ * The file layouts by magic number (42 is TIFF, 43 is BigTIFF). Each gives the position at which the first
+ * page's offset is stored. Then come the sizes in bytes of a directory's entry count, of one directory entry,
+ * and of a file offset.
  */
 const layoutsByMagic: Readonly<
   Record<number, readonly [first: number, count: 2 | 8, entry: number, offset: 4 | 8]>

@@ -158,8 +158,8 @@ const buildImageStream = (page: TiffPage, gray: boolean, { about, bytes }: PdfSt
 };
 
 /**
- * Maps a page's orientation to the one that is still to be applied after `tiff2rgba`, which mirrors but does
- * not rotate.
+ * Maps a TIFF page's orientation to the one that must still be applied to the output of `tiff2rgba`. That
+ * program does the mirroring that an orientation asks for, but not the rotation.
  */
 const remainingOrientation: Readonly<Record<number, number>> = { 5: 5, 6: 7, 7: 5, 8: 7 };
 
@@ -192,8 +192,8 @@ function placeOnPage(
 }
 
 /**
- * Converts a resolution to dots per inch, by ResolutionUnit (2 is inch, the default; 3 is cm). Unit 1 gives
- * only the pixel's aspect ratio.
+ * The factor that converts a TIFF resolution to dots per inch, by the value of the ResolutionUnit tag: 2 is
+ * inch (the default), 3 is cm. Unit 1 has no factor, because it gives only the aspect ratio of a pixel.
  */
 const perInch: Readonly<Record<number, number>> = { 2: 1, 3: 2.54 };
 

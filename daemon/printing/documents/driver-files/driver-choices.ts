@@ -22,8 +22,8 @@ const staplePositions: readonly (readonly [choice: RegExp, finish: Finish])[] = 
 ];
 
 /**
- * Returns the finish (staple, punch or fold) that an option requests. Both arguments are upper case, and
- * `choice` is not the default.
+ * Returns the finish (staple, punch or fold) that a printer driver's option requests. The caller must pass
+ * both arguments in upper case, and `choice` must not be the option's default.
  */
 export function finishOfOption(name: string, choice: string): Finish | undefined {
   // These prefixes name installed hardware, not a request.

@@ -1,5 +1,6 @@
-// Splits a driver's file for inspection: passes its documents on to be counted, and adds the settings from
-// its commands to the document's facts.
+// Reads a file produced by a printer driver, which holds both commands and documents. The documents are
+// passed on to have their pages counted. The print settings in the commands are added to the result of that
+// inspection.
 import { findBlankBacks } from "../../../domain/blank-backs.ts";
 import { defined } from "../../../domain/defined.ts";
 import {
@@ -75,8 +76,8 @@ export class DriverFileReader {
   }
 
   /**
-   * The first document's settings apply to all. A later document can only raise the price, by more copies or
-   * colour.
+   * A printer driver's file can hold several documents, and the settings of the first apply to all. The
+   * settings of a later document count only if they raise the price, by asking for more copies or for colour.
    */
   #beginDocument({ format }: DocumentPiece): void {
     const first = this.#settings;
@@ -147,8 +148,8 @@ export class DriverFileReader {
 }
 
 /**
- * Merges the options of several sources. Of two finishes of the same kind, the one that names a position
- * wins.
+ * Merges the print options found in several parts of a printer driver's file. If two finishes are of the same
+ * kind, such as two requests for stapling, the one that names a position on the page wins.
  */
 function mergeOptions(
   sources: readonly FileSettings[],
@@ -198,8 +199,8 @@ export async function* streamForCounting(
 }
 
 /**
- * Says whether a file with this format and start may contain a driver's commands. PCL is not included,
- * because it has its own reader.
+ * Says whether a file with this format and these first bytes could contain a printer driver's commands.
+ * Returns false for PCL, because a separate reader handles PCL.
  */
 export const isDriverFile = (format: DocumentFormat, start: Uint8Array): boolean =>
   format === "application/postscript" || (format === "application/pdf" && hasDriverHeader(start));

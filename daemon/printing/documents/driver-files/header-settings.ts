@@ -1,5 +1,5 @@
-// Reads what the header of a driver's file asks for: copies, sides, paper and grey, and the options that only
-// its printer carries out.
+// Reads the settings in the header of a file produced by a printer driver: copies, duplex, paper and
+// greyscale. It also reads the options that only the printer for which the driver was made can carry out.
 import { defined } from "../../../domain/defined.ts";
 import { type DocumentCommands, maxTicketCopies } from "../../../domain/document.ts";
 import type { DriverOption, RemovedCommand } from "../../../domain/driver-file.ts";

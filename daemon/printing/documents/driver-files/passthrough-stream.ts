@@ -16,8 +16,8 @@ export interface OriginalOptions {
   /** The file is a PIN-protected print, so its `HOLD` command is kept. */
   readonly isLocked: boolean;
   /**
-   * True for printers (Brother, Dell) where `HOLD=STORE` means PIN protection. On others it stores the job
-   * for reprints.
+   * True for printers (Brother, Dell) on which the PJL setting `HOLD=STORE` protects a job with a PIN. On
+   * other printers, that setting stores the job for reprints.
    */
   readonly locksByStoring: boolean;
   readonly gray: boolean;
@@ -28,8 +28,9 @@ export interface OriginalOptions {
 }
 
 /**
- * The most vendor-specific command lines to pass on. A printer prints such lines as text if it does not
- * understand them. This many fit on one page, and known drivers write fewer.
+ * The most lines of vendor-specific commands that are passed on to a printer. A printer that does not
+ * understand such lines prints them as text. The limit is what fits on one page, and known drivers write
+ * fewer lines than that.
  */
 const maxMakerLines = 60;
 

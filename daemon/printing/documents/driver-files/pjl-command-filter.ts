@@ -66,8 +66,8 @@ const permanentVerbs =
 const permanentNames =
   /^(?:SERVICEMODE|PAGES|PAGECOUNT|PASSWORD|CPLOCK|DISKLOCK|DIAGNOSTICS|SERIALNUMBER|COLDRESET\w*)$/;
 /**
- * Commands that print extra pages, plus `USTATUS`, which could silence the reports that the box counts pages
- * with.
+ * PJL commands that print extra pages. `USTATUS` is included too, because it could turn off the printer's
+ * status reports, which the box uses to count printed pages.
  */
 const pageVerbs = /^(?:EXECUTE|USTATUS(?:OFF)?|LPRINT\w+)$/;
 const pageNames = /^(?:TESTPAGE|BANNERPAGE(?:PRINT)?|MINSERTCOPY)$/;
@@ -77,8 +77,9 @@ const permanentPrescribe = /^(?:FRPO|RWER|RWRF|KCFG|MCRO|DELM|DELF|DAF|DAM|VMPW)
 const pagePrescribe = /^(?:PAGE|STAT|FLST|FDIR|CCPY|CALL|AMCR|[CR]?TEXT|[CR]TXT|BOX|BLK|CIR|BARC|RVCD|RVRD)$/;
 
 /**
- * Returns why a command must be removed, or undefined if it stays. Copies and `HOLD` depend on the whole
- * header and are handled in `passthrough-stream.ts`.
+ * Returns why a command in a driver's header must be removed, or undefined if it can stay. Commands for
+ * copies and `HOLD` are not judged here but in `passthrough-stream.ts`, because they depend on the rest of
+ * the header.
  */
 export function removalReasonOf({ verb, name, value }: HeaderCommand): RemovedCommand | undefined {
   if (verb === prescribeVerb) {

@@ -10,8 +10,9 @@ interface DisarmRule {
   readonly removal: RemovedCommand;
   readonly command: RegExp;
   /**
-   * A harmless replacement that consumes the same operands. It is padded to the command's length, because the
-   * line may be inside data of a declared length.
+   * A harmless PostScript replacement that consumes the same operands as the command. It is padded to the
+   * command's length, because the command might be inside a block of data whose length is declared in the
+   * file.
    */
   readonly instead: string;
   /** The rule applies only to lines that also match this pattern. */

@@ -32,11 +32,11 @@ export function readCommentSettings(text: string): DocumentCommands {
 }
 
 /**
- * PostScript that runs before a file and records the print settings that the file requests. They are kept in
- * global memory, which `restore` does not reset. Commands that change a printer permanently do nothing, just
- * as when the box prints the file. A requested colour model is not passed to Ghostscript, because changing it
- * can cause a later failure. A paper tray is faked, because OKI's drivers request duplex only if they find
- * one.
+ * PostScript that Ghostscript runs before a user's file, to record the print settings that the file requests.
+ * The settings are kept in global memory, which `restore` does not reset. Commands that would change a
+ * printer permanently are made to do nothing, just as when the box prints the file. A requested colour model
+ * is not passed to Ghostscript, because changing it can cause a later failure. This code also pretends that a
+ * paper tray exists, because OKI's drivers request duplex only if they find one.
  */
 export const recordRequests = `
 currentglobal true setglobal globaldict begin
@@ -75,15 +75,17 @@ statusdict /papertray 0 put
 export const reportRequests = "OwnWishes { exch (own wish: ) print =only ( ) print == } forall flush";
 
 /**
- * Redirects `systemdict /setpagedevice` to the procedure that records requested settings, which Canon's
- * drivers would otherwise bypass. This is applied only to the copy of the file whose pages are counted.
+ * Canon's drivers call `setpagedevice` directly from `systemdict`, which would bypass the procedure that
+ * records requested settings. This rewrites such calls to use that procedure. It is applied only to the copy
+ * of the file whose pages are counted.
  */
 export const withRecordedRequests = (lines: string): string =>
   lines.replaceAll(/systemdict(?= ?\/setpagedevice get exec\s*$)/gm, "OwnHooks  ");
 
 /**
- * PostScript that reruns a failed file, skipping calls to printer-specific procedures (in `statusdict` or in
- * a missing procedure set). Any other error ends the run, as it would on a printer.
+ * Builds the PostScript that runs a file again after it has failed. This time, calls to printer-specific
+ * procedures (in `statusdict` or in a missing procedure set) are skipped. Any other error stops the file, as
+ * it would on a printer.
  */
 export const buildTolerantRun = (path: string): string => `
 currentglobal true setglobal
@@ -106,8 +108,8 @@ setglobal
 } bind loop`;
 
 /**
- * Reads the print settings that a PostScript file requested from Ghostscript's stderr, where
- * {@link reportRequests} prints them.
+ * Parses Ghostscript's stderr to find the print settings that a PostScript file requested.
+ * {@link reportRequests} prints them there.
  */
 export function readReportedSettings(report: string): FileSettings {
   const values = new Map(

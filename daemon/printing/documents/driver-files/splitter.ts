@@ -28,8 +28,8 @@ export type DriverFilePiece = CommandPiece | DocumentPiece;
 const exitBytes = Buffer.from(uel, "latin1");
 
 /**
- * Limit on one command, and on the vendor lines between two commands. The longest known is a job ticket of a
- * few kB.
+ * Size limit of one command in a printer driver's file, and of the vendor-specific lines between two
+ * commands. The longest known case is a job ticket of a few kB.
  */
 const maxCommandBytes = 64 * 1024;
 
@@ -149,8 +149,8 @@ export class DriverFileSplitter {
   }
 
   /**
-   * Reads a command up to `end` or a UEL. If neither comes within the size limit, the bytes are treated as a
-   * document of unknown format.
+   * Reads a command up to `end` or up to PJL's Universal Exit Language sequence (UEL). If neither comes
+   * within the size limit, the bytes are treated as a document of unknown format.
    */
   #readCommand(kind: CommandPiece["kind"], end: RegExp): DriverFilePiece | undefined {
     for (const length of [lookAheadBytes, maxCommandBytes]) {
@@ -165,8 +165,8 @@ export class DriverFileSplitter {
   }
 
   /**
-   * Like printers, trust the document's signature over `ENTER LANGUAGE`: drivers send PDF as `POSTSCRIPT`,
-   * and PCL XL as `PCL`.
+   * Trust the document's first bytes over the format named by PJL's `ENTER LANGUAGE`, as printers do. Drivers
+   * label PDF as `POSTSCRIPT`, and PCL XL as `PCL`.
    */
   #enteredFormat(head: string): DocumentFormat | undefined {
     const declared = Object.hasOwn(languages, this.#enteredLanguage ?? "")

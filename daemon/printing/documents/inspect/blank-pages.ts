@@ -1,5 +1,5 @@
-// Detects pages that rendered blank although their picture is not blank. That means the renderer, and so
-// probably the printer, cannot read the converted document.
+// Checks a PDF that the box made from pictures for pages that render blank although their picture is not
+// blank. Such a page means that the renderer cannot read the PDF, so the printer probably cannot either.
 import { inflateSync } from "node:zlib";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { ColorRule } from "./inspection-limits.ts";
@@ -25,8 +25,8 @@ const maxPages = 20;
 const maxPixelBytes = 420_000_000;
 
 /**
- * Says whether any of these blank-rendered pages has a picture that is not blank. `pages` are numbered from
- * 1. The PDF must be one that the box made from pictures, with a flat page list.
+ * Says whether any of `pages`, which all rendered blank, contains a picture that is not blank. Pages are
+ * numbered from 1. The PDF must be one that the box made from pictures, so that its page tree is a flat list.
  */
 export function hasUnrenderedPicture(pdf: ByteSource, pages: readonly number[], rule: ColorRule): boolean {
   if (pages.length === 0) return false;

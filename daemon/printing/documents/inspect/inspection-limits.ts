@@ -3,8 +3,8 @@ import { maxDocumentPages, type SizeClass } from "../../../domain/document.ts";
 
 export interface InspectSettings {
   /**
-   * `auto` uses PDFium for small documents and poppler (if installed) for large ones, and falls back to the
-   * other engine.
+   * The PDF rendering engine. `auto` uses PDFium for small documents and poppler (if installed) for large
+   * ones. If the chosen engine fails, `auto` tries the other.
    */
   readonly engine: "auto" | "poppler" | "pdfium";
   /** The resolution at which pages are rendered for inspection. */
@@ -18,8 +18,8 @@ export interface InspectSettings {
   /** Maximum pages per document, which is as many as a stored inspection result can hold. */
   readonly mostPages: number;
   /**
-   * Maximum pixels of one page at `dpi`. Twice A0 (3370 × 4768 pt) is 7.8 million at 50 dpi; a 14 400 pt page
-   * would be 100 million.
+   * The most pixels that one page can have when rendered at `dpi`. At 50 dpi, a page twice the size of A0
+   * (3370 × 4768 pt) has 7.8 million. A page 14 400 pt square would have 100 million.
    */
   readonly mostPagePixels: number;
   /**
@@ -30,8 +30,8 @@ export interface InspectSettings {
   /** Maximum total size of the documents being inspected at the same time. */
   readonly mostBytesAtOnce: number;
   /**
-   * Wall-clock timeout for one attempt at a document. There are two attempts, the second with the other
-   * engine.
+   * Wall-clock timeout for one attempt to inspect a document. There are two attempts, and the second uses the
+   * other PDF rendering engine (PDFium or poppler).
    */
   readonly timeoutMs: number;
   /** Maximum number of inspector processes. Each uses 115–130 MB while working (measured). */

@@ -1,6 +1,6 @@
-// Inspects documents asynchronously, yielding their facts or a refusal. A small pool of inspector processes
-// works behind a bounded queue, which pauses while documents are arriving. A malicious document can affect
-// only its own inspector.
+// Inspects documents asynchronously. The result is a document's facts, such as its pages' sizes and colour,
+// or a refusal. A small pool of inspector processes takes documents from a bounded queue. The queue pauses
+// while clients are uploading documents. A malicious document can affect only the process that inspects it.
 import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
@@ -36,9 +36,9 @@ export interface Inspection {
     onFirstPage?: (png: Uint8Array) => void,
   ): Promise<DocumentFacts | Refusal>;
   /**
-   * Converts a document to a PDF for printing and inspects the result, because PostScript may draw something
-   * other than what was priced. The caller closes the PDF. This does not queue behind inspections, because a
-   * user is waiting at the printer.
+   * Converts a document to a PDF for printing. The PDF is inspected again, because a PostScript program can
+   * draw something other than what was priced. The caller must close the PDF. This does not queue behind
+   * other inspections, because a user is waiting at the printer.
    */
   toPdf(
     format: DocumentFormat,
@@ -63,8 +63,8 @@ export interface Inspection {
   pause(): () => void;
   idle(): Promise<void>;
   /**
-   * Kills the inspectors at once. Queued and running work fails as overloaded, and is inspected after the
-   * next start.
+   * Kills the inspector processes at once. Queued and running inspections fail with the Fault overloaded.
+   * Their documents are inspected after the box next starts.
    */
   close(): Promise<void>;
   /** Process ids, for status pages and tests. */

@@ -24,8 +24,8 @@ export interface InspectionTask {
   readonly open: () => AsyncIterable<Uint8Array>;
   readonly avoid: PdfEngineName | undefined;
   /**
-   * Renders this page (numbered from 1) and passes it to `take` as PNG, if possible. The result of `inspect`
-   * is then meaningless.
+   * Asks the inspector to render this page (numbered from 1), and to pass it to `take` as PNG if that
+   * succeeds. When this option is set, the result of `inspect` is meaningless.
    */
   readonly picture?: { readonly page: number; readonly take: (png: Uint8Array) => void };
   /** Receives a PNG thumbnail of the first page before the result, if one can be rendered. */
@@ -71,8 +71,8 @@ export interface InspectorOptions {
 }
 
 /**
- * Limit of PDFium's WebAssembly memory, in pages of 64 KiB. A page of 8 million pixels takes 32 MB, an A4
- * CMYK image at 600 dpi 140 MB.
+ * Limit of PDFium's WebAssembly memory, in units of 64 KiB (WebAssembly pages). For comparison, rendering a
+ * document page of 8 million pixels takes 32 MB, and an A4 CMYK image at 600 dpi takes 140 MB.
  */
 const wasmPages = 6144;
 
@@ -89,8 +89,8 @@ const heapMegabytes = 256;
 const dataBytes = 1536 * 1024 * 1024;
 
 /**
- * The CPU time limit of an inspector process, enough for a day's documents. A document that loops hits the
- * wall-clock timeout long before.
+ * The CPU time limit over an inspector process's whole life, enough for a day's documents. A document that
+ * sends the inspector into an endless loop hits the wall-clock timeout long before.
  */
 const cpuSeconds = 3_600;
 

@@ -256,8 +256,8 @@ function createScaledIdct(n: 1 | 2 | 4 | 8): Transform {
 }
 
 /**
- * Downsamples a plane to the grid. Each cell is the mean of the pixels that fall into it, or the nearest
- * pixel if the plane is coarser than the grid.
+ * Downsamples one colour component of a JPEG (a plane) to the size of `grid`. Each grid cell is the mean of
+ * the pixels that fall into it. If the plane is coarser than the grid, the nearest pixel is used.
  */
 function downsample(
   pixels: Uint8Array,

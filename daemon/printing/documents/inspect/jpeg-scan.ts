@@ -52,8 +52,8 @@ export interface Scan {
 }
 
 /**
- * How far the decoder may read past the end of the data before that counts as damage. Looking up the last
- * code can need more bits than the code has.
+ * How many bytes the decoder is allowed to read past the end of the data before the JPEG counts as damaged.
+ * The Huffman lookup reads ahead, so it can need more bits than the last code has.
  */
 const graceBytes = 4;
 

@@ -5,8 +5,8 @@ import type { Page, Sides, SizeClass } from "../../../domain/document.ts";
 export interface PclPages {
   add(page: Page): void;
   /**
-   * Reports the number of copies that a page requests. If pages request different numbers, the highest
-   * applies to all, so that no more is printed than credit was reserved for.
+   * Reports the number of copies that a page requests. If pages request different numbers, the highest is
+   * assumed for all pages. The credit reserved for the job then covers everything that is printed.
    */
   copies(copies: number): void;
   sides(sides: Sides): void;

@@ -102,8 +102,8 @@ export class Pcl5Text {
   }
 
   /**
-   * Moves down by lines. Moving below the text area starts a new page; with perforation skip off, only moving
-   * below the page does.
+   * Moves the text cursor down by `lines`. Moving below the text area starts a new page. If PCL's
+   * "perforation skip" setting is off, a new page starts only when the cursor moves below the page itself.
    */
   lineFeed(lines = 1): void {
     const { top, length, height, skips, spacing } = this.#layout;

@@ -22,8 +22,8 @@ export interface PageAnnotations {
   /** The printed annotations that have an appearance stream, each rewritten as a plain stamp. */
   readonly stamps: readonly PdfDict[];
   /**
-   * The strongest colour among printed annotations without an appearance, from 0 (grey) to 255; undefined if
-   * there are none.
+   * How colourful the page's printed annotations without an appearance stream are, from 0 (grey) to 255. The
+   * most colourful one counts. Undefined if there are no such annotations.
    */
   readonly shade: number | undefined;
 }
@@ -83,8 +83,9 @@ function isTransparent(file: PdfFile, annotation: PdfDict): boolean {
 const isStream = (dict: PdfDict): boolean => dict.has("Length");
 
 /**
- * Finds the normal appearance stream (§12.5.5). Returns null if the current state has none, so that nothing
- * is drawn, and undefined if there is no appearance at all.
+ * Finds an annotation's normal appearance stream (ISO 32000-1 §12.5.5). An annotation can have one stream per
+ * state, such as a ticked or empty checkbox. Returns null if the current state has no stream, so that nothing
+ * is drawn. Returns undefined if the annotation has no appearance at all.
  */
 function findAppearance(file: PdfFile, annotation: PdfDict): PdfRef | null | undefined {
   const appearances = file.lookUp(annotation, "AP");
@@ -99,8 +100,8 @@ function findAppearance(file: PdfFile, annotation: PdfDict): PdfRef | null | und
 }
 
 /**
- * Ghostscript skips an annotation without a subtype or a state, and a field without a type, although other
- * readers draw them.
+ * Says whether an annotation lacks a dictionary entry without which Ghostscript skips it: its subtype, its
+ * appearance state or, for a form field, its type. Other PDF readers still draw such annotations.
  */
 function lacksRequiredEntry(file: PdfFile, annotation: PdfDict): boolean {
   const kind = file.lookUp(annotation, "Subtype");

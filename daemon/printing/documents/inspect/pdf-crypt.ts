@@ -7,8 +7,8 @@ import { isDict, isName, type PdfDict, type PdfValue } from "./pdf-syntax.ts";
 export type StreamDecryptor = (ref: number, gen: number, bytes: Uint8Array) => Uint8Array;
 
 /**
- * The result of opening an encrypted PDF. `password`: the user must supply one. `unknown`: an encryption that
- * we do not support, though an engine may.
+ * The result of opening an encrypted PDF. `password`: the user must supply a password. `unknown`: this code
+ * does not support the encryption, though a rendering engine might.
  */
 export type DecryptionResult = StreamDecryptor | "password" | "unknown";
 

@@ -100,8 +100,8 @@ export class PdfFile implements ObjectReader {
   }
 
   /**
-   * Follows a path of keys from a value. Returns null if an entry is missing or unreadable, because the
-   * engines skip such entries too.
+   * Follows a path of PDF dictionary keys, beginning at `start`. Returns null if a dictionary entry is
+   * missing or unreadable, because the rendering engines skip such entries too.
    */
   lookUp(start: PdfValue | undefined, ...path: readonly string[]): PdfValue {
     try {

@@ -6,8 +6,8 @@ import type { Correction } from "./pdf-repair.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
 /**
- * Limit on the terms evaluated in one visibility expression. The nesting check refuses documents with endless
- * expressions.
+ * The most terms evaluated in one expression that decides whether layered content is visible. A document with
+ * an endless expression is refused by the check in `pdf-nesting.ts`.
  */
 const maxTerms = 1_000;
 
@@ -58,9 +58,10 @@ export class PdfLayers {
   }
 
   /**
-   * Lists the replacement objects that rewrite the PDF's catalog, layers and membership dictionaries, and
-   * that empty the forms and images which are not printed. `usesLayers` says that pages refer to layers. The
-   * catalog of a merged document may no longer list those layers, and they are then printed.
+   * Lists the replacement PDF objects that simplify the document's layers. They rewrite the catalog, the
+   * layers and the membership dictionaries, and they empty the forms and images that are not printed.
+   * `usesLayers` says that some page refers to a layer. In a document merged from several PDFs, the catalog
+   * might no longer list such a layer, and the layer is then printed.
    */
   listCorrections(usesLayers: boolean): Correction[] {
     const root = this.#file.xref.trailer.get("Root");
@@ -107,8 +108,9 @@ export class PdfLayers {
   }
 
   /**
-   * A visibility expression overrides the list of layers, and a membership without layers hides nothing
-   * (§8.11.2.2).
+   * Says whether content that depends on several layers through a membership dictionary is printed. The
+   * dictionary's visibility expression (`VE`) overrides its list of layers. A dictionary that names no layers
+   * hides nothing (ISO 32000-1 §8.11.2.2).
    */
   #evaluateMembership(membership: PdfDict): boolean {
     const expression = this.#file.lookUp(membership, "VE");

@@ -76,8 +76,8 @@ class Nesting {
   usesLayers = false;
   readonly #file: PdfFile;
   /**
-   * How many drawings each stream expands to, itself included, by object number; undefined while the stream
-   * is being visited.
+   * Maps the object number of each PDF stream to how many drawings the stream expands to, itself included.
+   * The value is undefined while the stream is still being visited.
    */
   readonly #weights = new Map<number, number | undefined>();
   /** Object numbers of resources already checked, because many pages and forms share them. */

@@ -26,8 +26,8 @@ export interface PdfPage {
 export interface PdfPageTree {
   readonly pages: readonly PdfPage[];
   /**
-   * Replacements for nodes with a wrong /Count, for pages with annotations that are not printed, and for
-   * layers.
+   * Replacement PDF objects to append to the document. They replace page tree nodes with a wrong /Count,
+   * pages with annotations that are not printed, and layer definitions.
    */
   readonly corrections: readonly Correction[];
   /**
@@ -45,7 +45,8 @@ interface AnnotatedPage extends Correction {
 }
 
 /**
- * Limit on inner nodes per page. A binary tree has about one per page, so many more are deliberate padding.
+ * The most inner nodes that a PDF's page tree can have per page. Even a binary tree has only about one per
+ * page, so a tree with many more has been padded on purpose.
  */
 const nodesPerPage = 2;
 const minNodeLimit = 10_000;

@@ -222,10 +222,11 @@ function drawPage<T>(
 }
 
 /**
- * How near the colour threshold a page must be to count as a close call between colour and grey. PDFium and
- * poppler mix inks differently, especially dark ones. In 252 ink mixtures, poppler saw colour where PDFium
- * measured 4 below the threshold, and saw none where PDFium measured 26 above it. The area of a 1 mm spot
- * also varies by a few pixels.
+ * How near the colour threshold a page must be to count as a close call between colour and grey. The margins
+ * are needed because the two renderers, PDFium and poppler, mix inks differently, especially dark ones. In a
+ * comparison of 252 ink mixtures, poppler saw colour where PDFium measured 4 below the threshold, and saw
+ * none where PDFium measured 26 above it. `closePixels` allows for the area of a 1 mm spot varying by a few
+ * pixels.
  */
 const closeBelow = 8;
 const closeAbove = 28;

@@ -34,8 +34,8 @@ export async function drawWithPoppler(
   pages: number | undefined,
 ): Promise<Drawing> {
   const { dpi, mostPages, mostPagePixels } = settings;
-  // Render the crop box at this resolution, and set a last page, however many pages the document claims to
-  // have.
+  // Render each page's crop box at the inspection resolution. Always tell pdftoppm the last page to render,
+  // so that it stops there however many pages the document claims to have.
   const args = ["-q", "-cropbox", "-r", String(dpi), "-l", String(pages ?? mostPages + 1), "/proc/self/fd/3"];
   const child = startConfined(poppler.sandbox, poppler.pdftoppm, args, {
     limits: { addressBytes, fileBytes, openFiles, cpuSeconds: Math.ceil(settings.timeoutMs / 1000) },

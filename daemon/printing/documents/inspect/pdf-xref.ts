@@ -70,8 +70,8 @@ const tailBytes = 4096;
 const headBytes = 1024;
 
 /**
- * The initial number of bytes read for a cross-reference table, at 20 bytes per entry. More is read if they
- * end inside it.
+ * How many bytes are read at first for a cross-reference table, which has 20 bytes per entry. If the table
+ * turns out to be longer, more is read.
  */
 const firstTableBytes = 32 * 1024;
 const entryBytes = 64;
@@ -140,8 +140,8 @@ function readSection(
 }
 
 /**
- * Reads a cross-reference table and returns its trailer. Throws PdfCutShort, without adding entries, if
- * `bytes` may end inside it.
+ * Reads a cross-reference table and returns its trailer. If `bytes` might end before the table does, throws
+ * PdfCutShort and adds nothing to `entries`.
  */
 function readTable(
   bytes: Uint8Array,

@@ -65,8 +65,9 @@ async function drawPages(
         ...(tree?.needsCorrection ? { needsCorrection: true } : {}),
         engine,
       };
-      // If PDFium finds a page close to the colour threshold, ask poppler too. Long documents are always
-      // rendered by poppler, and the same page must cost the same in a short document.
+      // If PDFium finds a page on the borderline between colour and grey, render the document with poppler
+      // too. Long documents are always rendered by poppler, and a page must cost the same in a short document
+      // as in a long one.
       if (!drawing.some(({ isClose }) => isClose)) return found;
       closeCallFacts ??= found;
     }
@@ -78,8 +79,8 @@ async function drawPages(
 interface ParsedTree {
   readonly tree: PdfPageTree;
   /**
-   * Updates to append to the document: `printUpdate` for printing, or `colorUpdate` instead for colour
-   * detection.
+   * Incremental updates to append to the PDF. `printUpdate` is appended for printing. `colorUpdate` is
+   * appended instead while the pages are rendered to detect colour.
    */
   readonly printUpdate: Uint8Array | undefined;
   readonly colorUpdate: Uint8Array | undefined;

@@ -1,5 +1,5 @@
-// Summarises the resolutions, pixel types and sides of a raster's pages, which decide whether a printer can
-// take it unchanged.
+// Summarises the resolutions, pixel types and duplex modes of a raster document's pages. These decide whether
+// a printer can take the document unchanged.
 import type { RasterFacts, Sides } from "../../../domain/document.ts";
 
 interface SurveyedPage {

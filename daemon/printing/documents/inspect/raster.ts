@@ -71,8 +71,8 @@ export interface RasterDecoder {
 const maxLineBytes = 2_500_000;
 
 /**
- * Creates the receiver of a page's decoded pixels, or returns undefined to skip the page. Without one, the
- * decoder only detects colour.
+ * Creates the receiver of a page's decoded pixels, or returns undefined to skip the page. A decoder that is
+ * given no such factory only detects colour.
  */
 export type PixelSinkFactory = (page: RasterPage, header: Uint8Array) => PixelSink | undefined;
 

@@ -115,8 +115,9 @@ export class Announcements {
 
   #toPrinter({ name, scheme, server, facts, from }: Instance): AnnouncedPrinter | undefined {
     if (server === undefined) return undefined;
-    // Announcements from this machine are USB printers, which `ipp-usb` serves only on loopback. Other
-    // printers are addressed by IP, because daemons can rarely resolve .local names.
+    // An announcement from this machine itself is for a USB printer, which `ipp-usb` serves only on loopback,
+    // so use localhost. Other printers are addressed by IP address, because daemons can rarely resolve .local
+    // names.
     const host = from.startsWith("127.") ? "localhost" : (this.#hosts.get(server.host) ?? from);
     const path = (facts?.get("rp") ?? "ipp/print").replace(/^\/+/, "");
     const uri = `${scheme}://${host.includes(":") ? `[${host}]` : host}${server.port === 631 ? "" : `:${server.port}`}/${path}`;

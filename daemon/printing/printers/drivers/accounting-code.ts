@@ -4,8 +4,8 @@ import { nameValue } from "../../../ipp-protocol/build.ts";
 import type { Attribute } from "../../../ipp-protocol/message.ts";
 
 /**
- * Removes characters that would end a PJL string. A login, which names a Konica Minolta account, may contain
- * them.
+ * Removes characters that would end a string in PJL (Printer Job Language). They can occur because, on Konica
+ * Minolta printers, the account name is a user's login name.
  */
 const sanitize = (text: string): string => text.replaceAll(/[^\x20-\x7e]|["();\\]/g, "");
 
@@ -38,8 +38,9 @@ export const postScriptCodeLine = ({ make, code }: AccountingCode): string | und
   make === "kyocera" ? `(${sanitize(code)}) statusdict /setmanagementnumber get exec\n` : undefined;
 
 /**
- * Builds the IPP job attributes for an accounting code (PWG 5100.7). If no account is named, the code is also
- * sent as the account. Xerox printers are the exception, because they would treat that as a second identity.
+ * Builds the IPP job attributes for an accounting code (PWG 5100.7). If no account name is given, the code is
+ * also sent as the account name. That is not done for Xerox printers, which would read the code and the
+ * account name as two separate identities.
  */
 export function ippCodeAttributes(accounting: AccountingCode | undefined): readonly Attribute[] {
   if (accounting === undefined) return [];

@@ -53,8 +53,8 @@ export interface PrintOrder {
    */
   readonly inOneJob?: true;
   /**
-   * Set for a driver's original file, which carries its own commands. The ticket is then not sent to the
-   * printer.
+   * Set if the file was made by the printer driver on the user's computer and is passed on with that driver's
+   * own commands. The print options in `ticket` are then not sent to the printer.
    */
   readonly original?: {
     /** Send the file without adding anything. */
@@ -114,10 +114,11 @@ export interface PrinterDevice {
    */
   print(order: PrintOrder, watcher: JobWatcher): Promise<Evidence>;
   /**
-   * After a restart, finds out what became of a job that was being sent, and watches it to its end. Never
-   * resends. Cancels the job if its document is incomplete or the signal aborts. An undefined `handle` means
-   * that `started` never completed, so nothing was sent. Returns `final: "unknown"` if the device cannot tell
-   * or is lost again. Throws Fault printer-failed if the device is unreachable; retry later.
+   * After a restart, finds out what became of a job that was being sent, and watches the job to its end.
+   * Never resends. Cancels the job if its document is incomplete or the signal aborts. An undefined `handle`
+   * means that `JobWatcher.started` never completed, so nothing was sent. Returns `final: "unknown"` if the
+   * device cannot tell, or if contact is lost while watching. Throws Fault printer-failed if the device is
+   * unreachable from the start; retry later.
    */
   recall(
     reference: ReservationId,

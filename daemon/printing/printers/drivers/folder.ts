@@ -1,6 +1,7 @@
 // A driver that prints to a folder, for demos, for trying a box without hardware, and for archives. Each
-// document is copied to a file unchanged, and each expected impression becomes a durable line in a paper log.
-// It creates only the last folder of the path, so that a typo is refused.
+// document is copied to a file unchanged. For each page side that a real printer would print, a line is
+// durably written to a log file, the "paper log". The driver creates only the last folder of the path, so
+// that a typo in the path is refused.
 import { constants } from "node:fs";
 import { access, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
@@ -94,7 +95,8 @@ async function ensureDirectory(directory: string): Promise<void> {
 }
 
 /**
- * References normally come from ids. This check keeps any other text from naming a path outside the folder.
+ * A print's reference is used as a file name. References are normally generated ids; this check keeps any
+ * other text from naming a path outside the folder.
  */
 const isFileName = (text: string): boolean => /^[A-Za-z0-9][A-Za-z0-9._-]{0,200}$/.test(text);
 
@@ -204,8 +206,8 @@ async function logImpressions(
 }
 
 /**
- * Reads what was printed from the paper log, even after a failed write. The log is this printer's output, so
- * it alone says what printed.
+ * Reads what was printed from the paper log, the file that gets a line for each printed page side. That file
+ * stands for this printer's paper output, so it alone decides what printed, even after a failed write.
  */
 async function readEvidence(
   directory: string,

@@ -200,8 +200,8 @@ export class RemoteJob implements WatchedJob {
   }
 
   /**
-   * Polls the printer's job by its id. A restarted printer reuses ids, so if the job with that id now has
-   * another name, it searches by job name instead.
+   * Polls the printer's job by its id. A restarted printer reuses ids, so the id can now belong to another
+   * job. If the job found has an unexpected name, this method searches for the right job by name instead.
    */
   async pollVerified(signal: AbortSignal): Promise<JobSighting> {
     const found = this.id === undefined ? "gone" : await this.poll(signal);

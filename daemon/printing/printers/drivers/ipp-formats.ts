@@ -118,8 +118,9 @@ function readPclm(printer: Group | undefined): Capabilities["pclm"] {
 }
 
 /**
- * Reads the copies supported for Apple raster (`CP` in `urf-supported`). Ignored for print servers, which
- * announce copies but print one (OpenPrinting/cups 1143).
+ * Reads how many copies a printer can make of an Apple raster document (`CP` in `urf-supported`). The value
+ * is ignored for print servers, which announce support for copies but print only one (OpenPrinting/cups
+ * 1143).
  */
 export function readUrfCopies(
   printer: Group | undefined,
@@ -155,9 +156,9 @@ const layoutsBetween = (from: number, to: number): number[] =>
   Array.from({ length: 16 }, (_, i) => i + 1).filter((pages) => pages >= from && pages <= to);
 
 /**
- * Narrows a printer's capabilities using its response to a query about one document format. It never widens
- * them. A printer that ignores the format in the query just repeats its general response, which may claim
- * copies that it cannot make of a raster.
+ * Narrows a printer's capabilities using its response to a query about one document format. Capabilities are
+ * never widened, because some printers ignore the format in the query and repeat their general response. That
+ * response can claim support for copies although the printer cannot make copies of a raster document.
  */
 export function withFormatSupport<T extends Capabilities>(
   printer: T,

@@ -1,5 +1,6 @@
-// Translates a ticket into IPP job attributes for a printer. Pure. Attributes that the printer does not
-// announce are never sent, so missing features must be refused earlier (`daemon/domain/printing.ts`).
+// Translates a job's print options (its ticket) into IPP job attributes for a printer. Pure. Attributes that
+// the printer does not announce are silently left out. A job that needs a feature the printer lacks must
+// therefore be refused earlier (`daemon/domain/printing.ts`).
 import { defined } from "../../../domain/defined.ts";
 import type { Ticket } from "../../../domain/document.ts";
 import { finishesOf, resolveFinish } from "../../../domain/finishings.ts";

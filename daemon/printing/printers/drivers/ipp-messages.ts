@@ -50,9 +50,9 @@ export const ippVersions = [
 export type IppVersion = (typeof ippVersions)[number];
 
 /**
- * The token that goes into the name of a printer's job: 64 bits of the reference's hash. It is used to find
- * the job after a crash, and to detect that the printer reused a job id. It comes first in the name, so that
- * truncation does not lose it.
+ * Builds the token that goes into a job's name at the printer: 64 bits of the hash of `reference`, the id of
+ * the print attempt. The token is used to find the job after a crash, and to detect that the printer reused a
+ * job id. It comes first in the name, so that it survives if the printer truncates the name.
  */
 export const jobTokenOf = (reference: ReservationId): string =>
   `Q${createHash("sha256").update(reference).digest("hex").slice(0, 16)}`;
@@ -193,8 +193,9 @@ export const buildGetJobAttributes = (requester: Requester, job: number): Messag
   buildRequest(operations.getJobAttributes, requester, { job, operation: jobStatusAttributes });
 
 /**
- * The most jobs to request in a Get-Jobs. Our job is among the newest, which come first (RFC 8011 §4.2.6.2).
- * The limit also helps because the size of a response is capped.
+ * The most jobs to request in an IPP Get-Jobs. This is enough to find our job, because it is recent and
+ * printers list the newest jobs first (RFC 8011 §4.2.6.2). The limit also keeps the response small, which
+ * matters because the box caps the size of responses.
  */
 const maxListedJobs = 500;
 
@@ -250,8 +251,8 @@ const readCount = (from: Group | undefined, name: string): number | undefined =>
   numbersOf(from, name).find((each) => each >= 0);
 
 /**
- * Limits that are generous for any real printer, yet keep its replicated record below the store's 64 KB per
- * value.
+ * Limits on what is read from a printer. They are generous for any real printer, yet keep the printer's
+ * stored description below the replicated store's limit of 64 KB per value.
  */
 const maxReasons = 16;
 const maxModes = 32;
@@ -306,8 +307,8 @@ const isPrintServer = (cupsVersion: string | undefined): boolean =>
   cupsVersion !== undefined && cupsVersion !== "cups-version";
 
 /**
- * Says whether the printer's spool is full, with or without a severity, such as `spool-area-full-report` (RFC
- * 8011 §5.4.12).
+ * Says whether the printer reports that its spool is full. The reason `spool-area-full` counts with or
+ * without a severity suffix, as in `spool-area-full-report` (RFC 8011 §5.4.12).
  */
 const isSpoolFull = (from: Group | undefined): boolean =>
   readKeywords(from, "printer-state-reasons", maxReasons).some((each) => /^spool-area-full(-|$)/.test(each));

@@ -51,8 +51,8 @@ export function readOptions(printer: Group | undefined): OptionCapabilities {
 }
 
 /**
- * Reads values that printers send as keywords or as names. `auto` is dropped, because a ticket without the
- * option means the same.
+ * Reads an option's values, which printers send as IPP keywords or as IPP names. The value `auto` is dropped,
+ * because it means the same as not setting the option on a job.
  */
 const readNames = (printer: Group | undefined, attribute: string): readonly string[] =>
   [...new Set(textsOf(printer, attribute))]

@@ -31,8 +31,9 @@ export function readSupplies(response: Message): readonly Supply[] {
 }
 
 /**
- * Reads the parallel `marker-…` lists. A list of a different length cannot be matched to the supplies and is
- * ignored.
+ * Reads supplies from the `marker-…` attributes. Each attribute is a list with one value per supply, all in
+ * the same order. A list whose length differs from that of `marker-names` is ignored, because its values
+ * cannot be matched to the supplies.
  */
 function readMarkerLists(from: Group | undefined): Supply[] {
   const names = valuesOf(from, "marker-names");

@@ -1,5 +1,6 @@
-// Watches one job at an IPP printer until it ends: polls with backoff, reports stalls, cancels with
-// confirmation, and waits for late counters.
+// Watches one job at an IPP printer until the job ends. It polls with backoff, reports when printing stalls,
+// and waits for the printer to confirm a cancellation. It also waits for page counters that are updated after
+// the job has ended.
 import { defined } from "../../../domain/defined.ts";
 import type { FinalState } from "../../../domain/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -128,8 +129,8 @@ const waitsForPin = ({ last }: ReadingSummary, unmovedForMs: number): boolean =>
   (last?.state === "pending" && unmovedForMs > stallMs);
 
 /**
- * How long a job must stay stopped to count as skipped, because CUPS also shows it as stopped briefly between
- * two attempts.
+ * How long a job must stay stopped before the box concludes that the print server has skipped it. The wait is
+ * needed because CUPS also shows a job as stopped briefly between two attempts to print it.
  */
 const setAsideAfterMs = 2_000;
 

@@ -77,8 +77,9 @@ export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
 const recallTimeoutMs = 30_000;
 
 /**
- * Discards a print server's counts, which reflect what it forwarded and not what printed: a raw CUPS queue
- * reports 1 for any document, even with its printer off. A count of zero is trusted.
+ * Discards page counts that come from a print server, because they reflect what the server forwarded and not
+ * what printed. For example, a raw CUPS queue reports 1 for any document, even with its printer off. A count
+ * of zero is trusted.
  */
 function dropPrintServerCounts(evidence: Evidence, { passesOn }: AnnouncedCapabilities): Evidence {
   if (!passesOn) return evidence;
@@ -242,9 +243,9 @@ async function print(context: PrintContext, order: PrintOrder): Promise<Evidence
 }
 
 /**
- * Picks the document format to declare to the printer. For a driver's file that is sent as an original, the
- * printer is left to detect the format in two cases: it does not list that format, or PJL commands precede a
- * PDF.
+ * Picks the document format to declare to the printer. A printer driver's file that is passed on as it is (an
+ * "original") is left for the printer to detect in two cases: the printer does not list the file's format, or
+ * the file is a PDF preceded by PJL commands.
  */
 function formatFor({ original, format }: PrintOrder, { formats }: Capabilities): string {
   const autoDetected = "application/octet-stream";
@@ -370,8 +371,9 @@ async function transfer(
 const refusedReason: PrinterTrouble = "printer-refuses";
 
 /**
- * Timeout for the response to a document, long because ippeveprinter and others respond only after printing.
- * The job is watched meanwhile, so no user is delayed.
+ * Timeout for the printer's response to the request that carries a document. It is long because some
+ * printers, such as ippeveprinter, respond only after printing. No user is delayed, because the job's
+ * progress is polled meanwhile.
  */
 const documentResponseTimeoutMs = 10 * 60_000;
 /** How long to wait, after the job has ended, for the response to the request that sent it. */

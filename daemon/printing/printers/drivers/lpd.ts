@@ -1,6 +1,6 @@
 // The driver for lpd: printers and print servers (RFC 1179). LPD only confirms that a document arrived. If
-// the same host answers PJL on port 9100, that provides capabilities and page counts; otherwise the document
-// is charged as sent, unverified.
+// the same host answers PJL queries on port 9100, the driver gets capabilities and page counts from there.
+// Otherwise the user is charged for the pages that were sent, and the charge counts as unverified.
 import { maxTicketCopies } from "../../../domain/document.ts";
 import { canceledByUserReason, type Evidence } from "../../../domain/page-count-evidence.ts";
 import type { Capabilities } from "../../../domain/printer-capabilities.ts";
@@ -160,14 +160,16 @@ async function print(server: LpdServer, order: PrintOrder, watcher: JobWatcher):
 const tickMs = 500;
 const stallMs = 10_000;
 /**
- * Limit on the bytes that may be stripped from around a document. Drivers and Ghostscript add a few hundred.
+ * The most bytes of printer commands that can be stripped from the start and end of a document. Printer
+ * drivers and Ghostscript add a few hundred bytes of such commands.
  */
 const maxStrippedBytes = 4_096;
 
 /**
- * The trailer of a job that is sent without PJL: always empty. LPD declares a job's length in advance, so
- * bytes stripped from the document are normally made up by padding the PJL trailer. With no trailer to pad,
- * this throws if any byte was stripped.
+ * Returns the bytes that follow a document that is sent without PJL commands: none. LPD declares a job's
+ * length in advance. If printer commands are stripped from the document, the missing bytes are normally made
+ * up by padding the closing PJL commands. Here there is nothing to pad, so this throws if any byte was
+ * stripped.
  */
 const emptyTrailer = (padding = 0): string => (padding === 0 ? "" : throwEmbeddedCommands());
 const throwEmbeddedCommands = (): never => {
@@ -220,8 +222,8 @@ async function transfer(
 }
 
 /**
- * Determines a job's evidence from the printer's page counter if it has one, otherwise from the server's
- * acknowledgement of the data.
+ * Determines what was printed. It uses the printer's page counter if there is one, and otherwise the print
+ * server's acknowledgement that the data arrived.
  */
 async function determineEvidence(job: RawJob, hasFailed: boolean, signal: AbortSignal): Promise<Evidence> {
   const stopped = signal.aborted ? "canceled" : "aborted";

@@ -15,9 +15,9 @@ export class NestedJobs {
   }
 
   /**
-   * Returns the message with page numbers counted from the start of the outer job, or undefined if the
-   * message is about an inner job. A PostScript document can forge job messages, but it does not know the
-   * token in the name of the box's job.
+   * Returns a printer's message with page numbers counted from the start of the box's own (outer) job.
+   * Returns undefined if the message is about a job nested inside it. A PostScript document can forge job
+   * messages. It cannot pose as the outer job, because it does not know the token in that job's name.
    */
   translate(message: PjlMessage): PjlMessage | undefined {
     if (message.kind === "page") {

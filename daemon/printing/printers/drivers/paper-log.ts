@@ -1,5 +1,5 @@
-// The paper log of a folder printer: one durable line per impression, so that a crash does not lose what was
-// "printed".
+// The paper log stands in for paper at a printer that prints to a folder. It gets one durably written line
+// per page side, so that a crash does not lose what was "printed".
 import { type FileHandle, open } from "node:fs/promises";
 import path from "node:path";
 import type { ReservationId } from "../../../domain/ids.ts";

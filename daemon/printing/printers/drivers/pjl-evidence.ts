@@ -86,8 +86,9 @@ export function countPjlImpressions(report: PjlJobReport): number | undefined {
 }
 
 /**
- * Turns the printer's report on a job into evidence of what was printed. If the printer gave no impression
- * count, the evidence names the price quote as its source.
+ * Turns the printer's PJL messages about a job into the final account of what was printed (`Evidence`). If
+ * the printer gave no impression count, the result's source is `quote`, meaning that only the page count from
+ * the job's price quote is known.
  */
 export function buildPjlEvidence(report: PjlJobReport, final: FinalState, sent: boolean): Evidence {
   const impressions = countPjlImpressions(report);

@@ -13,8 +13,8 @@ export interface DocumentFrame {
 }
 
 /**
- * Builds the frame for an order. If `abilities` is undefined, the printer gets no PJL except its accounting
- * code.
+ * Builds what is sent for a print: the document and the PJL commands before and after it. If `abilities` is
+ * undefined, the only PJL sent is that needed for the accounting code.
  */
 export function buildDocumentFrame(
   order: PrintOrder,

@@ -102,8 +102,9 @@ function copyCommands(
 }
 
 /**
- * Builds the commands that precede a driver's original file, which sets its own options. Its JOB and EOJ nest
- * inside ours, which printers support.
+ * Builds the PJL commands that precede a printer driver's file that is passed on as it is. Such a file sets
+ * its own print options. The file's own JOB and EOJ commands end up nested inside ours, and printers support
+ * that nesting.
  */
 export const buildOuterJobHeader = ({
   token,

@@ -22,8 +22,8 @@ const stallMs = 10_000;
  */
 const silentMs = 45_000;
 /**
- * The job counts as finished once the printer has been idle this long with an unchanged counter. No pause
- * between pages was seen to be longer.
+ * A job counts as finished once the printer has been idle this long and its page counter has not changed. No
+ * printer was seen to pause longer than this between two pages.
  */
 const idleMs = 8_000;
 /** Counters lag the end of a job by up to a page's time. */
@@ -103,8 +103,9 @@ export class RawJob {
   }
 
   /**
-   * Watches a document that was sent over another protocol until it ends. After an abort, waits only as long
-   * as a cancel takes. Returns undefined if the printer does not report on it.
+   * Watches a job until it ends, for a document that was sent over another protocol rather than this raw
+   * connection. If the signal aborts, it waits only as long as a cancellation takes. Returns undefined if the
+   * printer does not report on the job.
    */
   async follow(signal: AbortSignal): Promise<FinalState | undefined> {
     const { clock } = this.#line;

@@ -1,5 +1,6 @@
-// Manages access to one raw (port 9100 or USB) printer, and what is known about it since the box started.
-// Most accept one connection at a time, so nothing may query it while a job is connected.
+// Manages access to one raw (port 9100 or USB) printer, and keeps what has been learnt about that printer
+// since the box started. Most such printers accept one connection at a time, so nothing else is allowed to
+// query the printer while a job is connected.
 import type { Clock } from "../../../runtime/clock.ts";
 import type { PrinterStatus } from "./driver-interface.ts";
 import { buildInfoQuery, type PjlInfoCategory } from "./pjl.ts";
@@ -45,8 +46,8 @@ export class RawPrinterPort {
   /** The printer's state as seen by this box's current job; undefined if there is none. */
   job: PrinterStatus | undefined;
   /**
-   * The printer's page counter when the first job after the box's start began. Pages counted after that
-   * cannot belong to a job from before the restart.
+   * The value of the printer's page counter when this box began its first job there after starting. Pages
+   * counted beyond this value cannot belong to a job from before the restart.
    */
   firstCount: number | undefined;
 
@@ -61,8 +62,9 @@ export class RawPrinterPort {
   }
 
   /**
-   * Sends a query and returns the echo text that will end its response. Does not wait, because a busy printer
-   * reads the query later.
+   * Sends a PJL query followed by an ECHO command. Returns the text that the printer will echo, which marks
+   * the end of its response. Does not wait for the response, because a busy printer reads the query only
+   * later.
    */
   sendQuery(connection: RawConnection, ...categories: readonly PjlInfoCategory[]): string {
     this.#queryCount += 1;
@@ -91,8 +93,9 @@ export class RawPrinterPort {
   }
 
   /**
-   * Reads the printer's capabilities from the response that ends with `echo`. A printer that answered before
-   * and is silent now is busy with another sender's job, so its last capabilities are returned.
+   * Reads the printer's capabilities from its response to a query; the text `echo` marks the end of that
+   * response. If the printer has answered before but is silent now, it is busy with another sender's job. The
+   * capabilities that it last reported are then returned.
    */
   async readAbilities(
     connection: RawConnection,

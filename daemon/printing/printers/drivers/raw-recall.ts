@@ -1,5 +1,5 @@
-// After a restart, finds out what became of a job at a raw printer, which has no job history but a page
-// counter.
+// After a restart, finds out what became of a job at a raw (port 9100 or USB) printer. Such a printer keeps
+// no job history, so its page counter is used instead.
 
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { Evidence } from "../../../domain/page-count-evidence.ts";
@@ -15,8 +15,8 @@ export const buildCounterHandle = (before: number | undefined): string =>
   before === undefined ? "uncounted" : `counter:${before}`;
 
 /**
- * How long to wait for a printer that becomes unreachable again while it prints. After that, only the proven
- * pages count.
+ * How long to wait for a printer that becomes unreachable again while it finishes a job from before the box's
+ * restart. After that, only the pages proven to have printed count.
  */
 const lostAfterMs = 15 * 60_000;
 

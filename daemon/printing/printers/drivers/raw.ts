@@ -1,6 +1,6 @@
 // The driver for socket: printers, which take a document wrapped in PJL over a raw TCP connection (usually
-// port 9100). A printer that answers PJL reports what it printed; otherwise the document is charged as sent,
-// unverified.
+// port 9100). A printer that answers PJL reports what it printed. With any other printer, the user is charged
+// for the pages that were sent, and the charge counts as unverified.
 import { canceledByUserReason, type Evidence } from "../../../domain/page-count-evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { createUnreachableFault, Fault, isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
@@ -100,8 +100,8 @@ async function print(port: RawPrinterPort, order: PrintOrder, watcher: JobWatche
   port.job = { state: "processing", reasons: [] };
   try {
     const abilities = await awaitCapabilities(port, connection, order, { ...watcher, progress });
-    // The price was based on earlier capabilities. If a feature has gone since, the print would differ from
-    // what was paid for.
+    // The job was priced using the printer's earlier capabilities. If the printer has lost a feature since,
+    // the print would differ from what was paid for.
     const lacks = missingFeatures(order, abilities.capabilities);
     if (lacks.length > 0)
       throw printerFault(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");

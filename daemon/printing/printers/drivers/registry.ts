@@ -110,8 +110,9 @@ const checkUsbUri = (uri: URL): string | undefined =>
     : "usb";
 
 /**
- * Validates a counted: URI. Its path names a print server or computer, and then the name that the printer has
- * on that machine.
+ * Validates a counted: URI, the address of a printer that the box knows only from another machine's print
+ * log. The path names that machine (a print server or computer), and then the name that the printer has on
+ * it.
  */
 const checkCountedUri = (uri: URL): string | undefined =>
   uri.host === "" && isCountedPath(uri.pathname) && uri.search === "" ? undefined : "path";
@@ -218,8 +219,8 @@ export function openPrinter(uri: string, deps: DeviceDeps): PrinterDevice | Refu
 }
 
 /**
- * Adds SNMP monitoring to a network printer. IPP is the only protocol that reports why a printer of any make
- * has stopped.
+ * Adds SNMP monitoring to a network printer. Among the printing protocols, only IPP reports why a printer has
+ * stopped in a way that works for every make. With the others, SNMP supplies that information.
  */
 function withSnmp(
   device: PrinterDevice,

@@ -28,8 +28,9 @@ export interface ReportedSupply {
 }
 
 /**
- * Builds a supply from a printer's report. A waste container is flagged only if the printer states its full
- * threshold, because some report the fill level and others the space left (RFC 3805).
+ * Builds a supply (a toner, ink or waste container) from a printer's report. A waste container is flagged as
+ * full only if the printer states the level at which it is full. The level alone is ambiguous: some printers
+ * report how full the container is, and others how much space is left (RFC 3805).
  */
 export function toSupply({
   name,

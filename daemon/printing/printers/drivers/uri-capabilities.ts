@@ -13,8 +13,8 @@ export const isCapabilityQuery = (query: URLSearchParams): boolean =>
   );
 
 /**
- * Says whether the URI marks a printer for raw queues only, which must receive nothing but its documents' own
- * bytes.
+ * Says whether the URI marks a printer (`takes=RAW`) that is used only by raw queues. Such a printer must
+ * receive nothing but the documents' own bytes, with no commands added.
  */
 export const takesRaw = (query: URLSearchParams | undefined): boolean => query?.get("takes") === "RAW";
 

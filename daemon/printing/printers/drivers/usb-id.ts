@@ -52,8 +52,9 @@ const formatsOf = ({ commands }: DeviceId): readonly string[] => [
 ];
 
 /**
- * Says whether the printer needs its maker's driver: it lacks PJL (and would print the commands as text), or
- * takes no format but JPEG. A printer that lists no command sets is queried instead.
+ * Says whether a USB printer needs its maker's driver. It does if it lacks PJL, because it would print the
+ * box's PJL commands as text. It also does if it accepts no format but JPEG. If its device id lists no
+ * command sets, the result is false, and the printer is asked for its capabilities instead.
  */
 export const needsDriver = (id: DeviceId): boolean =>
   id.commands.length > 0 &&

@@ -10,8 +10,8 @@ import { printerConnectTimeoutMs } from "./raw-connection.ts";
 /** The interval between reads, and the longest pause between attempts to write. */
 const pauseMs = 50;
 /**
- * The first pause after a refused write. The usblp driver takes 8 kB at a time, which a printer reads in less
- * than this.
+ * The first pause before retrying a write that the USB device was not ready for. Linux's usblp driver takes 8
+ * kB at a time, and a printer reads that much in less time than this pause.
  */
 const minPauseMs = 1;
 const maxReadBytes = 8 * 1024;
@@ -70,8 +70,8 @@ export class DeviceStream extends Duplex {
           null,
         );
         if (bytesRead > 0) return buffer.subarray(0, bytesRead);
-        // A zero read is an empty packet or a disconnect. An empty write tells which, because it fails after
-        // a disconnect.
+        // A read of zero bytes means either an empty USB packet or a disconnect. Writing zero bytes tells
+        // them apart, because that write fails only after a disconnect.
         await this.#tryWrite(buffer, 0, 0);
       } catch (error) {
         if (codeOf(error) === "EINVAL") return undefined; // the cable or printer is one-way

@@ -23,9 +23,9 @@ const statusTimeoutMs = 2_500;
  */
 const countTimeoutMs = 500;
 /**
- * How long to leave an SNMP agent alone after it failed to respond. Most such printers have no SNMP at all.
- * The pause is short enough that a printer that was only asleep still shows its toner level within the
- * promised five minutes.
+ * How long to wait before querying a printer's SNMP agent again after it failed to respond. Most such
+ * printers have no SNMP at all. Some were only asleep, so the pause is short enough for their toner level to
+ * appear within the promised five minutes.
  */
 const backoffMs = 3 * 60_000;
 
@@ -33,8 +33,8 @@ export interface AgentDeps extends SnmpDeps {
   /** SNMP v3 credentials. If omitted, the community string is used. */
   readonly user?: SnmpUser;
   /**
-   * Set if `user` was configured for this printer. There is then no fallback to the community string, whose
-   * responses any machine could forge.
+   * Set if the SNMPv3 `user` was configured for this particular printer. The box then does not fall back to
+   * SNMP v1 or v2c with a community string, because any machine could forge such responses.
    */
   readonly isOwnUser?: true;
 }
@@ -79,8 +79,8 @@ export class SnmpAgent {
   }
 
   /**
-   * Reads the page counters (including colour) and the levels that the driver lacks. Used when no user is
-   * waiting.
+   * Reads over SNMP the page counters (including colour), and the supply and paper levels that the printer's
+   * driver did not report. Used when no user is waiting.
    */
   complement(known: Levels, signal: AbortSignal): Promise<SnmpComplement | undefined> {
     return this.#query((connection) => readComplement(connection, known), statusTimeoutMs, signal);
@@ -113,8 +113,9 @@ export class SnmpAgent {
     if (signal?.aborted === true) return undefined;
     this.#backoffUntil = this.#clock.monotonic() + backoffMs;
     this.#refusal = refusals.find((refusal) => refusal !== "snmp-locked") ?? refusals[0];
-    // Reverse the order of the access methods for the next query, because a method that times out leaves
-    // little time for the other one. An old print server is thus read on the second attempt.
+    // Try the ways of accessing the agent (SNMPv3 user, community string) in reverse order next time. If the
+    // first way times out, little time is left for the second. After the swap, an old print server that
+    // supports only the second way is read on the next query.
     if (!this.#hasResponded) this.#accessMethods = this.#accessMethods.toReversed();
     return undefined;
   }

@@ -130,8 +130,8 @@ export class BerReader {
 }
 
 /**
- * Decodes a two's complement integer. A counter with its top bit set needs a leading zero byte, so it comes
- * out negative if an agent omits that.
+ * Decodes a two's complement integer. A positive value whose top bit is set must be sent with a leading zero
+ * byte. If an SNMP agent omits that byte from a counter, the result is negative.
  */
 function decodeInteger(body: Uint8Array): number {
   if (body.length === 0 || body.length > 9) throw new Malformed();

@@ -17,8 +17,8 @@ const colors = ["black", "cyan", "magenta", "yellow"] as const;
 export type TonerLevels = ReadonlyMap<(typeof colors)[number], number>;
 
 /**
- * The tags of the black level; cyan, magenta and yellow have the following tags. Older inkjets use the second
- * set.
+ * The tags that mark the black level in Brother's maintenance data. The next three tag numbers are cyan,
+ * magenta and yellow. Older inkjets use the tags that start at the second value.
  */
 const blackTags = [0x6f, 0xa1] as const;
 
@@ -39,8 +39,9 @@ export function readBrotherLevels(records: SnmpValue): TonerLevels {
 }
 
 /**
- * A four-byte value is in hundredths of a percent. A two-byte value is the steps left and the steps of a full
- * cartridge. Any other length is not a level.
+ * Decodes a toner or ink level to a percentage. A four-byte value is in hundredths of a percent. In a
+ * two-byte value, the first byte is the amount left and the second is the amount in a full cartridge. A value
+ * of any other length is not a level.
  */
 function decodePercent(value: Buffer): number {
   if (value.length === 4) return value.readUInt32BE() / 100;

@@ -44,8 +44,8 @@ const attemptTimeoutsMs = [400, 800];
 /** Timeout for the v3 probe, short because the agent has already had time to wake up. */
 const v3ProbeTimeoutMs = 200;
 /**
- * Enough v3 round trips to learn the agent's engine id and clock, to relearn both if the device was replaced,
- * and for two lost packets.
+ * The most SNMPv3 round trips for one request. It is enough to learn the agent's engine id and clock, to
+ * learn both again if the device was replaced, and to survive two lost packets.
  */
 const maxV3Attempts = 6;
 /** Enough requests for any real agent, while still ending an endless table. */

@@ -1,5 +1,5 @@
-// Supplements a printer's driver with its SNMP agent, which fills in what the driver cannot report and never
-// overrides it.
+// Supplements what a printer's driver reports with data from the printer's SNMP agent. SNMP only fills in
+// what the driver cannot report, and never overrides the driver.
 import { defined } from "../../../domain/defined.ts";
 import { countRange, paperOf } from "../../../domain/lifetime-counter.ts";
 import type { Evidence } from "../../../domain/page-count-evidence.ts";
@@ -82,8 +82,8 @@ class PageCounterTracker {
   /** True if the driver reported its own page count for the last job. */
   #driverCounts = false;
   /**
-   * A counter value that did not move during a whole job. While the counter stays there, later jobs do not
-   * wait for it.
+   * The value of the printer's page counter, if that counter did not move during a whole job. As long as the
+   * counter shows this value it is considered stuck, and later jobs do not wait for it to move.
    */
   #stuckAt: number | undefined;
 
@@ -126,8 +126,9 @@ class PageCounterTracker {
   }
 
   /**
-   * Reads the lifetime counter before a job. Returns undefined if it would prove nothing, because it is stuck
-   * or others also print there.
+   * Reads the printer's lifetime page counter before a job. Returns undefined if the counter could not prove
+   * what the job printed: either the counter is stuck, or the printer also prints pages that do not come from
+   * this box.
    */
   async #readCountBefore(signal: AbortSignal): Promise<LifeCount | undefined> {
     const count = this.#driverCounts ? undefined : await this.agent.count(signal);

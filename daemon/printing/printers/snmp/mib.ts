@@ -65,8 +65,8 @@ const printing = 4;
 const warmingUp = 5;
 
 /**
- * Reads a printer's state from the rows of the device table; undefined if none is a printer. If several are,
- * the first is used.
+ * Reads a printer's state from the rows of the SNMP device table. Returns undefined if no row describes a
+ * printer. If several rows do, the first is used.
  */
 export function readState(rows: SnmpRows): PrinterState | undefined {
   const row = [...rows.values()].find(([, , status, error]) => status !== undefined || error !== undefined);
@@ -140,8 +140,8 @@ export const readTrays = (rows: SnmpRows): PaperLevel[] =>
 const counterUnits: Readonly<Record<number, LifeCount["unit"]>> = { 7: "impressions", 8: "sheets" };
 
 /**
- * Reads the lifetime page count of the first marker that has one. They are not summed, because each marker
- * counts every page.
+ * Reads the lifetime page count of the first marker (the Printer MIB's term for a print engine) that has one.
+ * The counts of several markers are not summed, because each marker counts every page.
  */
 export function readLifeCount(rows: SnmpRows): LifeCount | undefined {
   for (const [unit, count] of rows.values()) {

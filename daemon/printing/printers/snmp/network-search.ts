@@ -40,8 +40,8 @@ const maxPacketsPerSocket = 128;
 /** Limit on printers found, because each is probed afterwards. No single network has more. */
 const maxPrinters = 64;
 /**
- * Limit on v3 users tried. A site has one, or two during a change, and printers lock out clients that try
- * many.
+ * The most SNMPv3 users whose credentials are tried on a printer. A site has one such user, or two while it
+ * is changing credentials. Printers lock out clients that try many.
  */
 const maxUsers = 3;
 const v3TimeoutMs = 2_000;

@@ -1,5 +1,5 @@
-// Counts a job's pages from the printer's lifetime counter when its driver has no count: the difference
-// between the value before the job and the value once it stops moving.
+// Counts a job's pages from the printer's lifetime page counter, for printers whose driver gives no count.
+// The result is the difference between the counter before the job and the counter once it has stopped rising.
 
 import {
   type CountingWay,
@@ -16,8 +16,8 @@ import type { SnmpAgent } from "./agent.ts";
 
 const pollIntervalMs = 1_000;
 /**
- * How long the counter must stand still. Some printers count a sheet only once it is in the tray, and pause
- * between copies.
+ * How long the page counter must stay unchanged before the job counts as finished. Some printers count a
+ * sheet only once it is in the output tray, and pause between copies.
  */
 const stillMs = 10_000;
 /**
@@ -63,13 +63,14 @@ export class LifeCountEvidence {
   }
 
   /**
-   * Adds the page count to the driver's evidence, or returns the evidence unchanged if the counter proves
-   * nothing.
+   * Adds the page count from the printer's SNMP counter to the driver's report of what was printed. Returns
+   * that report unchanged if the counter proves nothing about this job.
    */
   async addPages(evidence: Evidence, job: CountedJob): Promise<Evidence> {
     const paper = paperOf(job.expected);
-    // A counter that claims to count impressions may really count sheets, but only a calibration print can
-    // show that. Without a calibration, half the expected count means that half the job was printed.
+    // A counter that claims to count impressions (printed sides) might really count sheets, which gives half
+    // the number for a duplex job. Only a calibration print can show that. Without one, the claim is
+    // believed, so half the expected count means that half the job was printed.
     const possible = countingWays.filter((way) => job.before.unit === "sheets" || !countsSheets(way));
     const ways = this.#learntWays ?? possible;
     const highest = countRange(paper, ways).max;
@@ -95,8 +96,9 @@ export class LifeCountEvidence {
       (way) => computeCounterIncrement(way, paper) === moved.pages,
     );
     const isWhole = final === "completed" && fitting.length > 0;
-    // If a completed job matches none of the learnt ways of counting, forget what was learnt. It may have
-    // been learnt from a job during which someone else printed a page.
+    // The box learns from completed jobs how this printer counts pages. If a completed job's count matches
+    // none of the learnt ways of counting, forget them. They might have been learnt from a job during which
+    // someone else printed a page.
     if (final === "completed") this.#learntWays = isWhole ? fitting : undefined;
     const likely = isWhole ? fitting : ways;
     const hasTwoSides = paper.sheets < paper.sides;
@@ -113,10 +115,10 @@ export class LifeCountEvidence {
   }
 
   /**
-   * Polls the page counter until it has risen by the most that the job can add (`highest`), or has stopped
-   * below that. Polling does not end at a lower value that would fit another way of counting, because the
-   * printer may be only halfway through. Returns undefined if the counter goes back or rises by more than the
-   * job can explain.
+   * Polls the page counter until it has risen by `highest`, the most that the job can add, or has stopped
+   * rising before that. A smaller rise could already be the whole job, if the printer counts in another way
+   * (for example sheets instead of sides). Polling continues anyway, because the printer might be only
+   * halfway through. Returns undefined if the counter decreases, or rises by more than the job can explain.
    */
   async #watch(
     { before, expected, progress, signal }: CountedJob,

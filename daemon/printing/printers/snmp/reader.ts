@@ -107,8 +107,8 @@ export async function readComplement(
 }
 
 /**
- * Adds Brother's toner levels and the paper levels of trays. They are read last, so that a slow agent that
- * times out loses only these.
+ * Adds the toner levels of Brother printers, and the paper levels of trays. They are read last, so that if a
+ * slow SNMP agent times out, only these levels are missing from the result.
  */
 async function completeLevels(line: SnmpConnection, known: Levels): Promise<Levels> {
   let { supplies, paperLevels } = known;

@@ -72,8 +72,9 @@ export class SnmpSession {
   }
 
   /**
-   * The likely reason why the agent does not answer: an agent that accepted our signature silently ignores
-   * what it cannot decrypt.
+   * The likely reason why the SNMP agent does not answer, if one is known. If the agent accepted our
+   * signature but never answered an encrypted request, the encryption settings are probably wrong. Agents
+   * silently ignore requests that they cannot decrypt.
    */
   get silence(): PrinterTrouble | undefined {
     const hasAcceptedSignature = (this.#engine?.boots ?? 0) > 0;
@@ -153,8 +154,9 @@ export class SnmpSession {
   }
 
   /**
-   * Stores the engine's id and time. Accepts a time that went backwards too: printers forget their clock, and
-   * this packet answers a fresh request.
+   * Stores the SNMP agent's engine id and time. A time earlier than the stored one is accepted too, because
+   * printers forget their clock. That is safe from replay, because this packet answers a request that was
+   * just made.
    */
   #updateEngine({ engine, boots, time }: Pick<Packet, "engine" | "boots" | "time">): void {
     const id = Uint8Array.from(engine);

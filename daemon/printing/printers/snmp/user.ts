@@ -57,8 +57,8 @@ const passwordToKey = (by: SnmpAuthentication, password: string): Uint8Array =>
   createHash(hashes[by].hash).update(Buffer.alloc(megabyte, password)).digest();
 
 /**
- * Localises a user's keys for one engine, so that an agent that knows its own keys cannot read another
- * agent's traffic.
+ * Derives from a user's keys the keys for one SNMP agent, identified by its engine id (key localisation).
+ * Each agent thus has different keys, and cannot read another agent's traffic.
  */
 export function localizeKeys({ signs, encrypts }: SnmpUser, engine: Uint8Array): SnmpKeys {
   if (signs === undefined) return {};

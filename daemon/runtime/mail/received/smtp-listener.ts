@@ -9,8 +9,8 @@ import type { Tls } from "../../tls.ts";
 import type { MailOrigin } from "./received-mail.ts";
 
 /**
- * The size limit, in line with the 10 to 50 MB that mail servers accept. The sender's own server tells them
- * if a mail exceeds it.
+ * The size limit for an incoming mail, in line with the 10 to 50 MB that mail servers accept. If a mail is
+ * larger, the person who sent it is notified by their own mail server.
  */
 export const maxMailBytes = 50 * 1024 * 1024;
 const maxClients = 20;
@@ -81,8 +81,8 @@ export async function startSmtpListener(
       const checkRecipient = async (): Promise<Error | null> => {
         if (!isForDocuments(to) && !(await faxes?.serves(remoteAddress)))
           return smtpError(550, "5.1.1 nobody here has this address");
-        // Allow one recipient per fax, since each is checked and charged separately. The client sends to the
-        // rest in further mails (RFC 5321, 4.5.3.1.10).
+        // Allow one recipient per fax, because each recipient is checked and charged separately. After a 452
+        // reply, the client sends the fax to the other recipients in further mails (RFC 5321, 4.5.3.1.10).
         const isAlone = envelope.rcptTo.length === 0 || [...envelope.rcptTo, to].every(isForDocuments);
         return isAlone ? null : smtpError(452, "4.5.3 one recipient for each fax");
       };

@@ -133,8 +133,8 @@ describe("a backup of a box that works on meanwhile", () => {
     await restore(file, data);
     const restored = await openBooksFixture(data);
     const again = keeperOf(restored);
-    // The fixture's clock restarts after the restore. So these ledger rows differ from the rows with the same
-    // ids that the original box wrote after the backup.
+    // The fixture's clock starts over after the restore. So the ledger rows of these top-ups differ from the
+    // rows that the original box wrote after the backup, although they have the same ids.
     for (let i = 0; i < 20; i++) await restored.topUp(`later-${i}`, 7);
     await again.settled();
     assert.equal(restored.accounting.rows(10).length, 0, "the keeper took them all");

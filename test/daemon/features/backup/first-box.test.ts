@@ -34,7 +34,8 @@ const joinCommand = (box: BoxId, hash: string, returns = false) =>
   }) as const;
 
 /**
- * Builds a cluster with two voters and one removed box. The second voter's journal is booked up to entry 7.
+ * Builds a cluster with two voting boxes and one removed box. The cluster has already applied the first 7
+ * entries of the second voting box's journal, in which a box notes what it did while disconnected.
  */
 function createCluster(): World {
   const world = new World();

@@ -1,5 +1,5 @@
-// Tests a copier's setup test (its "trial") through the API. In each step, only the counter for the kind of
-// page being made may increase.
+// Tests a copier's setup test (its "trial") through the API. Each step of the trial asks for one kind of
+// page. Only the copier's counter for that kind of page is allowed to increase during the step.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { controlOf, type TrialPart } from "../../../../daemon/domain/copier.ts";

@@ -115,8 +115,9 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
       return visit;
     },
     /**
-     * Waits until the ledger has `rows` rows and no page is left to book. Returns each row's title, pages,
-     * login, charge and review reason.
+     * Waits until the ledger has `rows` job rows and every page counted at the copier has been recorded.
+     * Returns, for each of those rows, the title, the pages, the user's login, the charge, and the reason why
+     * it needs review, if any.
      */
     async booked(rows: number): Promise<readonly unknown[]> {
       await passUntil(`${rows} rows`, () => jobs().length >= rows && record()?.unbooked.length === 0);

@@ -1,5 +1,5 @@
-// Tests what users are charged for at a copier. They must not be charged for print jobs, incoming faxes,
-// counters that go backwards, or at a copier whose setup test failed.
+// Tests what a user signed in at a copier is charged for. Print jobs, incoming faxes and counters that go
+// backwards must not cause a charge. Nothing is charged at a copier whose setup test failed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, PrinterName, TerminalName } from "../../../../daemon/domain/ids.ts";

@@ -35,8 +35,9 @@ const byColor = "8 a4, 3 colour a4";
 const everything = `${bySize}; 4 scan; 3 fax; 6 fax in`;
 
 /**
- * For each simulated copier: the profile that the box should propose, and the pages that this profile should
- * count. Profiles that read only total counters count incoming faxes as copies.
+ * For each simulated copier: the copier profile (which says what SNMP counters to read) that the box should
+ * propose, and the pages that the box should count with it. A profile that reads only total counters counts
+ * incoming faxes as copies.
  */
 const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string, pages: string]>> = {
   kyocera: ["kyocera", everything],

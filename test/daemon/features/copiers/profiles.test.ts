@@ -55,8 +55,9 @@ test("a Sharp that is counted by the life counter is a finding; a brand names it
 });
 
 /**
- * Simulates an upgrade from Quoin's second release, which left the counters `stored`. Returns the pages
- * counted and the alarm raised by the next reading, `counts`.
+ * Simulates an upgrade from Quoin's second release. `stored` is the reading of the copier's counters that
+ * this release saved, and `counts` is the first reading after the upgrade. Returns the pages counted and the
+ * alarm raised by that reading.
  */
 function afterUpgrade(stored: Counts, counts: Counts): readonly unknown[] {
   const record = { visits: [], unbooked: [], look: { at: 0, counts: stored } };

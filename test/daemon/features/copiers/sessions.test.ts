@@ -1,5 +1,5 @@
 // Simulates 200 copier sessions with random pages, lagging counters, pulled cables and box crashes. Each user
-// must be charged only for their own pages, and all other pages must be listed.
+// must be charged only for their own pages. Every page that is charged to nobody must still be listed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Copier, CopierTerms } from "../../../../daemon/domain/copier.ts";

@@ -1,5 +1,5 @@
-// Tests stopping the copier service: no copier stays enabled while it is not counted, and pages being booked
-// are booked once.
+// Tests stopping the service that watches the copiers. No copier is left unlocked while nothing counts its
+// pages. Pages that are being recorded at the moment of the stop are recorded exactly once.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

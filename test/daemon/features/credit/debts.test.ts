@@ -1,5 +1,5 @@
-// Tests debts over the API and the command line: who sees them, how they are settled, and that debts and open
-// payments block an erasure.
+// Tests debts over the API and the command line: who sees them and how they are settled. Also tests that a
+// user's personal data cannot be erased while the user has a debt or an unfinished payment.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ContractName, PaymentId, UserId } from "../../../../daemon/domain/ids.ts";

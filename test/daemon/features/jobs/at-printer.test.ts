@@ -1,5 +1,5 @@
-// Tests releasing at a printer by its QR code: allowed from the site's network, or with the code currently on
-// its screen.
+// Tests releasing jobs by scanning a printer's QR code. The release is allowed if the request comes from the
+// site's network, or if it includes the code that is currently shown on the screen at the printer.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
-// Tests custom job fields: a required one holds the document until it is filled in, and its value is recorded
-// in the history.
+// Tests custom fields on print jobs. A job is held until its required fields are filled in. The value of a
+// field is recorded in the job history.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";

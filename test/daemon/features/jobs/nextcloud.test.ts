@@ -1,5 +1,5 @@
-// Tests printing from Nextcloud: granting access on its page, browsing folders, fetching a document, and
-// revoking access on either side.
+// Tests printing from Nextcloud: granting the box access on Nextcloud's own page, browsing folders, fetching
+// a document, and revoking the access either on the box or in Nextcloud.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";

@@ -1,5 +1,5 @@
-// Tests the API for the box's names and certificates, and the fixed URLs from which devices learn to trust
-// it.
+// Tests the API for the box's host names and TLS certificates. Also tests the fixed URLs that devices use to
+// set up trust in the box's certificate.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";

@@ -1,5 +1,5 @@
-// Tests changing the network: invalid plans are refused with a message, valid ones are written for systemd,
-// and unconfirmed ones are rolled back.
+// Tests changing the box's network settings. Invalid settings are refused with a message, and valid ones are
+// written for systemd. A change that is not confirmed afterwards is rolled back.
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

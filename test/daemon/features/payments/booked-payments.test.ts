@@ -1,6 +1,6 @@
-// Tests old online payments that have been removed from the store and remain only in the ledger. They can
-// still be found and are reversed at most once. They are removed only when that is safe. Uses a real store
-// and ledger.
+// Tests old online payments that have been removed from the store and remain only in the ledger. Such a
+// payment can still be found, and can be reversed at most once. A payment is removed from the store only when
+// that is safe. Uses a real store and ledger.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

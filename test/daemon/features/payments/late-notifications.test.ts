@@ -1,6 +1,7 @@
-// Tests that every payment notification that the box acknowledges is either booked once or reported to the
-// administrator as a problem. This holds even if it is late, names an unknown payment, arrives after a
-// restore, or reaches an observer.
+// Tests notifications from payment providers. Every notification that the box acknowledges is either recorded
+// as a payment once, or reported to the administrator as a problem. This holds even if the notification is
+// late, names an unknown payment, arrives after a restore, or reaches an observer (a box that does not vote
+// in the cluster).
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -265,8 +266,8 @@ test("after a restore, payments and a refund that the backup lacks are booked ag
 });
 
 /**
- * Starts an observer box that has a snapshot of the current contract with the payment provider. The observer
- * is cut off from the cluster until `link` is called.
+ * Starts an observer (a box that does not vote in the cluster) that has a copy of the site's current contract
+ * with the payment provider. The observer is cut off from the cluster until `link` is called.
  */
 function openObserver(shop: Shop, skewMs = 0): { readonly observer: OnlinePayments; link(): Promise<void> } {
   const { accounting } = shop.box.deps;

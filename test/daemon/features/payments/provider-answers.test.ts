@@ -1,5 +1,5 @@
-// Tests each provider's adapter against its simulator: every payment outcome, refunds and chargebacks,
-// currencies, faults, and the contract's connection test.
+// Tests the adapter for each payment provider against a simulator of that provider: every payment outcome,
+// refunds and chargebacks, currencies, faults, and the check that a contract with the provider can connect.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type {

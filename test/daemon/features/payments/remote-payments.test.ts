@@ -1,5 +1,6 @@
-// Tests online payments at an observer: a voter creates the checkout, verifies the notification, and queries
-// the provider.
+// Tests online payments started at an observer (a box that does not vote in the cluster). The observer passes
+// the work to a voting box, which creates the checkout, verifies the provider's notification, and queries the
+// provider.
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,5 +1,6 @@
-// Tests enrolling a card from the portal: only the first unknown card counts, for a short time, for one user
-// at a time.
+// Tests enrolling a card from the portal: the user starts there, then presents the card at a reader. Only the
+// first unknown card is accepted, and only within a short time. Only one user at a time can be enrolling at a
+// terminal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TerminalName, UserId } from "../../../../daemon/domain/ids.ts";

@@ -1,5 +1,6 @@
-// Tests offers to move a job to a cheaper printer, which a user's computer requests with its own access key.
-// The job's options are preserved, and the key gives access to no other job.
+// Tests offers to move a job to a cheaper printer. A user's computer requests such an offer with the
+// computer's own access key. The moved job keeps its options, and the access key gives access to no other
+// job.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, UserId } from "../../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// Tests that no queue of a print server is lost if the box stops while those queues are being redirected to
-// it.
+// Tests redirecting a print server's queues so that they print through the box. No queue must be lost if the
+// box stops during the redirection.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

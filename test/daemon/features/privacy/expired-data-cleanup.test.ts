@@ -145,8 +145,8 @@ test("an erased person's names leave the state, the ledger and the log; sums and
   await place.keep();
   await place.upkeepAt(start + 60_000);
   assert.deepEqual(findFilesContaining(data, "Quartz"), []);
-  // Advance the clock by a day, because idempotency records keep the reason that the operator typed for that
-  // long.
+  // Advance the clock by a day. The records that keep a command from running twice (idempotency records) last
+  // that long, and they contain the reason that the operator typed.
   const clock = { now: () => start + 25 * 60 * 60_000, sleep: async () => undefined };
   await trimStore({ accounting, books, clock });
   await place.upkeepAt(start + 3 * day);

@@ -1,5 +1,5 @@
-// Tests removing long-closed users from the store, with a real store and ledger: who is kept, and what
-// happens when one returns.
+// Tests removing users from the store long after their accounts were closed: which users are kept, and what
+// happens when a removed user returns. Uses a real store and ledger.
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

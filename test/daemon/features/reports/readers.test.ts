@@ -57,8 +57,8 @@ const tables: readonly ReportTable[] = jobReports.map((name) => {
 });
 
 /**
- * Renders the first table in a worker thread, as a box does, and the others in this thread, because each
- * worker reloads its modules.
+ * Renders a report table as a file. The first table is rendered in a worker thread, as on a real box. The
+ * others are rendered in this thread to save time, because each new worker loads its modules again.
  */
 async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Array> {
   if (table === tables[0]) return generateReportFile({ table, as, language: "en", site: "School" });

@@ -1,5 +1,5 @@
-// Tests reading a user's scans from other boxes: an observer may read them only if it presents that user's
-// browser session.
+// Tests reading a user's scans that are stored on another box. An observer (a box that does not vote in the
+// cluster) is allowed to read them only if it presents that user's browser session.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, ScanId, UserId } from "../../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
-// Tests scan destinations: a stored password is sent only to its own file server, and a mailed scan is
-// accepted once.
+// Tests scan destinations. A stored password is sent only to the file server that it was entered for, and a
+// scan that arrives by mail is accepted only once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { refuse } from "../../../../daemon/domain/refusal.ts";

@@ -1,5 +1,5 @@
-// Tests directory passwords: they are checked by the directory and cached at the box for a week, except for
-// users with a role.
+// Tests signing in with a password from a user directory. The directory checks the password, and the box
+// caches it for a week. The passwords of users who have a role, such as administrators, are not cached.
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";

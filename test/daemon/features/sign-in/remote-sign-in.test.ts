@@ -1,5 +1,6 @@
-// Tests signing in at an observer: a voter checks the password, the second factor or the sign-in service's
-// response, and opens a session that all boxes accept.
+// Tests signing in at an observer (a box that does not vote in the cluster). A voting box checks the
+// password, the second factor or the single sign-on service's response, and opens a session that all boxes
+// accept.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProviderName, UserId } from "../../../../daemon/domain/ids.ts";

@@ -1,5 +1,5 @@
 // Tests that the box reports damage that would otherwise be noticed only when users are refused: damaged
-// keys, damaged documents, and boxes whose replica of the store is outdated.
+// encryption keys, damaged documents, and boxes whose replica of the store is outdated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Halt } from "../../../../daemon/domain/offline-status.ts";

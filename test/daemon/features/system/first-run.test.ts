@@ -1,5 +1,5 @@
-// Tests the setup assistant's progress. It survives restarts and never goes backwards. There is no assistant
-// on a box unless the first administrator was set up on that box.
+// Tests the progress of the setup assistant, which survives restarts and never goes backwards. A box shows
+// the assistant only if the first administrator was set up on that same box.
 import assert from "node:assert/strict";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
-// Tests the setup code for the first administrator: readable only at the box, valid once, and with wrong
-// guesses counted.
+// Tests the setup code that is needed to create the first administrator. The code can be read only at the box
+// itself and can be used only once. Wrong guesses are counted.
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,5 @@
-// Tests voucher lists: each card has its own value and expiry, and an unreadable row is refused and reported.
+// Tests lists of vouchers. Each voucher card has its own value and expiry date. A row of the list that cannot
+// be read is refused and reported.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readVoucherList, type VoucherChoices } from "../../../../daemon/features/vouchers/voucher-list.ts";

@@ -1,5 +1,5 @@
-// Tests the test page: it is one side, free of charge, logged with who requested it, and its result is
-// accurate.
+// Tests printing a test page. The page takes one side and is free of charge. It is logged with the name of
+// whoever requested it, and the reported result matches what happened.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { PrinterName } from "../../../../daemon/domain/ids.ts";

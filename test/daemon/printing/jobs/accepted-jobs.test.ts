@@ -1,5 +1,5 @@
-// Tests retrying jobs that print without a card. A job is retried as soon as possible, but never once any of
-// its data may have reached the printer.
+// Tests retrying jobs that print without a card. A failed job is retried as soon as possible. It is never
+// retried if there is a chance that some of its data has already reached the printer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { packFacts, plainTicket } from "../../../../daemon/domain/document.ts";

@@ -1,5 +1,5 @@
 // Tests locked jobs. A password-protected document is replaced by an unlocked copy, and the password is not
-// kept. A PIN unlocks a job for one session.
+// kept. A job that is locked with a PIN stays unlocked only for the session in which the PIN was entered.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";

@@ -1,5 +1,5 @@
-// Tests that the spool's limits per document, sender and disk are reported early, and tests the small records
-// stored next to the documents.
+// Tests that the spool reports early when a size limit is exceeded, whether the limit is per document, per
+// sender or for the disk. Also tests the small records that the spool stores next to the documents.
 import assert from "node:assert/strict";
 import { appendFile, readdir, readFile, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -225,8 +225,8 @@ test("job numbers are never given twice, across restarts and a spoiled mark", as
     await spool.close();
     const path = join(directory, "numbers");
     const marks = await readFile(path);
-    // The spool's file of job numbers has two slots. Corrupt one before each start, alternating between the
-    // newer slot and the older.
+    // The spool saves its job number counter in a file with two slots, one newer than the other. Corrupt one
+    // slot before each start, alternating between the two.
     marks.write("?", (start % 2) * 4096 + 6);
     await writeFile(path, marks);
   }

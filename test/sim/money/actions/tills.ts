@@ -17,8 +17,8 @@ interface TillScene extends Scene {
 const viewAt = (box: SiteBox, till: TillName) => box.run?.accounting.query({ name: "till", till });
 
 /**
- * Opens a till at a box that believes it hosts the till, and runs a cashier's action there. After the till
- * has moved to another box, both boxes may believe so.
+ * Runs a cashier's action at a till, opening the till first. It uses a box that believes that it hosts the
+ * till. After a till has been moved to another box, the old and the new box can both believe that.
  */
 export const atTill =
   (act: (scene: TillScene) => Promise<unknown>) =>
@@ -73,8 +73,8 @@ async function takeBack(scene: TillScene): Promise<void> {
 }
 
 /**
- * Pays out cash. The next customer pays immediately, while a pay-out with an unknown outcome may still be in
- * flight.
+ * Pays a user's money out in cash at a till. The next customer pays in immediately. If the outcome of the
+ * pay-out is unknown, its request can still be in flight at that time.
  */
 async function payOutCash(scene: TillScene): Promise<void> {
   const { site, box, person, till } = scene;

@@ -1,5 +1,5 @@
-// Checks that a ledger row names the department and activity that were really checked and charged, and never
-// ones that a client merely claimed.
+// Checks the department and activity that each ledger row names. They must be the ones that the job was
+// really checked against and charged to, and never ones that a client merely claimed.
 import type { JobRow, MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import type { Check, Observation, Report } from "./observations.ts";
 import type { Records } from "./records.ts";
@@ -34,8 +34,8 @@ export class AttributionCheck implements Check {
   #checkRow(row: JobRow | MoneyRow, department: string | undefined): void {
     const { windows, paper, profiles, now } = this.#records;
     const { job = "", user = "", activity } = row;
-    // A canceled job was charged to no department. If a cut-off box printed it anyway, that print has its own
-    // row.
+    // A canceled job was charged to no department. If a box that was cut off from the cluster printed the job
+    // anyway, that print has a separate ledger row.
     const isPrinted = paper.has(job) && (row.kind !== "job" || row.ended !== "canceled");
     const window = isPrinted ? windows.get(job) : undefined;
     const checked = profiles.of(user).during(window?.start ?? 0, window?.end ?? now());

@@ -1,5 +1,7 @@
-// Checks two rules. A person with a debt or an open payment is not erased silently. A transfer first takes
-// back the credit set aside for connected boxes, and never gives away credit set aside for a cut-off box.
+// Checks two rules. First: a person with a debt or an open payment is not erased silently. Second: a transfer
+// of credit between users respects the credit that is set aside for boxes to spend offline. The transfer
+// first takes that credit back from connected boxes, and never gives away credit that a cut-off box still
+// holds.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {
@@ -77,8 +79,8 @@ export class ErasureAndTransferCheck implements Check {
   }
 
   /**
-   * Checks a charge that the user's credit did not cover. A print paid from the credit set aside for a box
-   * must be covered, unless a payment reversal took that money away.
+   * Checks a charge that exceeded the user's credit. That must not happen for a print paid from credit that
+   * was set aside for a box. The exception is when a reversed payment took that money away from the user.
    */
   #checkUncovered({ id, user, job = "" as never }: MoneyRow): void {
     const lentAt = this.#records.lastRestBefore(this.#records.windows.get(job)?.start ?? 0);

@@ -1,6 +1,7 @@
-// Checks that granted credit never becomes own money (money that the person paid in). The auditor tracks both
-// balances for each person, and resolves every doubt in the person's favour. This gives an upper bound on the
-// own money that a correct product can show or pay out.
+// Checks that credit granted to a person never turns into "own money", meaning money that the person paid in.
+// The auditor tracks both balances for each person. Where the rules allow several results, it assumes the one
+// that is best for the person. This gives an upper bound on the own money that a correct product can show or
+// pay out.
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import {

@@ -1,5 +1,6 @@
-// Lists the quota terms that may apply to a quota's owner at a given time. There can be several, because a
-// change made without the `now` flag may take effect only in the next period.
+// Lists the versions of a quota's settings (its terms) that could be in force for the quota's owner at a
+// given time. There can be several, because a change made without the `now` flag might take effect only in
+// the next quota period.
 import type { Quota } from "../../../../daemon/domain/quota.ts";
 import { periodAt } from "./calendar.ts";
 import type { Records } from "./records.ts";
@@ -23,8 +24,9 @@ function versionsAt(timeline: Timeline<Terms>, at: number): readonly Terms[] {
 }
 
 /**
- * Lists the terms that may apply at `at`. `owner` is `user:ID`, `department:NAME` or `activity:NAME`. A
- * person without a quota immediately gets their group's.
+ * Lists the versions of a quota's settings that could be in force at time `at`. `owner` is `user:ID`,
+ * `department:NAME` or `activity:NAME`. For a person without a quota of their own, the quota of their group
+ * applies immediately.
  */
 export function termsAt({ quotas, profiles }: Records, owner: string, at: number): readonly Terms[] {
   const own = versionsAt(quotas.of(owner), at);

@@ -32,8 +32,8 @@ export const measureOf = (unit: QuotaUnit, { sheets }: Pick<Quota, "sheets">): M
   unit === "pages" && sheets ? "sheets" : unit;
 
 /**
- * Returns a job's size in the given unit. Photocopies that cost more than the person's credit may count
- * either at the amount charged or at their full price.
+ * Returns how much of a quota a job uses, as a range in the given unit. For photocopies that cost more than
+ * the person's credit, both the amount actually charged and the full price are accepted.
  */
 function sizeOf({ paper, row }: PrintedJob, measure: Measure): Range {
   if (measure === "amount")

@@ -1,5 +1,5 @@
-// Checks that a quota follows the person, shows terms that an administrator set, and counts each page of its
-// period once, minus refunds.
+// Checks three rules about quotas. A person's quota follows that person. The limits shown are ones that an
+// administrator set. Each page printed in the quota's period is counted once, minus refunded pages.
 import type { Quota, QuotaLine, QuotaOwner, QuotaUnit } from "../../../../daemon/domain/quota.ts";
 import type { ReservationAnswer } from "../../../../daemon/domain/reservation.ts";
 import { dateOf, periodAt } from "./calendar.ts";
@@ -80,8 +80,8 @@ export class QuotaCheck implements Check {
   }
 
   /**
-   * Checks that a release approved by a voter fits the person's own quota, under at least one of the terms
-   * that may apply.
+   * Checks that a job fits the person's own quota if the cluster approved printing it. Several versions of
+   * the quota's settings could be in force, and fitting one of them is enough.
    */
   #checkRelease({ command, outcome, sentAt }: Answer): void {
     const records = this.#records;

@@ -1,5 +1,5 @@
 // The auditor's records, shared by all its checks: the settings that administrators made, and the balances
-// that the rows add up to.
+// that the ledger rows add up to.
 import type { GrantPlan } from "../../../../daemon/domain/grant-plan.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { JobRow, Row } from "../../../../daemon/domain/ledger.ts";
@@ -65,8 +65,8 @@ export class Records implements Check {
   readonly endings = new Map<string, JobRow>();
   readonly refunds = new Map<string, Refund>();
   /**
-   * Jobs ordered from the print room. Each maps to the time up to which the ordering box had received all of
-   * the cluster's changes.
+   * Jobs ordered from the print room. The value says how current the box that took the order was: it had
+   * received all of the cluster's changes up to that time.
    */
   readonly orders = new Map<string, number>();
   /** Time at which the latest job row was booked. */
@@ -120,9 +120,9 @@ export class Records implements Check {
   }
 
   /**
-   * Starts the time range in which a job may be checked against its owner's profile and quotas. A print room
-   * order is checked between being placed and being printed. A photocopy job is checked between its first
-   * report and its ledger row.
+   * Records the start of the time range in which the product could have checked a job against its owner's
+   * profile and quotas. For a print room order, the range runs from placing the order to printing it. For
+   * photocopies, it runs from the first report of the copies to their ledger row.
    */
   #openWindow(command: Command, knownAt: number): void {
     if (command.name === "place-order") this.orders.set(command.job, knownAt);

@@ -1,5 +1,5 @@
-// Checks that every charge can be refunded, to the account that paid and never beyond the amount paid, and
-// that a quota never refuses an accepted order.
+// Checks that every charge can be refunded, only to the account that paid, and never beyond the amount paid.
+// Also checks that once a print room order is accepted, no quota refuses it later.
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { dayMs } from "./calendar.ts";
@@ -98,8 +98,9 @@ export class RefundCheck implements Check {
   }
 
   /**
-   * Tells whether the job may have no pages to refund. That can happen with a print room order that no box
-   * printed, whose pages are recorded only in the quotas that counted them.
+   * Tells whether it is possible that the product has no page count to refund for this job. That happens with
+   * a print room order that no box printed. The pages of such an order are recorded only in page quotas, so
+   * they are unknown if the user had no page limit.
    */
   #hasNoPages({ job, user }: Paper): boolean {
     const records = this.#records;

@@ -1,5 +1,5 @@
-// Checks recurring grants. When a person changes group, the new group's grant plan applies at once, taking
-// into account what was already granted. No day gets a grant twice.
+// Checks recurring grants of credit. When a person changes group, the new group's schedule of grants applies
+// at once, taking into account the credit already granted. Credit is never granted twice for the same day.
 import type { GrantPlan } from "../../../../daemon/domain/grant-plan.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../../daemon/domain/ledger.ts";
@@ -23,8 +23,8 @@ const cent = 100;
 interface Instalment {
   readonly at: number;
   /**
-   * Periods that the instalment may be for. There are several while a plan change may be waiting for the next
-   * period.
+   * The periods that this instalment of a recurring grant could be for. There are several if the grant plan
+   * was changed, because the change might take effect only in the next period.
    */
   readonly periods: readonly Period[];
   readonly amount: number;
@@ -33,9 +33,10 @@ interface Instalment {
 }
 
 /**
- * Returns the smallest part of a grant instalment that must belong to a period. An instalment that covers a
- * longer time is spread evenly over its days, in whole cents. With `mayBeCut`, the instalment may have been
- * cut short. The result is then 0, because the part that the person kept may be for any of the days.
+ * Returns how much of an instalment of a recurring grant certainly belongs to the given period. An instalment
+ * that covers a longer time is spread evenly over its days, in whole cents. `mayBeCut` says that the
+ * instalment was possibly ended early. The result is then 0, because it is unknown which days the amount that
+ * the person kept is for.
  */
 function shareIn(
   { start, end }: Period,
@@ -123,8 +124,9 @@ export class RegularGrantCheck implements Check {
     // consider every grant plan since that time.
     const plans = this.#plansOf(row.user, at, this.#records.now()).filter((plan) => plan !== undefined);
     instalments.push({ at, periods: periodsOf(plans, at), amount: creditIn(row), returned: 0 });
-    // The grants of a cumulative plan end with the year. Such a plan can replace a yearly grant without
-    // writing a ledger row.
+    // An instalment was possibly ended early in two cases: some granted credit was taken back since, or a
+    // cumulative plan (`adds`) has applied since. Under such a plan, unspent grants accumulate until the
+    // school year ends. It can therefore replace a yearly grant without writing a ledger row.
     const mayBeCut = ({ at: since }: Instalment): boolean =>
       instalments.some((each) => each.at >= since && each.returned > 0) ||
       this.#plansOf(row.user, since, at).some((plan) => plan?.adds);

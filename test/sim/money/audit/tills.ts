@@ -1,6 +1,6 @@
-// Checks the tills. Each receipt number is used once. No float (the cash at opening) and no cash count is
-// lost. If a float differs from the cash left in the drawer, the difference is booked. The till's record of
-// transactions passes verification.
+// Checks the tills. Each receipt number is used once. Every opening amount of cash (float) and every cash
+// count that a cashier entered is recorded. If the opening amount differs from the cash last left in the
+// drawer, the difference is booked. The till's record of transactions passes verification.
 import type { Row } from "../../../../daemon/domain/ledger.ts";
 import type { Till, TillLine } from "../../../../daemon/domain/till.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
@@ -28,8 +28,9 @@ interface Drawer {
   /** The drawer's content, as the sum of all transactions recorded for the till. */
   content: Content;
   /**
-   * What else each box may believe that the drawer contains. After a till has moved, a cut-off box may
-   * continue from the content that it last knew.
+   * For each box, other amounts that this box might believe the cash drawer contains. After a till has been
+   * moved to another box, a box that is cut off from the cluster can continue from the amount that it last
+   * knew.
    */
   readonly byBox: Map<string, readonly Content[]>;
   wasCounted: boolean;
@@ -72,8 +73,9 @@ export class TillCheck implements Check {
     if (observation.kind !== "booking") return;
     if (observation.command.name === "set-till") this.#move(observation.command.till);
     const lines = observation.rows.filter((row): row is LineRow => "till" in row && row.till !== undefined);
-    // Add all till lines first, and only then post them, grouped by command. A till's closing, which moves no
-    // money, can fall between the ledger rows of one command.
+    // First record all ledger rows of the tills, and only then apply them to the cash drawers, grouped by
+    // command. The rows of one command are not always adjacent: a row for a till's closing, which moves no
+    // money, can fall between them.
     for (const row of lines) this.#addLine(row);
     for (const [act, rows] of Map.groupBy(lines, commandIdOf)) this.#post(act, rows);
   }
@@ -138,8 +140,9 @@ export class TillCheck implements Check {
     const { till, box } = rows[0] as LineRow;
     const drawer = this.#drawer(till.name);
     const command = this.#commands.get(act);
-    // A box that had the till earlier may report money that the cash count at the current box did not find.
-    // That money is booked as missing, in a difference line before the till's opening.
+    // The till was moved between boxes. Its former box can report money that the cash count at its current
+    // box did not find. That money is booked as missing, in a "difference" ledger row that precedes the row
+    // for opening the till.
     const [first, ...rest] = rows;
     if (command?.name === "open-till" && first?.till.act === "difference" && drawer.wasCounted) {
       const after = contentAfter(drawer.content, [first]);
@@ -148,8 +151,8 @@ export class TillCheck implements Check {
         return this.#post(act, rest);
       }
     }
-    // After a cash count at a box that had the till earlier, an extra till line adjusts the drawer at the
-    // current box to that count.
+    // The till was possibly moved between boxes. If the cash was counted at its former box, an extra ledger
+    // row follows the count. That row adjusts the drawer at the current box to the counted amount.
     const counted = rows.findIndex((row) => row.till.act === "counted");
     const own = counted < 0 ? rows : rows.slice(0, counted + 1);
     const add = (before: Content): Content => contentAfter(before, own);

@@ -17,8 +17,8 @@ const taxedIn = ({ vat }: MoneyRow): number => (vat ? vat.net + vat.amount : 0);
 
 export class VatCheck implements Check {
   /**
-   * Time of the oldest state that a box may have used for each payment. A cut-off box applies the last VAT
-   * rule that it received.
+   * For each payment, the time of the oldest cluster state that the box could have used when taking it. This
+   * matters because a box that is cut off from the cluster applies the last VAT rule that it received.
    */
   readonly #knownAt = new Map<string, number>();
   /** First credit row of each online payment. */

@@ -54,8 +54,8 @@ export class WebPaymentCheck implements Check {
   }
 
   /**
-   * The ledger may be ahead of the notifications, because boxes also poll the provider, but never behind
-   * them.
+   * The ledger must reflect every payment notification that a box acknowledged. It is also allowed to show
+   * later changes, because boxes poll the payment provider too.
    */
   atRest(query: RunQuery): void {
     const findings = query({ name: "payment-findings" });

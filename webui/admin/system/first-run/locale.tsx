@@ -32,8 +32,8 @@ export function LocaleStep(props: StepProps) {
 
 function LocaleForm({ place, run, next }: StepProps & { readonly place: LocaleView }) {
   const { say, language: uiLanguage } = useWords();
-  // The first time through, the browser's language and time zone are a better guess than the box's factory
-  // defaults.
+  // On the first visit to this wizard step, suggest the browser's language and time zone. They are a better
+  // guess than the box's factory defaults.
   const isFirst = run.step === "place";
   const [language, setLanguage] = useState(isFirst ? uiLanguage : place.language);
   const [currency, setCurrency] = useState(place.currency);

@@ -1,5 +1,5 @@
-// Waits for the box to restart. The box counts as restarted when it responds again, either after it was seen
-// not to respond or after enough time has passed for it to stop.
+// Waits for the box to restart. A response from the box counts as proof of the restart in two cases: an
+// earlier request went unanswered, or enough time has passed for the box to have stopped.
 import { callApi, UnreachableError } from "../../../shared/api.ts";
 
 const pollMs = 300;

@@ -148,8 +148,8 @@ export class PaymentTerminal {
   }
 
   /**
-   * Returns a function through which every write is run. After the simulated kill, that function no longer
-   * runs the write, and never resolves.
+   * Returns a wrapper through which the fixture runs every write. Once the box has been killed in the
+   * simulation, the wrapper skips the write and returns a promise that never resolves.
    */
   #createWriteGuard(): <T>(act: () => T | Promise<T>) => Promise<T> {
     const life = this.#generation;

@@ -1,5 +1,5 @@
-// Tests a vending machine that charges a user's credit, with the real driver and a simulated adapter: each
-// outcome of a sale, and a kill at each step.
+// Tests a vending machine that charges a user's credit, with the real driver and a simulated adapter. Covers
+// each outcome of a sale, and killing the box at each step of a sale.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { VendingPoint } from "../../../../../daemon/features/tills/devices/vending.ts";

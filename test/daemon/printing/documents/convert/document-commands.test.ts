@@ -169,8 +169,9 @@ test("sides that only the document asked for are left aside by a printer without
 });
 
 /**
- * Converts a document, and returns what the printer gets: its pages, the copies inside the document and in
- * the ticket, and its sides.
+ * Converts a document, and returns what the printer gets: the pages, the number of copies requested inside
+ * the document, the number of copies requested in the job's print options (the ticket), and the one- or
+ * two-sided setting.
  */
 async function atPrinter(
   t: Parameters<typeof createTestConversion>[0],

@@ -22,8 +22,8 @@ type OfficeFormat = (typeof officeFormats)[number];
 type Source = keyof typeof sources;
 
 /**
- * Flat source files by extension, from which LibreOffice generates all other formats. Each needs its own
- * LibreOffice package.
+ * Source documents in the flat (single XML file) OpenDocument formats, by file extension. LibreOffice
+ * generates the samples in all other formats from them. Each source needs a different LibreOffice package.
  */
 const sources = {
   fodt: { of: () => flatTable("text", blocks, colourOf), part: "soffice" },
@@ -55,8 +55,8 @@ const folder = await mkdtemp(join(tmpdir(), "quoin-office-"));
 after(() => rm(folder, { recursive: true }));
 
 /**
- * Testing a format starts LibreOffice twice. So, outside the sweeps, only one format is tested for each kind
- * of document (text, spreadsheet, slides).
+ * Testing a format starts LibreOffice twice. So, except in the extended test run (`npm run sweeps`), only one
+ * format is tested for each kind of document (text, spreadsheet, slides).
  */
 const fewKinds: ReadonlySet<string> = new Set(["docx", "xls", "odp"]);
 

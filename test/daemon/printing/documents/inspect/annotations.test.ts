@@ -1,5 +1,5 @@
-// Tests that both rendering engines used for pricing treat each PDF annotation, form field and layer as
-// Ghostscript prints it.
+// Tests PDF annotations, form fields and layers. Both rendering engines that are used for pricing must treat
+// each of them the same way as Ghostscript does when it prints.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";

@@ -1,5 +1,5 @@
-// Tests that a really white page is charged, but a picture that no engine can read is not charged as a white
-// page.
+// Tests that a page that really is blank is charged. A page with a picture that no rendering engine can read
+// must not be mistaken for a blank page and charged as one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { writePicturePdf } from "../../../../../daemon/printing/documents/convert/picture-pdf.ts";

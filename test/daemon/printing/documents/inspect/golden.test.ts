@@ -36,20 +36,21 @@ const names = fixtureNames();
 const honest = names.filter((name) => !name.includes("bomb"));
 /**
  * Matches the long documents, and those that the PDF page tree parser refuses before anything is rendered.
- * Only the sweep tests these documents with each rendering engine.
+ * Only the extended test run (`npm run sweeps`) tests these documents with each rendering engine.
  */
 const isLongOrUndrawn = (name: string): boolean =>
   /^(scan-48mb|mixed-100|pages-100000|wide-tree|long-xref)\.pdf$/.test(name) || name.startsWith("endless-");
 const pdfs = honest.filter((name) => name.endsWith(".pdf") && (isSweep || !isLongOrUndrawn(name)));
 const pdfBombs = names.filter((name) => name.endsWith("bomb.pdf"));
 /**
- * The endless PostScript programs to test. Each takes two timeouts, so loop-bomb.ps runs only in the sweep.
- * Another program, which loops and also writes pages, covers the same case.
+ * The PostScript programs that never end. Testing one takes two timeouts, so loop-bomb.ps is tested only in
+ * the extended test run (`npm run sweeps`). In other runs, a program that loops and also writes pages covers
+ * the same case.
  */
 const psBombs = names.filter((name) => name.endsWith("bomb.ps") && (isSweep || name !== "loop-bomb.ps"));
 /**
- * Reason to skip office documents, which need LibreOffice and its sandbox. `makers` holds the skip reason for
- * each file extension.
+ * The reason to skip the tests of office documents, or false if this machine has LibreOffice and the sandbox
+ * for it. `makers`, below, holds the reason to skip each file extension.
  */
 const office =
   needs("soffice") ||
@@ -94,8 +95,8 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
     }
   });
 
-  // Outside the sweep, only the "auto" engine setting is tested. It makes two attempts, one with each
-  // rendering engine.
+  // Except in the extended test run (`npm run sweeps`), test only the "auto" engine setting. That setting
+  // covers both rendering engines, because it makes one attempt with each.
   if (engine !== "auto" && !isSweep) continue;
   test(`a document that unpacks without end is refused by ${engine}`, {
     skip: engine === "poppler" && poppler === undefined,
@@ -141,8 +142,8 @@ for (const name of psBombs) {
   test(`${name}: a program without end is given up, and what it wrote takes no room from the next`, {
     skip: skipReasonFor(name),
   }, async () => {
-    // file-bomb.ps must be stopped by filling its scratch folder. It does not get the short timeout, which on
-    // a busy machine would stop it first.
+    // This test checks that file-bomb.ps is stopped when it has filled its scratch folder. So do not give it
+    // the short timeout, which on a busy machine would stop it first.
     const limit = name === "file-bomb.ps" ? {} : { timeoutMs: bombTimeoutMs };
     const inspection = createInspection({
       clock: systemClock,

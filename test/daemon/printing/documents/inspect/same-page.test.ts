@@ -1,4 +1,5 @@
-// Tests that a page costs the same in a short and in a long document, although different engines render them.
+// Tests that a page costs the same in a short and in a long document, although short and long documents are
+// rendered by different engines.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";

@@ -1,5 +1,5 @@
-// Tests unlocking a password-protected PDF: with the right password it is counted and becomes an ordinary
-// PDF, and no inspector keeps the password.
+// Tests unlocking a password-protected PDF. With the right password, its pages are counted and it becomes an
+// ordinary PDF. No inspector process keeps the password.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";

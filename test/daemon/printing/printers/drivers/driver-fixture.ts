@@ -1,5 +1,5 @@
-// Shared helpers of the printer driver tests: a print order as a release builds it, and a sped-up clock that
-// turns timeouts of minutes into seconds.
+// Shared helpers of the printer driver tests: a print order like the one a driver gets when a job is
+// released, and a sped-up clock that turns timeouts of minutes into seconds.
 import { plainTicket, type Ticket } from "../../../../../daemon/domain/document.ts";
 import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 import type {

@@ -1,5 +1,5 @@
-// Tests charging by a printer's lifetime counter, for each way of counting. The simulated printer prints one
-// side per second and may jam after any side.
+// Tests charging a job by the increase of the printer's lifetime page counter, for each way in which printers
+// count pages. The simulated printer prints one side per second and can jam after any side.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ExpectedPages, judgeEvidence } from "../../../../../daemon/domain/page-count-evidence.ts";
