@@ -64,7 +64,7 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
     },
   },
   "no-history": {
-    breaks: { "lib/a.ts": `// Found ${"by"} the simulator.\n` },
+    breaks: { "lib/a.ts": "// Mended on 2026-12-01.\n" },
     keeps: {
       "lib/a.ts": "// A day such as `2026-12-01`.\nexport const day = '2026-12-01';\n",
       "docs/api.md": "`2026-12-01`\n",
