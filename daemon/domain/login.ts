@@ -1,6 +1,6 @@
 // Validates and normalises logins, and resolves a name sent by a computer, a phone or a person to a user.
 
-/** Maximum login length: twice what Windows allows for an account name. */
+/** Maximum length of a login. */
 export const maxLoginLength = 64;
 /** Longest name that is looked up: a login, and an Internet domain of full length. */
 export const maxLookupNameLength = maxLoginLength + 1 + 253;

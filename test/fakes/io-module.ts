@@ -6,7 +6,7 @@ import { freePort } from "./free-port.ts";
 
 export interface FakeIoModule {
   readonly address: string;
-  /** Tells whether copying is enabled, that is, whether the relay is closed. */
+  /** Tells whether the copier is open for use, which it is while the relay conducts. */
   isOpen(output?: number): boolean;
   /** Sends pulses to an input; the module counts them itself. */
   pulse(pulses: number, input?: number): void;

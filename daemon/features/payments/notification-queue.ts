@@ -14,7 +14,7 @@ import {
   isProviderFailure,
   type NotificationHandler,
   type ProviderAccess,
-} from "./notification-verification.ts";
+} from "./notification-processing.ts";
 import type { NotificationInbox, StoredNotification } from "./notification-inbox.ts";
 import { paymentIdFor } from "./payment-booking.ts";
 import type { PaymentRecords } from "./payment-records.ts";

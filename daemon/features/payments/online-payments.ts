@@ -31,7 +31,7 @@ import {
   isProviderFailure,
   NotificationHandler,
   type ProviderAccess,
-} from "./notification-verification.ts";
+} from "./notification-processing.ts";
 import { type InboxBacklog, NotificationInbox } from "./notification-inbox.ts";
 import { PaymentNotifications } from "./notification-queue.ts";
 import { Bookkeeper } from "./payment-booking.ts";

@@ -368,7 +368,7 @@ class TextWaiters {
     });
   }
 
-  /** Hands a text to the request that waits at this terminal. Returns false if none is waiting. */
+  /** Passes a card that was read to the API request that waits for one here. Returns false if none waits. */
   take(terminal: TerminalName | undefined, text: string): boolean {
     const end = terminal === undefined ? undefined : this.#waiters.get(terminal);
     end?.(text);

@@ -90,7 +90,7 @@ export const settlementCommands: CommandTable<SettlementCommands> = {
 
 type Command<N extends keyof SettlementCommands> = CommandOf<SettlementCommands, N>;
 
-/** Returns the action id of a reservation's settlement, under which the ledger stores its charge. */
+/** Returns the id under which the ledger stores the charge for a reserved print. */
 export const settlementActionId = (reservation: ReservationId): CommandId =>
   `settle.${reservation}` as CommandId;
 

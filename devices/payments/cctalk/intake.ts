@@ -55,7 +55,10 @@ const maxInvalidReplies = 5;
 const isMoney = (kind: "coins" | "bills", [position, code]: MoneyEvent): boolean =>
   kind === "coins" ? position > 0 : code === (position > 0 ? 0 : unknownBillStacked);
 
-/** The result of checking the device's own count of accepted coins. */
+/**
+ * `accepted` is the device's own counter of accepted coins. `unseen` is the number of coins that it counted
+ * without reporting them, or "some" if that number is unknown.
+ */
 interface CountedCoins {
   readonly accepted: number | undefined;
   readonly unseen: number | "some" | undefined;

@@ -31,9 +31,9 @@ export const driverChoiceOf = (queue: QueueView | undefined): DriverChoice => ({
 });
 
 /**
- * Returns the queue's printer driver settings to save, or nothing if they are unchanged. Saving ties the
- * driver to the current models of the queue's printers. Saving unchanged settings would therefore tie it to a
- * model that has changed since.
+ * Returns the queue's printer driver settings to save, or nothing if they are unchanged. Saving also records
+ * that the driver fits the present models of the queue's printers, which may be false if a printer was
+ * replaced after the driver was chosen.
  */
 export function driverFieldsOf(
   choice: DriverChoice,
