@@ -41,7 +41,7 @@ export interface LedgerReader
    * that revision is committed. Returns a function that unsubscribes.
    */
   readonly follow: Keeper["follow"];
-  /** One JSON row a line, oldest first. */
+  /** Yields every ledger row as one line of JSON, oldest first. */
   dump(): Iterable<string>;
   readonly verify: Verifier["run"];
   readonly mistakes: BookReview["mistakes"];
