@@ -65,6 +65,13 @@ export const noSums: ReportSums = {
   declined: 0,
 };
 
+/**
+ * What printing cost, whoever paid: the charges of people and budgets, plus the list price of the pages that
+ * the establishment offered or paid. Refunds are taken off both.
+ */
+export const costOf = (sums: Pick<ReportSums, "charged" | "establishment">): number =>
+  sums.charged + sums.establishment;
+
 /** Money saved by all causes together. */
 export const totalSavingsOf = (sums: ReportSums): number =>
   sums.savedNotReleased + sums.savedBlack + sums.savedTwoSided + sums.savedCheaper;
