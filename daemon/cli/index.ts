@@ -47,7 +47,13 @@ import { privacyCommands } from "../features/privacy/cli.ts";
 import { auditCommand, monthCommand, reportCommand } from "../features/reports/cli.ts";
 import { scanCommands } from "../features/scans/cli.ts";
 import { signInCommands } from "../features/sign-in/cli.ts";
-import { doctorCommand, statusCommand, stickCommand, updateCommand } from "../features/system/cli.ts";
+import {
+  doctorCommand,
+  establishmentCommand,
+  statusCommand,
+  stickCommand,
+  updateCommand,
+} from "../features/system/cli.ts";
 import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
 import { tillCommands } from "../features/tills/cli.ts";
 import { voucherCommands } from "../features/vouchers/cli.ts";
@@ -116,6 +122,7 @@ const commandGroups: readonly ((cli: Cli, run: RunCommand, language: Language) =
   auditCommand,
   monthCommand,
   statusCommand,
+  establishmentCommand,
   backupCommands,
   nightlyBackupCommand,
   updateCommand,

@@ -7,6 +7,9 @@ import { defined } from "./defined.ts";
  * translated; a `name` is shown as it is. Each field needs its label, `audit.field.NAME`.
  */
 export const auditFields = {
+  establishment: "name",
+  subtitle: "name",
+  logo: "name",
   roles: "word",
   scopeSites: "name",
   scopeDepartments: "name",

@@ -192,6 +192,9 @@ export type RefusalCode =
   | "scan-not-delivered" // the scan was not delivered; `detail` says why, `told` is the server's reply
   | "scan-not-made" // the scan failed; `detail` says why
   | "shuts-you-out" // the administrator would lose their own rights
+  | "logo-blank"
+  | "logo-too-large"
+  | "logo-unreadable"
   | "still-in-use"
   | "group-inherited" // the person is in the group `name` only through their department or another group
   | "nesting-impossible" // a group would be in itself (`circle`), in a `closed` group, or over `n` levels deep

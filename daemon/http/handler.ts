@@ -39,8 +39,10 @@ export interface FileAnswer {
   readonly name: string;
   readonly type: string;
   readonly body: Uint8Array | Readable;
-  /** The file is an HTML page without scripts, which the browser should display rather than download. */
+  /** The file is a picture or an HTML page without scripts, which the browser should display. */
   readonly isShown?: true;
+  /** The file is public and its address changes with its content, so browsers may keep it. */
+  readonly isImmutable?: boolean;
 }
 
 type Lines = Iterable<string> | AsyncIterable<string>;

@@ -337,7 +337,8 @@ export function sendProblem(reply: FastifyReply, problem: Problem): FastifyReply
   return reply.code(problem.status).type(problemType).send(JSON.stringify(problem));
 }
 
-function sendFile(reply: FastifyReply, { name, type, body, isShown }: FileAnswer): FastifyReply {
+function sendFile(reply: FastifyReply, { name, type, body, isShown, isImmutable }: FileAnswer): FastifyReply {
+  if (isImmutable) reply.header("cache-control", "public, max-age=31536000, immutable");
   if (isShown) return reply.type(type).send(body);
   return reply.type(type).header("content-disposition", attachmentHeader(name)).send(body);
 }

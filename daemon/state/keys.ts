@@ -7,6 +7,7 @@ import type { AlertDevice, OpenAlert } from "../domain/alert.ts";
 import type { ApiKey } from "../domain/api-key.ts";
 import type { ApprovalRule, LargeAct } from "../domain/approval.ts";
 import type { BoxRecord } from "../domain/box.ts";
+import type { Establishment } from "../domain/establishment.ts";
 import type { JoinToken } from "../domain/join-token.ts";
 import type { Budget, BudgetMembership } from "../domain/budget.ts";
 import type { CloudAccess, CloudKind } from "../domain/cloud.ts";
@@ -154,6 +155,8 @@ export const keys = {
   meta: "/q/meta",
   levels: "/q/levels",
   config: "/q/config",
+  establishment: "/q/establishment",
+  logo: "/q/logo",
   user: (id: UserId) => `/q/user/${id}` as const,
   login: (realm: string, login: string) => `/q/login/${realm}/${login}` as const,
   /** The users who share this login across directories; stored only if there are several. */
@@ -284,6 +287,9 @@ export interface Records {
    */
   "/q/levels": Readonly<Record<string, number>>;
   "/q/config": number;
+  "/q/establishment": Establishment;
+  /** The establishment's logo: a PNG in base64. */
+  "/q/logo": string;
   "/q/user/": User;
   "/q/login/": UserId;
   "/q/namesake/": readonly UserId[];

@@ -404,6 +404,9 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "run-over": entry("run-over", "client-error-not-possible", 409),
   "run-under-way": entry("run-under-way", "client-error-not-possible", 409),
   "shuts-you-out": entry("shuts-you-out", "client-error-not-possible", 409),
+  "logo-blank": entry("logo-blank", "client-error-bad-request", 422),
+  "logo-too-large": entry("logo-too-large", "client-error-bad-request", 422),
+  "logo-unreadable": entry("logo-unreadable", "client-error-bad-request", 422),
   "still-in-use": entry("still-in-use", "client-error-not-possible", 409, {
     more: { named: ["kind", "name"] },
   }),

@@ -3,6 +3,7 @@
 import type { Handlers } from "../../http/handler.ts";
 import { aboutHandlers } from "./handlers/about.ts";
 import { diskHandlers } from "./handlers/disk.ts";
+import { establishmentHandlers } from "./handlers/establishment.ts";
 import { firstRunHandlers } from "./handlers/first-run.ts";
 import { logHandlers } from "./handlers/log.ts";
 import { placeHandlers } from "./handlers/place.ts";
@@ -16,6 +17,7 @@ import type { SystemContext } from "./service.ts";
 export const handlers: Handlers<typeof routes, SystemContext> = {
   ...aboutHandlers,
   ...diskHandlers,
+  ...establishmentHandlers,
   ...firstRunHandlers,
   ...logHandlers,
   ...placeHandlers,

@@ -1,6 +1,7 @@
 // All API routes of the system feature.
 import { aboutRoutes } from "./routes/about.ts";
 import { diskRoutes } from "./routes/disk.ts";
+import { establishmentRoutes } from "./routes/establishment.ts";
 import { firstRunRoutes } from "./routes/first-run.ts";
 import { logRoutes } from "./routes/log.ts";
 import { placeRoutes } from "./routes/place.ts";
@@ -12,6 +13,7 @@ import { updateRoutes } from "./routes/updates.ts";
 export const routes = {
   ...aboutRoutes,
   ...diskRoutes,
+  ...establishmentRoutes,
   ...firstRunRoutes,
   ...logRoutes,
   ...placeRoutes,

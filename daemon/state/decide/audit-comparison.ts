@@ -130,6 +130,11 @@ const comparisons: { readonly [Act in AuditAct]?: Comparison } = {
   })),
   "approval rule set": compare("/q/approval-rule", ({ amount, people }) => ({ amount, people })),
   [vatRuleSet]: compare("/q/vat", ({ permille, due }) => ({ vat: permille, vatDue: due })),
+  "establishment set": compare("/q/establishment", ({ name, subtitle, logo }) => ({
+    establishment: name,
+    subtitle,
+    logo: logo && `${logo.width} × ${logo.height} (${logo.hash.slice(0, 6)})`,
+  })),
   "scans set": compare("/q/scanning", ({ to }) => ({ scansTo: to })),
   "retention changed": compare("/q/retention", ({ titles, history, log, money, backups }) => ({
     keepTitles: titles,

@@ -22,6 +22,7 @@ import { type DebtCommands, debtCommands } from "./debts.ts";
 import { type DelegationCommands, delegationCommands } from "./delegations.ts";
 import { type DirectoryCommands, directoryCommands } from "./directories.ts";
 import { type OriginalCommands, originalCommands } from "./driver-passthrough.ts";
+import { type EstablishmentCommands, establishmentCommands } from "./establishment.ts";
 import { type GrantPlanCommands, grantPlanCommands } from "./grant-plans.ts";
 import { type JobFieldCommands, jobFieldCommands } from "./job-fields.ts";
 import { type JobCommands, jobCommands } from "./jobs.ts";
@@ -132,6 +133,7 @@ export interface AllCommands
     AllowanceCommands,
     DrainCommands,
     DeadBoxCommands,
+    EstablishmentCommands,
     AuditCommands,
     SystemCommands {}
 
@@ -223,6 +225,7 @@ const commands: CommandTable<AllCommands> = {
   ...deadBoxCommands,
   // System
   ...systemCommands,
+  ...establishmentCommands,
   ...auditCommands,
 };
 

@@ -55,6 +55,8 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/meta": "none",
   "/q/levels": "none",
   "/q/config": "none",
+  "/q/establishment": "none",
+  "/q/logo": "none",
   "/q/login/": "none",
   "/q/namesake/": "none",
   "/q/linked/": "none",

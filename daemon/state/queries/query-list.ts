@@ -6,6 +6,7 @@ import { type CopierQueries, copierQueries } from "./copiers.ts";
 import { type CredentialQueries, credentialQueries } from "./credentials.ts";
 import { type CreditQueries, creditQueries } from "./credit.ts";
 import { type DirectoryQueries, directoryQueries } from "./directories.ts";
+import { type EstablishmentQueries, establishmentQueries } from "./establishment.ts";
 import { type IntegrationQueries, integrationQueries } from "./integrations.ts";
 import { type JobQueries, jobQueries } from "./jobs.ts";
 import { type LimitQueries, limitQueries } from "./limits.ts";
@@ -56,6 +57,7 @@ export interface AllQueries
     OperatorQueries,
     CredentialTrustQueries,
     PrivacyQueries,
+    EstablishmentQueries,
     BackupQueries,
     ClusterQueries {}
 
@@ -86,6 +88,7 @@ export const queries: QueryTable<AllQueries> = {
   ...operatorQueries,
   ...credentialTrustQueries,
   ...privacyQueries,
+  ...establishmentQueries,
   ...backupQueries,
   ...clusterQueries,
 };

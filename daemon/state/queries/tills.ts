@@ -9,7 +9,7 @@ export interface TillQueries {
   /** All tills, by name. */
   tills: { input: object; answer: readonly TillView[] };
   till: { input: { till: TillName }; answer: TillView | undefined };
-  /** The issuer name that is printed on the receipts of `box` at the time `at` (ms since 1970). */
+  /** The issuer name that is printed on the receipts of `box` at the time `at` (ms since 1970). Defaults to the establishment's name. */
   issuer: { input: { box: BoxId; at: number }; answer: string | undefined };
 }
 
@@ -38,7 +38,9 @@ function buildTillView(state: StateReader, name: Query<"till">["till"]): TillVie
 
 function issuerAt(state: StateReader, { box, at }: Query<"issuer">): string | undefined {
   const issuers = state.get(keys.issuers(box)) ?? [];
-  return (issuers.find(({ since }) => since <= at) ?? issuers.at(-1))?.name || undefined;
+  return (
+    (issuers.find(({ since }) => since <= at) ?? issuers.at(-1))?.name || state.get(keys.establishment)?.name
+  );
 }
 
 /** Hides a till that stands at another site's box, and the receipts of people outside the scope. */

@@ -296,6 +296,9 @@ export const problems: Translation<typeof english> = {
   "refused.nesting-impossible.closed":
     "Le groupe « {closed} » est fermé. Rouvrez-le ou choisissez-en un autre.",
   "refused.nesting-impossible.deep": "Les groupes s'emboîtent sur {n} niveaux au plus. Supprimez un niveau.",
+  "refused.logo-blank": "Ce logo serait invisible sur du papier blanc. Choisissez-en un autre.",
+  "refused.logo-too-large": "Cette image est trop grande. Choisissez-la dans la console, qui la réduit.",
+  "refused.logo-unreadable": "Ce fichier n'est pas un PNG lisible. La console accepte aussi JPEG et SVG.",
   "refused.still-in-use": "Suppression impossible : c'est encore utilisé ailleurs.",
   "refused.still-in-use.named": "Suppression impossible : {kind} « {name} » sert encore ailleurs.",
   "refused.strength-too-low":

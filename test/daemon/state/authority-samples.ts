@@ -216,6 +216,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "unlock-place": ["an administrator", { kind: "reader", place: "hall" }],
   "remove-second-factor": ["the person", person],
   "spend-second-factor": ["nobody there", { ...person, period: 2 }],
+  "set-establishment": ["an administrator", { title: "Lycée Ampère" }],
   "set-retention": ["an administrator", { retention: { titles: 7 } }],
   "erase-user": [
     "an administrator",

@@ -3,6 +3,9 @@ import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
 const AboutPage = lazySection(() => import("./about.tsx").then((file) => file.AboutPage));
+const EstablishmentPage = lazySection(() =>
+  import("./establishment.tsx").then((file) => file.EstablishmentPage),
+);
 const LogPage = lazySection(() => import("./log.tsx").then((file) => file.LogPage), 640);
 const SettingsPage = lazySection(() => import("./settings.tsx").then((file) => file.SettingsPage), 640);
 const SystemPage = lazySection(() => import("./system.tsx").then((file) => file.SystemPage));
@@ -42,6 +45,15 @@ export const settingsPages: readonly ConsolePage[] = [
       { codes: ["no-tls"], label: "admin.fix.tls", at: () => "/admin/settings?q=listen" },
     ],
     Page: SettingsPage,
+  },
+  {
+    at: "/admin/establishment",
+    title: "admin.page.establishment",
+    label: "admin.page.establishment",
+    permissions: ["settings.change"],
+    help: "settings#establishment",
+    fixes: [],
+    Page: EstablishmentPage,
   },
 ];
 

@@ -10,7 +10,7 @@ export interface Pixels {
 }
 
 /** A4 at 600 dpi is 35 million pixels, which as 16-bit RGBA takes 280 MB while decoding. */
-const maxPixels = 40_000_000;
+const maxPagePixels = 40_000_000;
 
 /** The Adam7 interlace passes, each as start x, start y, step x and step y (§8.2). */
 const passes = [
@@ -40,7 +40,7 @@ interface Header {
 }
 
 /** Decodes a PNG to pixels, or refuses one that is damaged or too large. */
-export function readPng(bytes: Uint8Array): Pixels | Refusal {
+export function readPng(bytes: Uint8Array, maxPixels = maxPagePixels): Pixels | Refusal {
   const {
     IHDR: head = Buffer.alloc(13),
     PLTE: palette,

@@ -1,0 +1,28 @@
+// English texts for the establishment's name and logo.
+
+export const establishment = {
+  "admin.page.establishment": "Establishment",
+  "establishment.hint": "Shown on the portal, terminals, slips, vouchers, mails and reports.",
+  "establishment.name": "Name of the establishment",
+  "establishment.name.example": "Westfield High School",
+  "establishment.name.needed": "Enter a name.",
+  "establishment.subtitle": "Second line (optional)",
+  "establishment.subtitle.example": "Town or department",
+  "establishment.logo": "Logo",
+  "establishment.logo.hint": "PNG, JPEG or SVG. Large pictures are scaled down.",
+  "establishment.logo.choose": "Choose a logo",
+  "establishment.logo.replace": "Replace the logo",
+  "establishment.logo.remove": "Remove the logo",
+  "establishment.logo.unreadable": "This file can't be opened as a picture. Choose a PNG, JPEG or SVG.",
+  "establishment.logo.too-large": "This file is over {n} MB. Choose a smaller one.",
+  "establishment.logo.size": "Logo: {width} × {height} pixels",
+  "establishment.logo.none": "No logo",
+  "establishment.preview": "Preview",
+  "establishment.saved": "Saved.",
+  "establishment.unnamed": "The establishment has no name yet.",
+  "cli.help.establishment": "Show or set the establishment's name and logo",
+  "cli.option.subtitle": "A second line, such as the town. Empty to remove it",
+  "cli.option.logo": "A PNG file",
+  "cli.option.remove-logo": "Remove the logo",
+  "cli.usage.establishment": "Give the establishment's name first",
+} as const;

@@ -1,0 +1,60 @@
+// The establishment's logo and name. Quoin's own stand in while none is set.
+import { useQuery } from "@tanstack/react-query";
+import type { EstablishmentView } from "../../daemon/features/system/routes/establishment.ts";
+import { callApi } from "./api.ts";
+import classes from "./establishment-mark.module.css";
+import { Logo } from "./logo.tsx";
+
+/** Query for the name and the logo. It needs no session. */
+export const establishmentQuery = {
+  queryKey: ["establishment"],
+  queryFn: () => callApi("GET /api/v1/establishment"),
+  staleTime: 60_000,
+  // The name hardly ever changes, so it is not fetched again at every change of the box's state.
+  meta: { isCostly: () => true },
+};
+
+interface MarkProps {
+  /** The logo's height in pixels. The name takes its size from the surrounding text. */
+  readonly size?: number;
+  /** Puts the logo above the name and centres both, for a page without a header. */
+  readonly isStacked?: boolean;
+  /** The element that holds the name. */
+  readonly as?: "span" | "h1";
+}
+
+export function EstablishmentMark(props: MarkProps) {
+  const { data, isPending } = useQuery(establishmentQuery);
+  // Quoin's name must not flash before the establishment's.
+  if (isPending) return <div style={{ height: props.size ?? 28 }} />;
+  return <Mark {...props} establishment={data ?? {}} />;
+}
+
+/** Draws the mark of a given name and logo, such as those that a form has not saved yet. */
+export function Mark({
+  establishment: { name = "Quoin", subtitle, logo },
+  size = 28,
+  isStacked = false,
+  as: Name = "span",
+}: MarkProps & { readonly establishment: Omit<EstablishmentView, "version"> }) {
+  return (
+    <div className={classes["mark"]} data-stacked={isStacked || undefined}>
+      {logo ? (
+        <img
+          src={logo.url}
+          alt=""
+          height={size}
+          width={Math.round(size * Math.min(isStacked ? 4 : 2.5, logo.width / logo.height))}
+        />
+      ) : (
+        <Logo size={size} />
+      )}
+      <div className={classes["lines"]}>
+        <Name className={classes["name"]} title={name}>
+          {name}
+        </Name>
+        {subtitle && <span className={classes["subtitle"]}>{subtitle}</span>}
+      </div>
+    </div>
+  );
+}
