@@ -18,6 +18,7 @@ import {
 import { addAdministrator, openConsole, params, submitSignIn } from "./console.ts";
 import { startHall } from "./hall.ts";
 import { signInAtBox } from "./observer.ts";
+import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell") || needs("etcd");
 /** Timeout that allows for boxes restarting on a busy machine. */
@@ -166,7 +167,7 @@ test("begun, let in, joined, let decide, removed, emptied, recovered: each told 
   await checkSimilarScreen(first, "boxes-promote");
   await press(page, "Faire de box2 un boîtier principal");
   await page.getByText("box2 redémarre et devient un boîtier principal.").waitFor(longTimeout);
-  await page.keyboard.press("Escape");
+  await moveTo(page, "/admin/boxes");
   await row(page, "box2").getByText("boîtier principal").waitFor(longTimeout);
 
   const { token: third } = (await boxes.at(0).quoin("cluster", "token")) as { token: string };

@@ -138,8 +138,8 @@ test("jobs are released and deleted by their number, and everything else is foun
     ["hadda", /Samir Haddad/, /\/admin\/accounts\/samir$/],
     ["school", /^school/, /\/admin\/queues\?open=school$/],
     ["hall", /^hall hall$/, /\/admin\/terminals\?open=hall$/],
-    ["listen.http", /sans chiffrement/, /\/admin\/settings\?q=/],
-    ["journal", /^Journal$/, /\/admin\/log$/],
+    ["listen.http", /sans chiffrement/, /&setting=listen\.http$/],
+    ["journal", /^Journal Page$/, /\/admin\/log$/],
   ] as const) {
     await type(page, typed);
     await page.getByRole("option", { name: option }).first().click();

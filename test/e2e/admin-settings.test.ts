@@ -1,5 +1,6 @@
 // Tests the console's settings in a real browser: natural input formats, errors next to the field,
 // persistence across a reload, and effect after a restart.
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { isSweep } from "../runner/sweeps.ts";
@@ -19,13 +20,15 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
 }, async () => {
   const { box } = await shared();
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/settings");
-  await page.getByRole("button", { name: "Avancé" }).click();
+  await page.goto(`${box.ready.http}/admin/settings/advanced`);
+  await page.getByRole("link", { name: "Ports et chiffrement" }).waitFor();
+  await picture("admin-settings-advanced");
+  await page.getByLabel("Chercher un réglage").fill("e");
   await page.getByText("À modifier dans quoin.yaml:4.").waitFor();
-  await picture("admin-settings");
-  if (isSweep) await accessible();
   await page.getByLabel("Chercher un réglage").fill("duree garde");
-  await page.getByLabel("Durée de garde", { exact: true }).fill("demain");
-  await page.getByText("pas encore enregistré", { exact: true }).waitFor();
+  await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).waitFor();
+  await page.goto(`${box.ready.http}/admin/settings?q=spool.holdHours`);
+  await page.locator('[data-setting="spool.holdHours"] input:focus').fill("demain");
   await page.reload();
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
   await page
@@ -48,9 +51,10 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
   await page.getByText("Prend effet après un redémarrage").waitFor({ state: "detached" });
   await picture("admin-settings-saved");
   if (isSweep) await accessible();
-  await page.getByRole("button", { name: /Durée de garde.*Revenir à la valeur par défaut/ }).click();
-  await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
-  await page.getByText("modifié par odile").waitFor({ state: "detached" });
+  await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).click();
+  await page.getByRole("button", { name: /Revenir à la valeur par défaut/ }).click();
+  await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).waitFor();
+  assert.equal(await page.getByText("modifié par odile").count(), 0);
 });
 
 if (isSweep)
@@ -64,15 +68,14 @@ if (isSweep)
       t,
       box,
       { size: "phone", language: "en", scheme: "dark" },
-      "/admin/settings?q=documents",
+      "/admin/settings?q=spool.maxDocumentBytes",
     );
-    await page.getByLabel("Largest document").fill("1.5 GB");
-    await page.getByText("1 setting is not saved yet.").waitFor();
+    await page.getByLabel("Largest document", { exact: true }).fill("1.5 GB");
     await picture("admin-phone-settings");
     await accessible();
   });
 
-test("each mail server has a test of its own: one that is off says so, and the next one sends", {
+test("mail is a card whose test stays after a reload, and each server has a test of its own", {
   skip,
   timeout,
 }, async () => {
@@ -90,18 +93,45 @@ test("each mail server has a test of its own: one that is off says so, and the n
     "mail.second.encryption": "none",
   };
   await box.client.call("PATCH /api/v1/settings", { body: { values } });
-  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/settings?q=messagerie");
-  const groupOf = (heading: string) =>
-    page.locator("section").filter({ has: page.getByRole("heading", { name: heading, exact: true }) });
-  const tryServer = async (heading: string): Promise<void> => {
-    await groupOf(heading).getByLabel("Envoyer un essai à").fill("amelie@school.example");
-    await groupOf(heading).getByRole("button", { name: "Envoyer un e-mail d'essai" }).click();
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/settings");
+  const card = page.getByRole("article", { name: "Messagerie" });
+  await card.getByText("Pas encore").waitFor();
+  await page.getByRole("button", { name: "Tout tester" }).click();
+  await server.mail();
+  await card.getByText("E-mail envoyé à print@school.example.").waitFor();
+  await page.reload();
+  await card.getByText(/^Réussi/).waitFor();
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: "Numérisation" })
+    .getByRole("link", { name: "Activer" })
+    .waitFor();
+  await picture("admin-services");
+  await accessible();
+  await card.getByRole("link", { name: "Modifier" }).click();
+  const tryServer = async (n: number): Promise<void> => {
+    await page.getByLabel("Envoyer un essai à").nth(n).fill("amelie@school.example");
+    await page.getByRole("button", { name: "Envoyer un e-mail d'essai" }).nth(n).click();
   };
-  await tryServer("E-mail");
-  await groupOf("E-mail").getByText("le serveur de messagerie ne répond pas").first().waitFor();
-  await tryServer("Deuxième serveur de messagerie");
+  await tryServer(0);
+  await page.getByRole("alert").getByText("le serveur de messagerie ne répond pas").waitFor();
+  await tryServer(1);
   await page.getByText("E-mail envoyé à amelie@school.example.").waitFor();
   await picture("admin-settings-mail", true);
   if (isSweep) await accessible();
-  await server.mail();
+});
+
+test("the old status page leads to the box's record, which survives a new name", {
+  skip,
+  timeout,
+}, async () => {
+  const { page, picture, assertAccessible } = await consoleOn("/admin/system");
+  await page.waitForURL(/\/admin\/boxes\/./);
+  await page.getByText(/^Démarré, en version/).waitFor();
+  await picture("admin-box");
+  await assertAccessible();
+  await page.getByRole("link", { name: /^Modifier\s: Nom du boîtier/ }).click();
+  await page.getByLabel("Nom du boîtier", { exact: true }).fill("annexe");
+  await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
+  await page.getByRole("heading", { level: 1, name: "annexe" }).waitFor();
 });

@@ -13,6 +13,7 @@ export const stubBackups: Pick<BoxParts, "data" | "backup" | "takeBackup" | "nig
   nightlyBackups: {
     runDue: async () => undefined,
     run: async () => undefined,
+    verifyLatest: async () => undefined,
   },
   restores: {
     failure: undefined,

@@ -32,6 +32,7 @@ import { signInAtVoters } from "../../daemon/features/sign-in/remote-sign-in.ts"
 import { SecondFactors } from "../../daemon/features/sign-in/second-factor.ts";
 import { ProxyWatch } from "../../daemon/runtime/proxy-watch.ts";
 import { SignedInPeople } from "../../daemon/features/sign-in/signed-in-addresses.ts";
+import { openTestResults } from "../../daemon/features/system/services/test-results.ts";
 import type { BoxStatus } from "../../daemon/features/system/status.ts";
 import { Stops } from "../../daemon/printing/jobs/stop-printing.ts";
 import { PendingJobDeletions } from "../../daemon/printing/jobs/undoable-deletion.ts";
@@ -258,6 +259,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     secrets,
     ...mail,
     scans: noScans,
+    testResults: openTestResults(tmpdir()),
     random: systemRandom,
     currency: "EUR",
     unreachableBox: () => undefined,

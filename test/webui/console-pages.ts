@@ -7,7 +7,7 @@ import { join } from "node:path";
  * depend on the browser's DOM types.
  */
 interface ConsolePages {
-  readonly pages: readonly { readonly at: string; readonly help: string }[];
+  readonly pages: readonly { readonly at: string; readonly help: string; readonly title: string }[];
   readonly records: ConsolePages["pages"];
   readonly findHelp: (address: string) => string;
   readonly findFix: (code: string, subject: string) => { readonly at: string } | undefined;
@@ -22,12 +22,17 @@ const withoutStyles = {
   load: (id: string) => (id === emptyStyles ? "export default {};" : null),
 };
 
-export async function loadConsolePages(): Promise<ConsolePages> {
+/** Loads a module of the console by its path below `webui/admin/`. The caller declares what it reads of it. */
+export async function loadConsoleModule<Module>(path: string): Promise<Module> {
   const vite = await import(createRequire(join(root, "package.json")).resolve("vite"));
-  const { module } = await vite.runnerImport(join(root, "admin/pages.tsx"), {
-    root,
-    plugins: [withoutStyles],
-  });
+  const { module } = await vite.runnerImport(join(root, "admin", path), { root, plugins: [withoutStyles] });
+  return module;
+}
+
+export async function loadConsolePages(): Promise<ConsolePages> {
+  const module = await loadConsoleModule<
+    Pick<ConsolePages, "findHelp" | "findFix"> & Record<"consolePages" | "recordPages", ConsolePages["pages"]>
+  >("pages.tsx");
   const { consolePages: pages, recordPages: records, findHelp, findFix } = module;
   return { pages, records, findHelp, findFix };
 }

@@ -13,7 +13,7 @@ import {
 } from "@tabler/icons-react";
 import type { HelpAddress } from "../help/chapters.ts";
 import { backupPages } from "./backup/pages.tsx";
-import { clusterPages } from "./cluster/pages.tsx";
+import { boxRecords, clusterPages, statusPages } from "./cluster/pages.tsx";
 import { copierPages } from "./copiers/pages.tsx";
 import { ledgerPages, refundPages } from "./credit/pages.tsx";
 import { directoryPages } from "./directories/pages.tsx";
@@ -25,6 +25,7 @@ import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
 import type { ConsolePage, FixLink, MenuEntry, MenuKey, RecordPage } from "./parts/console-page.ts";
 import type { Permission } from "./parts/permissions.tsx";
+import { findSettingLink } from "./parts/setting-links.ts";
 import { paymentPages } from "./payments/pages.tsx";
 import { peoplePages, peopleRecords } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
@@ -34,7 +35,7 @@ import { privacyPages } from "./privacy/pages.tsx";
 import { reportEntries } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
 import { signInPages } from "./sign-in/pages.tsx";
-import { aboutPages, logPages, settingsPages, statusPages } from "./system/pages.tsx";
+import { aboutPages, advancedPages, logPages, settingsPages } from "./system/pages.tsx";
 import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
@@ -96,7 +97,7 @@ export const menu: readonly MenuSectionSpec[] = [
     Icon: IconSettings,
     entries: [
       asTabs("menu.network", networkPages),
-      asTabs("admin.page.settings", settingsPages, mailPages),
+      asTabs("admin.page.settings", settingsPages, mailPages, advancedPages),
       ...asEntries(privacyPages, logPages, approvalPages),
       asTabs("admin.page.api", apiPages),
       ...asEntries(aboutPages),
@@ -108,7 +109,7 @@ export const consolePages: readonly ConsolePage[] = menu
   .flatMap((head) => head.entries)
   .flatMap((entry) => entry.pages);
 
-export const recordPages: readonly RecordPage[] = peopleRecords;
+export const recordPages: readonly RecordPage[] = [...peopleRecords, ...boxRecords];
 
 type HasPermission = (permission: Permission) => boolean;
 
@@ -153,6 +154,8 @@ export function findHelp(address: string): HelpAddress {
  * machine itself have no page.
  */
 export function findFix(code: string, subject = ""): FixLink | undefined {
+  const setting = findSettingLink(`doctor.${code}`);
+  if (setting !== undefined) return { at: setting, label: "admin.fix.setting" };
   const matches = (known: string | RegExp): boolean =>
     typeof known === "string" ? known === code : known.test(code);
   for (const singlePageEntry of consolePages) {

@@ -8,7 +8,14 @@ import {
   IconHourglass,
   IconPlugConnectedX,
 } from "@tabler/icons-react";
-import { type ReactNode, useEffect, useEffectEvent } from "react";
+import {
+  type ComponentType,
+  createContext,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useEffectEvent,
+} from "react";
 import { Problem, UnreachableError } from "./api.ts";
 import { type Tone, toneColor } from "./theme.ts";
 import { useWords } from "./words.tsx";
@@ -49,9 +56,13 @@ export function UnreachableNotice({ again }: { readonly again: () => void }) {
   );
 }
 
+/** The console provides a component that links a refusal to the setting that it asks for. */
+export const RefusalLinkContext = createContext<ComponentType<{ readonly problem: Problem }>>(() => null);
+
 /** Shows an error: the box's own message for a refusal, or a generic one otherwise. */
 export function ProblemNotice({ error }: { readonly error: unknown }) {
   const { say } = useWords();
+  const RefusalLink = useContext(RefusalLinkContext);
   if (error === null || error === undefined) return null;
   const sentence =
     error instanceof Problem
@@ -59,7 +70,12 @@ export function ProblemNotice({ error }: { readonly error: unknown }) {
       : error instanceof UnreachableError
         ? say("page.lost.hint")
         : say("page.bug");
-  return <ErrorAlert role="alert">{sentence}</ErrorAlert>;
+  return (
+    <ErrorAlert role="alert">
+      {sentence}
+      {error instanceof Problem && <RefusalLink problem={error} />}
+    </ErrorAlert>
+  );
 }
 
 /** Red alert for a problem that blocks the user and is too long for a status badge. */

@@ -1,8 +1,9 @@
 // Destinations for nightly backups: a local folder or a folder on a file server.
 import { createHash } from "node:crypto";
-import { createReadStream } from "node:fs";
+import { createReadStream, createWriteStream } from "node:fs";
 import { access, constants, type FileHandle, open, rename, rm, stat } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
+import { finished } from "node:stream/promises";
 import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import type { BackupFile, BackupPlan, BackupProblem } from "../../domain/nightly-backup.ts";
@@ -12,6 +13,7 @@ import { syncDirectory } from "../../runtime/files.ts";
 import {
   deleteFromFolder,
   deliverToFolder,
+  readFromFolder,
   replaceInFolder,
   type SharedFolderAccess,
 } from "../../runtime/outgoing/smb-client.ts";
@@ -38,6 +40,8 @@ export interface BackupFolder {
    * overwrites an existing file.
    */
   save(backup: FinishedBackup): Promise<{ readonly name: string } | FolderFailure>;
+  /** Copies a backup from the folder to a file on the box. */
+  fetch(backup: BackupFile, to: string): Promise<FolderFailure | undefined>;
   /** Deletes a backup file and returns whether it no longer exists. */
   remove(file: BackupFile): Promise<boolean>;
   /** Stores the list of erased users next to the backups. */
@@ -100,6 +104,8 @@ export function createLocalBackupFolder({
         return toFolderFailure(error);
       }
     },
+    fetch: ({ name }, to) =>
+      copyAndSync(join(folder, basename(name)), to).then(() => undefined, toFolderFailure),
     remove: ({ name, box: maker }) =>
       rm(join(folder, basename(name))).then(
         () => true,
@@ -182,6 +188,17 @@ export function createSharedBackupFolder({
       const open = (): AsyncIterable<Uint8Array> => createReadStream(file);
       const outcome = await deliverToFolder(account, { name, id: box, bytes, sha256, open }, clock);
       return "name" in outcome ? outcome : { problem: outcome.problem as BackupProblem, told: outcome.told };
+    },
+    async fetch({ name }, to) {
+      if (!account) return { problem: "folder-missing" };
+      const out = createWriteStream(to, { mode: 0o600 });
+      const [problem] = await Promise.all([
+        readFromFolder(account, { name, received: (piece) => void out.write(piece) }, clock).finally(() =>
+          out.end(),
+        ),
+        finished(out),
+      ]);
+      return problem && { problem: problem as BackupProblem };
     },
     remove: async ({ name }) => account !== undefined && deleteFromFolder(account, name, clock),
     async keepErased(erased) {

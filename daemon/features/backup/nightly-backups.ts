@@ -32,6 +32,7 @@ import {
   hashFile,
 } from "./backup-destinations.ts";
 import type { BackupResult } from "./backup-file.ts";
+import { UnusableBackup } from "./flaw.ts";
 import { verifyBackup } from "./restore/verify-backup.ts";
 
 export interface NightlyBackupsParts {
@@ -54,6 +55,7 @@ const checkIntervalMs = 60_000;
 const deferToOtherBoxesMs = 15 * 60_000;
 /** The temporary file in the data directory. The name is fixed so that crashes leave at most one behind. */
 const tempFileName = "nightly.backup";
+const fetchedFileName = "fetched.backup";
 
 /** Periodically checks whether a nightly backup is due, makes it, and deletes old ones. */
 export class NightlyBackups {
@@ -88,6 +90,27 @@ export class NightlyBackups {
     return outcome === undefined || isRefusal(outcome)
       ? outcome
       : refuse("backup-not-made", { detail: outcome.problem });
+  }
+
+  /** Fetches the newest backup from its folder and reads it to its end, as a restore would. */
+  async verifyLatest(): Promise<FolderFailure | undefined> {
+    const { data, accounting, secrets } = this.#parts;
+    const plan = accounting.query({ name: "nightly-backup" });
+    const latest = plan?.files[0];
+    if (!plan || !latest) return { problem: "disk-missing" };
+    const passphrase = secrets.unseal(accounting.query({ name: "backup-secrets" })?.passphrase ?? "");
+    if (passphrase === undefined) return { problem: "passphrase-lost" };
+    const file = join(data, fetchedFileName);
+    try {
+      const failure = await this.#folderOf(plan).fetch(latest, file);
+      if (!failure) await verifyBackup(file, passphrase);
+      return failure;
+    } catch (error) {
+      if (!(error instanceof UnusableBackup)) return toFolderFailure(error);
+      return { problem: error.flaw === "backup-passphrase" ? "passphrase-lost" : "file-altered" };
+    } finally {
+      await rm(file, { force: true });
+    }
   }
 
   #hasOtherVoters(): boolean {

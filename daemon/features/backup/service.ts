@@ -13,7 +13,7 @@ export interface BackupService extends Pick<SignInService, "signIn"> {
   readonly backup: (file: string, passphrase?: string) => Promise<BackupResult | Refusal>;
   /** Makes a backup to download. The signal aborts when the client has gone. */
   readonly takeBackup: (passphrase: string, signal: AbortSignal) => Promise<Readable | Refusal>;
-  readonly nightlyBackups: Pick<NightlyBackups, "runDue" | "run">;
+  readonly nightlyBackups: Pick<NightlyBackups, "runDue" | "run" | "verifyLatest">;
   readonly restores: Restores;
 }
 

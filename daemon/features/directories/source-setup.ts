@@ -15,6 +15,8 @@ import { maySendSourceSecret, refuseWithoutSecret } from "../../domain/secret-de
 import { isKeyOf } from "./sources/client-certificate.ts";
 import { listServers } from "./sources/ldap-servers.ts";
 import { type DirectoryOptions, directoryOptions } from "./sources/ldap-settings.ts";
+import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
+import { isSourceProblem, type SourceProblem } from "./sources/source-problem.ts";
 import { unsealSource } from "./sources/source-secrets.ts";
 import { hasReadingOptions, type ListOptions } from "./sources/list-options.ts";
 
@@ -101,4 +103,15 @@ export async function tryDirectory(
   return (
     checkClientCertificate(directory, key) ?? context.sources.try(options, password ?? kept?.password, key)
   );
+}
+
+/** Reads a sample of a saved directory or cloud, and returns what went wrong. */
+export async function trySavedSource(
+  { sources, secrets }: Pick<DirectoriesContext, "sources" | "secrets">,
+  source: Source,
+): Promise<SourceProblem | undefined> {
+  const { password, clientKey } = unsealSource(secrets, source);
+  const options = (source.kind === "cloud" ? cloudOptions : directoryOptions).parse(source.options);
+  const sample = await sources.try(options, password, clientKey);
+  return isSourceProblem(sample) ? sample : sample.failures?.[0];
 }

@@ -24,7 +24,7 @@ export type { Certificates } from "./certificates/certificate-selection.ts";
 export { coversHost, replaceUrlHost } from "./certificates/host-names.ts";
 export { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "./dns-sd-check.ts";
 export { handlers } from "./handlers.ts";
-export { toClockView } from "./network-view.ts";
+export { describeTestResult, toClockView } from "./network-view.ts";
 export { publicOrigin } from "./public-origin.ts";
 export type { NetworkService } from "./service.ts";
 export { addHstsHeader, addTrustRoutes } from "./trust.ts";

@@ -113,7 +113,6 @@ export const signIn = {
   "services.register.sign-out": "Log-out URL",
   "services.register.entity": "Entity ID and metadata",
   "services.register.name": "The boxes need a name first.",
-  "services.register.settings": "Choose a name",
   "services.finds": "Find people by",
   "services.finds.login": "Login",
   "services.finds.email": "Email address",

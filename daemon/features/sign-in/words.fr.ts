@@ -118,7 +118,6 @@ export const signIn: Translation<typeof english> = {
   "services.register.sign-out": "URL de déconnexion",
   "services.register.entity": "Identifiant d'entité et métadonnées",
   "services.register.name": "Il faut d'abord un nom pour les boîtiers.",
-  "services.register.settings": "Choisir un nom",
   "services.finds": "Reconnaître les personnes par",
   "services.finds.login": "Identifiant",
   "services.finds.email": "Adresse e-mail",

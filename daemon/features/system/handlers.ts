@@ -7,6 +7,7 @@ import { establishmentHandlers } from "./handlers/establishment.ts";
 import { firstRunHandlers } from "./handlers/first-run.ts";
 import { logHandlers } from "./handlers/log.ts";
 import { placeHandlers } from "./handlers/place.ts";
+import { serviceHandlers } from "./handlers/services.ts";
 import { settingsHandlers } from "./handlers/settings.ts";
 import { setupHandlers } from "./handlers/setup.ts";
 import { boxHandlers } from "./handlers/status.ts";
@@ -21,6 +22,7 @@ export const handlers: Handlers<typeof routes, SystemContext> = {
   ...firstRunHandlers,
   ...logHandlers,
   ...placeHandlers,
+  ...serviceHandlers,
   ...settingsHandlers,
   ...setupHandlers,
   ...boxHandlers,

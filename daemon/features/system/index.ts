@@ -16,6 +16,7 @@ import { openFirstRun } from "./first-run.ts";
 import { watchIncidents } from "./incidents.ts";
 import { createLocaleService } from "./locale.ts";
 import type { SystemService } from "./service.ts";
+import { openTestResults } from "./services/test-results.ts";
 import { openSetup } from "./setup-code.ts";
 import { createStatusReader, findDamagedKeys } from "./status.ts";
 import { openDiskKey } from "./updates/disk-key.ts";
@@ -31,10 +32,20 @@ export { buildSetupNotice } from "./setup-notice.ts";
 interface SystemNeeds
   extends Pick<
     SystemService,
-    "printers" | "cardClaims" | "payments" | "copiers" | "upload" | "cluster" | "logFiles" | "restart"
+    | "printers"
+    | "cardClaims"
+    | "payments"
+    | "copiers"
+    | "upload"
+    | "cluster"
+    | "logFiles"
+    | "restart"
+    | "network"
+    | "sources"
+    | "scans"
   > {
   readonly signIn: SignInService;
-  readonly backup: Pick<BackupService, "restores">;
+  readonly backup: Pick<BackupService, "restores" | "nightlyBackups">;
   readonly terminals: StartedTerminals["terminals"];
   readonly printing: Printing;
   readonly ledger: OpenLedger;
@@ -65,6 +76,8 @@ export async function start(core: StartupCore, needs: SystemNeeds): Promise<Syst
     ...others,
     ...signIn,
     restores: backup.restores,
+    nightlyBackups: backup.nightlyBackups,
+    testResults: openTestResults(data),
     raftProgress: async () => engine.raftProgress?.().catch(() => undefined),
     updates,
     setup: await openSetup(core),

@@ -5,6 +5,7 @@ import { establishmentRoutes } from "./routes/establishment.ts";
 import { firstRunRoutes } from "./routes/first-run.ts";
 import { logRoutes } from "./routes/log.ts";
 import { placeRoutes } from "./routes/place.ts";
+import { serviceRoutes } from "./routes/services.ts";
 import { settingsRoutes } from "./routes/settings.ts";
 import { setupRoutes } from "./routes/setup.ts";
 import { boxRoutes } from "./routes/status.ts";
@@ -17,6 +18,7 @@ export const routes = {
   ...firstRunRoutes,
   ...logRoutes,
   ...placeRoutes,
+  ...serviceRoutes,
   ...settingsRoutes,
   ...setupRoutes,
   ...boxRoutes,

@@ -6,15 +6,18 @@ import type { Core } from "../../core.ts";
 import type { BoxLog } from "../../runtime/box-log.ts";
 import type { BackupService } from "../backup/index.ts";
 import type { CopiersService } from "../copiers/index.ts";
+import type { DirectoriesService } from "../directories/index.ts";
 import type { JobsService } from "../jobs/index.ts";
 import type { NetworkService } from "../network/index.ts";
 import type { PaymentsService } from "../payments/index.ts";
 import type { PeopleService } from "../people/index.ts";
 import type { PrintersService } from "../printers/index.ts";
+import type { ScansService } from "../scans/index.ts";
 import type { SessionService } from "../sign-in/index.ts";
 import type { TerminalsService } from "../terminals/index.ts";
 import type { FirstRun } from "./first-run.ts";
 import type { LocaleService } from "./locale.ts";
+import type { TestResults } from "./services/test-results.ts";
 import type { Setup } from "./setup-code.ts";
 import type { BoxStatus } from "./status.ts";
 import type { DiskKey } from "./updates/disk-key.ts";
@@ -22,14 +25,17 @@ import type { Updates } from "./updates/updates.ts";
 
 export interface SystemService
   extends SessionService,
-    Pick<NetworkService, "certificates">,
+    Pick<NetworkService, "certificates" | "network">,
     Pick<PrintersService, "printers">,
     Pick<PeopleService, "cardClaims">,
     Pick<PaymentsService, "payments">,
     Pick<CopiersService, "copiers">,
     Pick<TerminalsService, "terminals">,
     Pick<JobsService, "upload">,
-    Pick<BackupService, "restores"> {
+    Pick<DirectoriesService, "sources">,
+    ScansService,
+    Pick<BackupService, "restores" | "nightlyBackups"> {
+  readonly testResults: TestResults;
   readonly status: () => BoxStatus | Promise<BoxStatus>;
   /** The code with which the first administrator claims the box. */
   readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;

@@ -4,6 +4,8 @@ import { box } from "./words/box.en.ts";
 import { establishment } from "./words/establishment.en.ts";
 import { firstRun } from "./words/first-run.en.ts";
 import { settingsPage } from "./words/settings-page.en.ts";
+import { services } from "./words/services.en.ts";
+import { settingPlaces } from "./words/setting-places.en.ts";
 import { system } from "./words/system.en.ts";
 import { updates } from "./words/updates.en.ts";
 
@@ -13,6 +15,8 @@ export const words = {
   ...establishment,
   ...firstRun,
   ...settingsPage,
+  ...services,
+  ...settingPlaces,
   ...system,
   ...updates,
 };

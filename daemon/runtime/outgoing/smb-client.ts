@@ -95,6 +95,18 @@ async function hashRemoteFile(account: SharedFolderAccess, name: string, clock: 
   return hash.digest("hex");
 }
 
+/** Passes a file's content to `received`, and returns the problem if the file cannot be read. */
+export async function readFromFolder(
+  account: SharedFolderAccess,
+  { name, received }: { name: string; received: (piece: Buffer) => void },
+  clock: Clock,
+): Promise<ScanProblem | undefined> {
+  const commands = [`get "${toSafeFileName(name)}" -`];
+  const output = await runIfInstalled({ account, commands, clock, received });
+  if (output === undefined) return "folder-program";
+  return /NT_STATUS|no answer/.test(output) ? toFailure(output).problem : undefined;
+}
+
 /** Deletes a file and returns whether it no longer exists. */
 export async function deleteFromFolder(
   account: SharedFolderAccess,

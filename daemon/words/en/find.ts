@@ -2,7 +2,6 @@
 export const find = {
   "admin.find": "Find a person, a printer, a page",
   "admin.find.keys": "Ctrl K",
-  "admin.find.pages": "Pages",
   "admin.find.help": "In the manual, in a tab of its own",
   "admin.find.acts": "To do",
   "admin.find.say": "Say what to do",

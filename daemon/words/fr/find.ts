@@ -5,7 +5,6 @@ import type { Translation } from "../shape.ts";
 export const find: Translation<typeof english> = {
   "admin.find": "Chercher une personne, une imprimante, une page",
   "admin.find.keys": "Ctrl K",
-  "admin.find.pages": "Pages",
   "admin.find.help": "Dans le manuel, dans un onglet à part",
   "admin.find.acts": "À faire",
   "admin.find.say": "Dire quoi faire",

@@ -1,8 +1,9 @@
 // Backup page: creates and downloads a backup, and offers the restore form beside it.
 import { Alert, Button, Group, List, PasswordInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconAlertTriangle, IconCircleCheck, IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
@@ -34,7 +35,8 @@ export function BackupPage() {
 function BackupForm() {
   const { say, language } = useWords();
   const { data: about } = useQuery(aboutQuery);
-  const [passphrase, setPassphrase] = useState("");
+  const form = useForm({ initialValues: { passphrase: "" } });
+  const { passphrase } = form.values;
   const {
     mutate,
     data: backup,
@@ -57,47 +59,44 @@ function BackupForm() {
         <Text fw={600}>{say("backup.keep")}</Text>
         {say("backup.keep.why")}
       </Alert>
-      <Stack
-        component="form"
-        gap="xs"
-        mih={72}
-        onSubmit={(event) => {
-          event.preventDefault();
+      <form
+        onSubmit={form.onSubmit(() => {
           mutate();
-        }}
+        })}
       >
-        <PasswordInput
-          label={say("backup.passphrase")}
-          description={say("backup.passphrase.hint")}
-          value={passphrase}
-          onChange={(event) => setPassphrase(event.currentTarget.value)}
-          autoComplete="new-password"
-        />
-        <Group>
-          <Button
-            type="submit"
-            leftSection={<IconDownload size={18} aria-hidden />}
-            loading={isPending}
-            disabled={about === undefined || passphrase.trim().length < minPassphraseLength}
-          >
-            {say("backup.make")}
-          </Button>
-        </Group>
-        <div role="status">
-          {isPending && say("backup.making")}
-          {!isPending && backup && (
-            <Text span>
-              <IconCircleCheck
-                size={18}
-                color="var(--mantine-color-green-filled)"
-                style={{ verticalAlign: "text-bottom" }}
-                aria-hidden
-              />{" "}
-              {say("backup.made", { file: backup.file, size: formatBytes(language, backup.bytes) })}
-            </Text>
-          )}
-        </div>
-      </Stack>
+        <Stack gap="xs" mih={72}>
+          <PasswordInput
+            label={say("backup.passphrase")}
+            description={say("backup.passphrase.hint")}
+            {...form.getInputProps("passphrase")}
+            autoComplete="new-password"
+          />
+          <Group>
+            <Button
+              type="submit"
+              leftSection={<IconDownload size={18} aria-hidden />}
+              loading={isPending}
+              disabled={about === undefined || passphrase.trim().length < minPassphraseLength}
+            >
+              {say("backup.make")}
+            </Button>
+          </Group>
+          <div role="status">
+            {isPending && say("backup.making")}
+            {!isPending && backup && (
+              <Text span>
+                <IconCircleCheck
+                  size={18}
+                  color="var(--mantine-color-green-filled)"
+                  style={{ verticalAlign: "text-bottom" }}
+                  aria-hidden
+                />{" "}
+                {say("backup.made", { file: backup.file, size: formatBytes(language, backup.bytes) })}
+              </Text>
+            )}
+          </div>
+        </Stack>
+      </form>
       <ProblemNotice error={error} />
     </Section>
   );

@@ -11,6 +11,7 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconAlertTriangle, IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -108,12 +109,17 @@ function ScheduleForm({
   onKeyGenerated: drawn,
 }: ScheduleFormProps) {
   const { say } = useWords();
-  const [at, setAt] = useState(plan?.at ?? defaults.at);
-  const [folder, setFolder] = useState(plan?.folder ?? "");
-  const [user, setUser] = useState(plan?.user ?? "");
-  const [password, setPassword] = useState("");
-  const [passphrase, setPassphrase] = useState("");
-  const [keep, setKeep] = useState<number | string>(plan?.keep ?? defaults.keep);
+  const form = useForm({
+    initialValues: {
+      at: plan?.at ?? defaults.at,
+      folder: plan?.folder ?? "",
+      user: plan?.user ?? "",
+      password: "",
+      passphrase: "",
+      keep: (plan?.keep ?? defaults.keep) as number | string,
+    },
+  });
+  const { at, folder, user, password, passphrase, keep } = form.values;
   const isNetworkShare = /^\s*[/\\]{2}/.test(folder);
   const credentials = isNetworkShare
     ? { ...(user.trim() === "" ? {} : { user }), ...(password === "" ? {} : { password }) }
@@ -131,50 +137,52 @@ function ScheduleForm({
     ({ key }) => drawn(key),
   );
   return (
-    <Stack
-      component="form"
-      gap="sm"
-      onSubmit={(event) => {
-        event.preventDefault();
+    <form
+      onSubmit={form.onSubmit(() => {
         save.mutate();
-      }}
+      })}
     >
-      <TextInput
-        label={say("backup.nightly.folder")}
-        description={say("backup.nightly.folder.hint")}
-        value={folder}
-        onChange={(event) => setFolder(event.currentTarget.value)}
-        autoComplete="off"
-        required
-      />
-      {isNetworkShare && (
-        <ShareCredentials
-          user={user}
-          setUser={setUser}
-          password={password}
-          setPassword={setPassword}
-          isKept={plan?.user !== undefined}
+      <Stack gap="sm">
+        <TextInput
+          label={say("backup.nightly.folder")}
+          description={say("backup.nightly.folder.hint")}
+          {...form.getInputProps("folder")}
+          autoComplete="off"
+          required
         />
-      )}
-      <Schedule at={at} setAt={setAt} keep={keep} setKeep={setKeep} />
-      <PasswordInput
-        label={say("backup.nightly.passphrase")}
-        description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
-        value={passphrase}
-        onChange={(event) => setPassphrase(event.currentTarget.value)}
-        autoComplete="new-password"
-      />
-      <Text size="sm">{say("backup.nightly.apart")}</Text>
-      <Group>
-        <Button type="submit" loading={save.isPending} disabled={folder.trim() === ""}>
-          {say(plan ? "backup.nightly.save" : "backup.nightly.set")}
-        </Button>
-        {plan && (
-          <ScheduleButtons isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />
+        {isNetworkShare && (
+          <ShareCredentials
+            user={user}
+            setUser={(value) => form.setFieldValue("user", value)}
+            password={password}
+            setPassword={(value) => form.setFieldValue("password", value)}
+            isKept={plan?.user !== undefined}
+          />
         )}
-      </Group>
-      <ProblemNotice error={save.error} />
-    </Stack>
+        <Schedule
+          at={at}
+          setAt={(value) => form.setFieldValue("at", value)}
+          keep={keep}
+          setKeep={(value) => form.setFieldValue("keep", value)}
+        />
+        <PasswordInput
+          label={say("backup.nightly.passphrase")}
+          description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
+          {...form.getInputProps("passphrase")}
+          autoComplete="new-password"
+        />
+        <Text size="sm">{say("backup.nightly.apart")}</Text>
+        <Group>
+          <Button type="submit" loading={save.isPending} disabled={folder.trim() === ""}>
+            {say(plan ? "backup.nightly.save" : "backup.nightly.set")}
+          </Button>
+          {plan && (
+            <ScheduleButtons isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />
+          )}
+        </Group>
+        <ProblemNotice error={save.error} />
+      </Stack>
+    </form>
   );
 }
 

@@ -1,8 +1,8 @@
 // Preview of an uploaded backup: its contents, and what would be lost by restoring it. The administrator
 // confirms the restore with a name and a password.
 import { Alert, Button, Group, List, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { useState } from "react";
 import type { RestoreView } from "../../../daemon/features/backup/routes/restore.ts";
 import { formatBytes, formatMoney } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -116,8 +116,8 @@ function RestoreConfirmation({
   readonly restarts: (since: number) => void;
 }) {
   const { say } = useWords();
-  const [name, setName] = useState("");
-  const [password, setPassword] = useState("");
+  const form = useForm({ initialValues: { name: "", password: "" } });
+  const { name, password } = form.values;
   const start = useAction(
     () => callApi("POST /api/v1/restore/start", { body: { id, name, password } }),
     ({ startedAt }) => restarts(startedAt),
@@ -126,24 +126,21 @@ function RestoreConfirmation({
   const ready = name.trim().toLowerCase() === confirm.toLowerCase() && password !== "";
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (ready) start.mutate();
-      }}
+      })}
     >
       <Stack gap="sm">
         <TextInput
           label={say("restore.typed", { name: confirm })}
-          value={name}
-          onChange={(event) => setName(event.currentTarget.value)}
+          {...form.getInputProps("name")}
           autoCapitalize="none"
           autoComplete="off"
           spellCheck={false}
         />
         <PasswordInput
           label={say("restore.password")}
-          value={password}
-          onChange={(event) => setPassword(event.currentTarget.value)}
+          {...form.getInputProps("password")}
           autoComplete="current-password"
         />
         <ProblemNotice error={start.error ?? discard.error} />

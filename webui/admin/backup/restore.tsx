@@ -11,6 +11,7 @@ import {
   Stack,
   Text,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconAlertTriangle, IconCircleCheck, IconFileImport } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -69,8 +70,8 @@ export function RestoreSection() {
 
 function BackupUploadForm() {
   const { say } = useWords();
-  const [file, setFile] = useState<File | null>(null);
-  const [passphrase, setPassphrase] = useState("");
+  const form = useForm({ initialValues: { file: null as File | null, passphrase: "" } });
+  const { file, passphrase } = form.values;
   const [percent, setPercent] = useState(0);
   const [request, setRequest] = useState<XMLHttpRequest>();
   const { mutate, error, isPending } = useAction(async (chosen: File) => {
@@ -82,10 +83,9 @@ function BackupUploadForm() {
   });
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (file) mutate(file);
-      }}
+      })}
     >
       <Stack gap="sm">
         <Text>{say("backup.restore.what")}</Text>
@@ -97,15 +97,13 @@ function BackupUploadForm() {
           leftSection={<IconFileImport size={18} aria-hidden />}
           clearButtonProps={{ "aria-label": say("page.close") }}
           styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
-          value={file}
-          onChange={setFile}
+          {...form.getInputProps("file")}
           disabled={isPending}
         />
         <PasswordInput
           label={say("restore.passphrase")}
           description={say("restore.passphrase.hint")}
-          value={passphrase}
-          onChange={(event) => setPassphrase(event.currentTarget.value)}
+          {...form.getInputProps("passphrase")}
           autoComplete="off"
           disabled={isPending}
         />

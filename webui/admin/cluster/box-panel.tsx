@@ -1,5 +1,4 @@
-// Drawer beside the list of boxes. It shows either a box with its details and actions, or the confirmation
-// form of one action.
+// Drawer with the form of one action on a box or on the cluster.
 import type { ReactNode } from "react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -10,39 +9,44 @@ import { FreeCreditForm } from "./free-credit.tsx";
 import { InvitationsPanel } from "./invite.tsx";
 import { JoinClusterForm } from "./join.tsx";
 import { PassOverForm } from "./pass-over.tsx";
-import { BoxRecord } from "./record.tsx";
 import { ForgetClusterForm, findRemedy, ResumeForm, TakeoverForm } from "./recovery.tsx";
 import { RemoveBoxForm } from "./remove.tsx";
 import { RoleChangeForm } from "./role.tsx";
 import type { BoxAction, BoxSelection } from "./selection.ts";
 import { JoinTokenForm } from "./token.tsx";
+import { useLocation } from "wouter";
 
 interface Props {
   readonly cluster: ClusterView;
+  /** The box whose record is open. */
+  readonly box?: ClusterBoxView | undefined;
   readonly chosen: BoxSelection;
   readonly restarts: (restart: PendingRestart) => void;
 }
 
-export function BoxPanel({ cluster, chosen, restarts }: Props) {
+export function BoxPanel({ cluster, box: shown, chosen, restarts }: Props) {
   const words = useWords();
   const isRemedy = chosen.act === "recover" || chosen.act === "resume";
-  const box = cluster.boxes.find(({ id, here }) => (isRemedy ? here : id === chosen.open));
+  const box = isRemedy ? cluster.boxes.find(({ here }) => here) : shown;
   const action = chosen.act === undefined ? undefined : validateAction(chosen.act, box, cluster);
-  const title = action ? formatActionTitle(words, action, box) : (box?.name ?? "");
   return (
-    <Aside title={title} opened={action !== undefined || box !== undefined} close={chosen.close}>
-      {action ? (
+    <Aside
+      title={action ? formatActionTitle(words, action, box) : ""}
+      opened={action !== undefined}
+      close={chosen.close}
+    >
+      {action && (
         <SelectedAction
           key={`${action} ${box?.id}`}
           act={action}
           box={box}
-          chosen={chosen}
           cluster={cluster}
-          back={chosen.back}
-          restarts={restarts}
+          back={chosen.close}
+          restarts={(restart) => {
+            chosen.close();
+            restarts(restart);
+          }}
         />
-      ) : (
-        box && <BoxRecord box={box} cluster={cluster} read={chosen.read} />
       )}
     </Aside>
   );
@@ -73,16 +77,16 @@ function formatActionTitle({ say }: Words, act: BoxAction, box: ClusterBoxView |
 function SelectedAction({
   act,
   box,
-  chosen,
   ...props
 }: BoxActionProps & {
   readonly act: BoxAction;
   readonly box: ClusterBoxView | undefined;
-  readonly chosen: BoxSelection;
 }): ReactNode {
+  const [, navigate] = useLocation();
+  const show = (id: string): void => navigate(`/admin/boxes?open=${id}`);
   if (act === "begin") return <FoundClusterForm {...props} />;
   if (act === "join") return <JoinClusterForm {...props} />;
-  if (act === "token") return <JoinTokenForm {...props} show={chosen.show} />;
+  if (act === "token") return <JoinTokenForm {...props} show={show} />;
   if (act === "invite") return <InvitationsPanel />;
   if (!box) return null;
   switch (act) {
@@ -98,11 +102,11 @@ function SelectedAction({
     case "resume":
       return <ResumeForm {...props} box={box} />;
     case "remove":
-      return <RemoveBoxForm {...props} box={box} done={chosen.close} />;
+      return <RemoveBoxForm {...props} box={box} done={() => navigate("/admin/boxes")} />;
     case "free":
       return <FreeCreditForm {...props} box={box} />;
     case "replace":
-      return <JoinTokenForm {...props} replaces={box} show={chosen.show} />;
+      return <JoinTokenForm {...props} replaces={box} show={show} />;
     case "pass-over":
       return <PassOverForm {...props} box={box} />;
     default:

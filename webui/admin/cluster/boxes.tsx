@@ -1,34 +1,32 @@
-// Page of the boxes in the cluster: a status summary, the list, and a drawer with the selected box and its
-// actions.
-import { Alert, Button, Skeleton, Stack } from "@mantine/core";
-import { IconCircleCheck, IconList, IconPlus, IconRefresh } from "@tabler/icons-react";
+// Page of the boxes in the cluster: a status summary, the list, and the actions on the whole cluster.
+import { Button, Skeleton, Stack } from "@mantine/core";
+import { IconList, IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useEffect, useState } from "react";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords } from "../../shared/words.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import type { PendingRestart } from "./action-props.ts";
 import { BoxPanel } from "./box-panel.tsx";
 import { BoxList } from "./list.tsx";
 import { clusterQuery } from "./queries.ts";
 import { RecoverySection } from "./recovery.tsx";
-import { useRestartProgress } from "./restart-wait.ts";
-import { useBoxSelection } from "./selection.ts";
-import { SingleBoxCard } from "./single-box.tsx";
+import { recordUrlOf, useBoxSelection } from "./selection.ts";
+import { SingleBox } from "./single-box.tsx";
 import { ClusterSummary } from "./summary.tsx";
+import { Redirect, useSearchParams } from "wouter";
+import { useRestartNotice } from "./restart-notice.tsx";
 
 export function BoxesPage() {
   const { say, language } = useWords();
   const { data: cluster, error, refetch } = useQuery(clusterQuery(language));
   const selection = useBoxSelection();
-  const [restart, setRestart] = useState<PendingRestart>();
-  const restartProgress = useRestartProgress(restart?.since);
-  useEffect(() => {
-    if (restartProgress !== "another") return;
-    // The restart ended all sessions, so load a fresh page with no cached state.
-    location.assign(restart?.act === "join" ? "/admin/boxes?joined=1" : "/admin");
-  }, [restartProgress, restart]);
+  const { notice, isWaiting, follow } = useRestartNotice(cluster);
+  const [search] = useSearchParams();
+  const open = cluster?.boxes.find(({ id }) => id === search.get("open"));
+  if (cluster && open)
+    return (
+      <Redirect to={recordUrlOf(open, cluster) + (selection.act ? `?act=${selection.act}` : "")} replace />
+    );
   if (error && !cluster) return <LoadError error={error} again={() => void refetch()} />;
   const mayAddBox = cluster?.role === "voter";
   return (
@@ -50,35 +48,14 @@ export function BoxesPage() {
         )}
       </PageHead>
       <Stack>
-        {restart && restartProgress === "coming" && (
-          <Alert color="yellow" icon={<IconRefresh aria-hidden />} role="status">
-            {say(`boxes.${restart.act}.waits`)}
-          </Alert>
-        )}
-        {restart?.act === "begin" &&
-          restartProgress === "back" &&
-          cluster?.role === "voter" &&
-          cluster.boxes.length === 1 && (
-            <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
-              {say("boxes.begin.done")}
-            </Alert>
-          )}
+        {notice}
         {cluster ? (
-          <ClusterOverview cluster={cluster} isWaiting={restartProgress === "coming"} chosen={selection} />
+          <ClusterOverview cluster={cluster} isWaiting={isWaiting} chosen={selection} />
         ) : (
           <Skeleton h={320} />
         )}
       </Stack>
-      {cluster && (
-        <BoxPanel
-          cluster={cluster}
-          chosen={selection}
-          restarts={(pendingRestart) => {
-            selection.close();
-            setRestart(pendingRestart);
-          }}
-        />
-      )}
+      {cluster && <BoxPanel cluster={cluster} chosen={selection} restarts={follow} />}
     </>
   );
 }
@@ -92,11 +69,11 @@ function ClusterOverview({
   readonly isWaiting: boolean;
   readonly chosen: ReturnType<typeof useBoxSelection>;
 }) {
-  if (cluster.role === "alone") return isWaiting ? null : <SingleBoxCard chosen={chosen} />;
+  if (cluster.role === "alone") return isWaiting ? null : <SingleBox cluster={cluster} chosen={chosen} />;
   return (
     <>
       <ClusterSummary cluster={cluster} />
-      <BoxList cluster={cluster} addressOf={chosen.addressOf} />
+      <BoxList cluster={cluster} />
       <RecoverySection cluster={cluster} read={chosen.read} />
     </>
   );

@@ -1,12 +1,13 @@
 // Forms for the two actions that restart this box: founding a cluster and leaving one.
 import { TextInput } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 /** Explains the founding of a cluster, with the button that does it. */
 export function FoundClusterForm({ back, restarts }: BoxActionProps) {
@@ -23,14 +24,19 @@ export function FoundClusterForm({ back, restarts }: BoxActionProps) {
       act={say("boxes.begin.act")}
       back={back}
       doing={mutation}
-    />
+    >
+      <div>
+        <SettingLink after="boxes.begin.needs.address" />
+      </div>
+    </BoxActionForm>
   );
 }
 
 /** Form for leaving the cluster. The administrator confirms by typing the box's name. */
 export function LeaveClusterForm({ box, back, restarts }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say } = useWords();
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { typed: "" } });
+  const { typed } = form.values;
   const mutation = useAction(
     () => callApi("DELETE /api/v1/cluster/membership"),
     ({ startedAt }) => restarts({ act: "leave", since: startedAt }),
@@ -46,7 +52,7 @@ export function LeaveClusterForm({ box, back, restarts }: BoxActionProps & { rea
       ready={matchesBoxName(typed, box)}
       final
     >
-      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
     </BoxActionForm>
   );
 }

@@ -1,7 +1,7 @@
 // Form that takes back the users' credit that was set aside for a box to spend offline, when that box is not
 // expected back soon. The form first shows the amount, and the risk if the box is in fact still running.
 import { TextInput } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -14,7 +14,8 @@ import { heldCreditOf } from "./status.ts";
 export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: ClusterBoxView }) {
   const { say, money } = useWords();
   const showToast = useToast();
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { reason: "" } });
+  const { reason } = form.values;
   const { id, name } = box;
   const mutation = useAction(
     () =>
@@ -42,12 +43,7 @@ export function FreeCreditForm({ box, back }: BoxActionProps & { readonly box: C
       doing={mutation}
       ready={reason.trim() !== ""}
     >
-      <TextInput
-        label={say("boxes.remove.reason")}
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-        maxLength={200}
-      />
+      <TextInput label={say("boxes.remove.reason")} {...form.getInputProps("reason")} maxLength={200} />
     </BoxActionForm>
   );
 }

@@ -1,6 +1,6 @@
 // Form that joins this box to a cluster with a pasted token.
 import { Textarea } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -15,7 +15,8 @@ const extractToken = (text: string): string =>
 
 export function JoinClusterForm({ back, restarts }: BoxActionProps) {
   const { say } = useWords();
-  const [text, setText] = useState("");
+  const form = useForm({ initialValues: { text: "" } });
+  const { text } = form.values;
   const mutation = useAction(
     () => callApi("POST /api/v1/cluster/membership", { body: { token: extractToken(text) } }),
     ({ startedAt }) => restarts({ act: "join", since: startedAt }),
@@ -33,8 +34,7 @@ export function JoinClusterForm({ back, restarts }: BoxActionProps) {
       <Textarea
         label={say("boxes.join.token")}
         description={say("boxes.join.token.hint")}
-        value={text}
-        onChange={(event) => setText(event.currentTarget.value)}
+        {...form.getInputProps("text")}
         autosize
         minRows={3}
         maxRows={8}

@@ -8,21 +8,15 @@ import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./boxes.module.css";
-import type { BoxSelection } from "./selection.ts";
+import { recordUrlOf } from "./selection.ts";
 import { boxStatusKeyOf, boxStatusOf, boxStatusTones, isMember } from "./status.ts";
 
 /** Table of the cluster's boxes, with a switch that shows removed ones. */
-export function BoxList({
-  cluster,
-  addressOf,
-}: {
-  readonly cluster: ClusterView;
-  readonly addressOf: BoxSelection["addressOf"];
-}) {
+export function BoxList({ cluster }: { readonly cluster: ClusterView }) {
   const words = useWords();
   const { say } = words;
   const [showRemoved, setShowRemoved] = useState(false);
-  const columns = useMemo(() => buildColumns(words, cluster, addressOf), [words, cluster, addressOf]);
+  const columns = useMemo(() => buildColumns(words, cluster), [words, cluster]);
   const removedCount = cluster.boxes.filter((box) => !box.here && !isMember(box)).length;
   return (
     <DataTable
@@ -44,28 +38,24 @@ export function BoxList({
   );
 }
 
-function buildColumns(
-  words: Words,
-  cluster: ClusterView,
-  addressOf: BoxSelection["addressOf"],
-): Column<ClusterBoxView>[] {
+function buildColumns(words: Words, cluster: ClusterView): Column<ClusterBoxView>[] {
   return [
-    buildNameColumn(words, addressOf),
+    buildNameColumn(words, cluster),
     ...buildStatusColumns(words, cluster),
     ...buildMetricColumns(words),
   ];
 }
 
-const buildNameColumn = ({ say }: Words, addressOf: BoxSelection["addressOf"]): Column<ClusterBoxView> => ({
+const buildNameColumn = ({ say }: Words, cluster: ClusterView): Column<ClusterBoxView> => ({
   key: "name",
   head: say("boxes.name"),
   text: ({ name, here }) => (here ? `${name} (${say("boxes.here")})` : name),
-  show: ({ id, name, here }) => (
+  show: (box) => (
     <Group gap={4} miw={120}>
-      <Anchor component={Link} href={addressOf(id)} fw={550} style={{ overflowWrap: "anywhere" }}>
-        {name}
+      <Anchor component={Link} href={recordUrlOf(box, cluster)} fw={550} style={{ overflowWrap: "anywhere" }}>
+        {box.name}
       </Anchor>
-      {here && (
+      {box.here && (
         <Badge variant="light" tt="none" fw={550} miw="max-content">
           {say("boxes.here")}
         </Badge>

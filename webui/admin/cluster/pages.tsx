@@ -1,8 +1,31 @@
 // Console pages for the cluster.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
 
 const BoxesPage = lazySection(() => import("./boxes.tsx").then((file) => file.BoxesPage));
+const BoxPage = lazySection(() => import("./record.tsx").then((file) => file.BoxPage));
+const ThisBoxPage = lazySection(() => import("./record.tsx").then((file) => file.ThisBoxRedirect));
+
+export const boxRecords: readonly RecordPage[] = [
+  { at: "/admin/boxes/:name", permissions: ["box.see", "cluster.change"], help: "log#state", Page: BoxPage },
+];
+
+export const statusPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/system",
+    title: "admin.page.system",
+    label: "menu.status",
+    permissions: ["box.see"],
+    help: "log#state",
+    fixes: [
+      {
+        codes: ["books-behind", "books-stopped", "state-contradicts", "disk-readable", "recovery-key"],
+        label: "admin.fix.system",
+      },
+    ],
+    Page: ThisBoxPage,
+  },
+];
 
 export const clusterPages: readonly ConsolePage[] = [
   {

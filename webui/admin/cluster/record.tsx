@@ -1,5 +1,5 @@
-// Details of one box: its status and the actions available on it.
-import { Button, Group, Stack, Text, Title } from "@mantine/core";
+// The record of one box: how it is, its figures, what happened to it, and the actions on it.
+import { Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import {
   IconArrowDown,
   IconArrowUp,
@@ -14,7 +14,7 @@ import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { formatBoxVersion, formatLag, formatLastSeen, formatStorageUse, formatUndrained } from "./list.tsx";
-import type { BoxAction, BoxSelection } from "./selection.ts";
+import { type BoxAction, type BoxSelection, useBoxSelection } from "./selection.ts";
 import {
   boxStatusKeyOf,
   boxStatusOf,
@@ -23,6 +23,25 @@ import {
   heldCreditOf,
   isMember,
 } from "./status.ts";
+import { useQuery } from "@tanstack/react-query";
+import { useRef } from "react";
+import { Redirect, useParams } from "wouter";
+import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { statusQuery } from "../parts/queries.ts";
+import { Section } from "../parts/section.tsx";
+import { SettingList } from "../parts/setting-list.tsx";
+import { boxUrl } from "../parts/urls.ts";
+import { BoxFacts } from "../system/box-facts.tsx";
+import { DeviceTable } from "../system/devices.tsx";
+import { DiskEncryption } from "../system/disk.tsx";
+import { UpdateSection } from "../system/update.tsx";
+import { BoxPanel } from "./box-panel.tsx";
+import { BoxTimeline } from "./box-timeline.tsx";
+import { clusterQuery } from "./queries.ts";
+import { useRestartNotice } from "./restart-notice.tsx";
 
 interface Props {
   readonly box: ClusterBoxView;
@@ -30,39 +49,113 @@ interface Props {
   readonly read: BoxSelection["read"];
 }
 
-export function BoxRecord({ box, cluster, read }: Props) {
-  const words = useWords();
-  const { say, money, date } = words;
-  const state = boxStatusOf(box, cluster);
-  const formatOptionalDate = (time: number | undefined): string | undefined =>
-    time === undefined ? undefined : date(time);
+/** Leads from an address without a name to the record of the box that serves the page. */
+export function ThisBoxRedirect() {
+  const { data: status, error, refetch } = useQuery(statusQuery);
+  if (error && !status) return <LoadError error={error} again={() => void refetch()} />;
+  return status ? <Redirect to={boxUrl(status.name) + location.hash} replace /> : <Skeleton h={320} />;
+}
+
+export function BoxPage() {
+  const { say, language } = useWords();
+  const { name = "" } = useParams<{ name: string }>();
+  const seesCluster = usePermissions()("cluster.change");
+  const own = useQuery(statusQuery);
+  const { data: cluster, error, refetch } = useQuery({ ...clusterQuery(language), enabled: seesCluster });
+  const chosen = useBoxSelection();
+  const { notice, follow } = useRestartNotice(cluster);
+  // The page keeps showing a box whose name is changed on it.
+  const lastFound = useRef<{ name: string; id: string }>(undefined);
+  if (own.error && !own.data) return <LoadError error={own.error} again={() => void own.refetch()} />;
+  if (error && !cluster) return <LoadError error={error} again={() => void refetch()} />;
+  if (!own.data || (seesCluster && !cluster)) return <Skeleton h={320} />;
+  const known = [{ id: own.data.box, name: own.data.name }, ...(cluster?.boxes ?? [])];
+  const id =
+    known.find((each) => each.id === name || each.name === name)?.id ??
+    (lastFound.current?.name === name ? lastFound.current.id : undefined);
+  if (id === undefined) return <PageHead title={say("box.unknown", { name })} />;
+  lastFound.current = { name, id };
+  const box = cluster?.boxes.find((each) => each.id === id);
+  const status = id === own.data.box ? own.data : undefined;
   return (
-    <Stack>
-      <Stack gap="xs">
-        <Group>
-          <StatusBadge tone={boxStatusTones[state]}>{say(boxStatusKeyOf(state))}</StatusBadge>
-        </Group>
-        <Text>{box.sentence}</Text>
+    <>
+      <BoxHead box={box} cluster={cluster} status={status} read={chosen.read} />
+      {notice}
+      <BoxDetails box={box} status={status} />
+      {cluster && <BoxPanel cluster={cluster} box={box} chosen={chosen} restarts={follow} />}
+    </>
+  );
+}
+
+interface Known {
+  /** Undefined for a reader who may not see the cluster. */
+  readonly box: ClusterBoxView | undefined;
+  /** Only the box that serves the page has a status. */
+  readonly status: StatusView | undefined;
+}
+
+function BoxHead({
+  box,
+  cluster,
+  status,
+  read,
+}: Known & { readonly cluster: ClusterView | undefined; readonly read: BoxSelection["read"] }) {
+  const { say } = useWords();
+  const state = box && cluster && boxStatusOf(box, cluster);
+  return (
+    <PageHead title={status?.name ?? box?.name ?? ""} {...(box && { hint: box.sentence })}>
+      {state && <StatusBadge tone={boxStatusTones[state]}>{say(boxStatusKeyOf(state))}</StatusBadge>}
+      {box && cluster && cluster.role !== "alone" && (isMember(box) || box.here) && (
+        <BoxActions box={box} cluster={cluster} read={read} />
+      )}
+    </PageHead>
+  );
+}
+
+function BoxDetails({ box, status }: Known) {
+  const words = useWords();
+  const { say, money } = words;
+  return (
+    <SimpleGrid cols={{ base: 1, lg: 2 }} style={{ alignItems: "start" }}>
+      <Stack>
+        <BoxTimeline box={box} status={status} />
+        {status && <DeviceTable devices={status.devices} />}
+        {status && (
+          <Allowed to="settings.change">
+            <Section title={say("admin.page.settings")}>
+              <SettingList names={["box.name"]} />
+            </Section>
+            <UpdateSection />
+            <DiskEncryption />
+          </Allowed>
+        )}
       </Stack>
-      <Facts
-        facts={[
-          [say("boxes.invite.place"), box.place],
-          [say("boxes.role"), say(box.executor ? "cluster.role.executor" : `cluster.role.${box.role}`)],
-          [say("boxes.behind"), formatLag(words, box)],
-          [say("boxes.undrained"), formatUndrained(words, box)],
-          [say("boxes.set-aside"), box.setAside === undefined ? undefined : money(box.setAside)],
-          [say("boxes.open"), box.open === undefined ? undefined : money(box.open)],
-          [say("boxes.storage"), formatStorageUse(words, box)],
-          [say("boxes.version"), formatBoxVersion(words, box)],
-          [say("boxes.addresses"), box.addresses.join(" ")],
-          [say("boxes.seen"), formatLastSeen(words, box)],
-          [say("boxes.joined-at"), formatOptionalDate(box.joinedAt)],
-          [say("boxes.removed-at"), formatOptionalDate(box.removed?.at)],
-          [say("boxes.reason"), box.removed?.reason],
-        ]}
-      />
-      {(isMember(box) || box.here) && <BoxActions box={box} cluster={cluster} read={read} />}
-    </Stack>
+      <Stack>
+        {box && box.role !== "alone" && (
+          <Section title={say("menu.cluster")}>
+            <Facts
+              facts={[
+                [say("boxes.invite.place"), box.place],
+                [say("boxes.role"), say(box.executor ? "cluster.role.executor" : `cluster.role.${box.role}`)],
+                [say("boxes.behind"), formatLag(words, box)],
+                [say("boxes.undrained"), formatUndrained(words, box)],
+                [say("boxes.set-aside"), box.setAside === undefined ? undefined : money(box.setAside)],
+                [say("boxes.open"), box.open === undefined ? undefined : money(box.open)],
+                [say("boxes.storage"), formatStorageUse(words, box)],
+                [say("boxes.version"), formatBoxVersion(words, box)],
+                [say("boxes.addresses"), box.addresses.join(" ")],
+                [say("boxes.seen"), formatLastSeen(words, box)],
+              ]}
+            />
+          </Section>
+        )}
+        {status && (
+          <Section title={say("admin.box")}>
+            <BoxFacts status={status} />
+          </Section>
+        )}
+      </Stack>
+    </SimpleGrid>
   );
 }
 
@@ -93,10 +186,7 @@ function listActions(box: ClusterBoxView, cluster: ClusterView): (keyof typeof i
 function BoxActions({ box, cluster, read }: Props) {
   const { say } = useWords();
   return (
-    <Stack component="section" gap="xs" mt="sm">
-      <Title order={2} size="h4">
-        {say("boxes.acts")}
-      </Title>
+    <>
       {cluster.role === "observer" && <Text>{say("boxes.observes")}</Text>}
       {listActions(box, cluster).map((act) => {
         const Icon = icons[act];
@@ -113,6 +203,6 @@ function BoxActions({ box, cluster, read }: Props) {
           </Button>
         );
       })}
-    </Stack>
+    </>
   );
 }

@@ -1,7 +1,7 @@
 // Recovery forms for a box that cannot continue without an administrator. The box has halted, or has lost
 // contact with the other voting boxes of its cluster, or was removed from its cluster.
 import { Button, Group, Text, TextInput } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -47,7 +47,8 @@ export function RecoverySection({
 /** Form that permanently makes this box the cluster's only voting member. */
 export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { typed: "" } });
+  const { typed } = form.values;
   const mutation = useAction(
     () => callApi("POST /api/v1/cluster/takeover", { body: { name: typed } }),
     ({ startedAt }) => restarts({ act: "recover", since: startedAt }),
@@ -63,7 +64,7 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
       ready={matchesBoxName(typed, box)}
       final
     >
-      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
     </BoxActionForm>
   );
 }
@@ -75,8 +76,8 @@ export function TakeoverForm({ box, back, restarts }: OwnBoxActionProps) {
 export function ResumeForm({ box, back }: OwnBoxActionProps) {
   const { say } = useWords();
   const showToast = useToast();
-  const [reason, setReason] = useState("");
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { reason: "", typed: "" } });
+  const { reason, typed } = form.values;
   const mutation = useAction(
     () => callApi("POST /api/v1/cluster/resumption", { body: { reason: reason.trim() } }),
     () => {
@@ -95,13 +96,8 @@ export function ResumeForm({ box, back }: OwnBoxActionProps) {
       ready={reason.trim() !== "" && matchesBoxName(typed, box)}
       final
     >
-      <TextInput
-        label={say("boxes.remove.reason")}
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-        maxLength={200}
-      />
-      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+      <TextInput label={say("boxes.remove.reason")} {...form.getInputProps("reason")} maxLength={200} />
+      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
     </BoxActionForm>
   );
 }
@@ -109,7 +105,8 @@ export function ResumeForm({ box, back }: OwnBoxActionProps) {
 /** Form that wipes this box and leaves the cluster without being able to tell the other boxes. */
 export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
   const { say } = useWords();
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { typed: "" } });
+  const { typed } = form.values;
   const mutation = useAction(
     () => callApi("DELETE /api/v1/cluster/membership", { query: { forget: true } }),
     ({ startedAt }) => restarts({ act: "leave", since: startedAt }),
@@ -126,7 +123,7 @@ export function ForgetClusterForm({ box, back, restarts }: OwnBoxActionProps) {
       ready={matchesBoxName(typed, box)}
       final
     >
-      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
     </BoxActionForm>
   );
 }

@@ -1,6 +1,6 @@
 // Form that removes a box for good. It requires a reason and the box's name as confirmation.
 import { TextInput } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -18,8 +18,8 @@ export function RemoveBoxForm({
 }: BoxActionProps & { readonly box: ClusterBoxView; readonly done: () => void }) {
   const { say, money } = useWords();
   const showToast = useToast();
-  const [reason, setReason] = useState("");
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { reason: "", typed: "" } });
+  const { reason, typed } = form.values;
   const { id, name } = box;
   const mutation = useAction(
     () =>
@@ -47,13 +47,8 @@ export function RemoveBoxForm({
       ready={reason.trim() !== "" && matchesBoxName(typed, box)}
       final
     >
-      <TextInput
-        label={say("boxes.remove.reason")}
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-        maxLength={200}
-      />
-      <BoxNameConfirmation box={box} typed={typed} type={setTyped} />
+      <TextInput label={say("boxes.remove.reason")} {...form.getInputProps("reason")} maxLength={200} />
+      <BoxNameConfirmation box={box} typed={typed} type={(value) => form.setFieldValue("typed", value)} />
     </BoxActionForm>
   );
 }

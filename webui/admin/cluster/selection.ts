@@ -1,5 +1,7 @@
-// Keeps the selected box and action of the boxes page in the URL.
+// Keeps the open action on a box or on the cluster in the URL.
 import { useSearchParams } from "wouter";
+import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
+import { boxUrl } from "../parts/urls.ts";
 
 const boxActions = [
   "begin",
@@ -20,41 +22,21 @@ const boxActions = [
 export type BoxAction = (typeof boxActions)[number];
 
 export interface BoxSelection {
-  readonly open: string | undefined;
   readonly act: BoxAction | undefined;
-  /** Opens a box's details, with no action selected. */
-  readonly show: (box: string) => void;
-  /** Opens the form of an action on the selected box, or on the whole cluster if none is selected. */
+  /** Opens the form of an action, on the box of the page or on the whole cluster. */
   readonly read: (act: BoxAction) => void;
-  /**
-   * Goes back from an action's form to the selected box's details, or to the list of boxes if no box is
-   * selected.
-   */
-  readonly back: () => void;
   readonly close: () => void;
-  readonly addressOf: (box: string) => string;
 }
 
 export function useBoxSelection(): BoxSelection {
   const [search, setSearch] = useSearchParams();
-  const buildParams = (open: string | undefined, act: BoxAction | undefined): URLSearchParams => {
-    const params = new URLSearchParams(search);
-    params.delete("open");
-    params.delete("act");
-    if (open !== undefined) params.set("open", open);
-    if (act !== undefined) params.set("act", act);
-    return params;
-  };
-  const open = search.get("open") ?? undefined;
-  const act = boxActions.find((action) => action === search.get("act"));
-  const close = (): void => setSearch(buildParams(undefined, undefined));
   return {
-    open,
-    act,
-    show: (box) => setSearch(buildParams(box, undefined)),
-    read: (action) => setSearch(buildParams(open, action)),
-    back: () => setSearch(buildParams(open, undefined)),
-    close,
-    addressOf: (box) => `?${buildParams(box, undefined)}`,
+    act: boxActions.find((action) => action === search.get("act")),
+    read: (act) => setSearch({ act }),
+    close: () => setSearch({}),
   };
 }
+
+/** Returns the address of a box's record. It uses the box's id only if another box has the same name. */
+export const recordUrlOf = ({ id, name }: ClusterBoxView, { boxes }: ClusterView): string =>
+  boxUrl(boxes.some((other) => other.name === name && other.id !== id) ? id : name);

@@ -1,22 +1,26 @@
-// Shown on a box that is in no cluster: explains the benefits of one, and offers to found or join one.
-import { Button, Card, Group, Stack, Text, ThemeIcon, Title } from "@mantine/core";
+// Shown on a box that is in no cluster: leads to its record, and offers to found or join a cluster.
+import { Button, Group, Text } from "@mantine/core";
 import { IconArrowsJoin, IconServer2 } from "@tabler/icons-react";
+import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
+import { BoxList } from "./list.tsx";
 import type { BoxSelection } from "./selection.ts";
 
-export function SingleBoxCard({ chosen }: { readonly chosen: BoxSelection }) {
+export function SingleBox({
+  cluster,
+  chosen,
+}: {
+  readonly cluster: ClusterView;
+  readonly chosen: BoxSelection;
+}) {
   const { say } = useWords();
   return (
-    <Card bg="var(--quoin-card)" shadow="sm" p={{ base: "md", sm: "xl" }} component="section">
-      <Stack align="center" ta="center" gap="sm">
-        <ThemeIcon variant="light" size={56} radius="xl">
-          <IconServer2 size={30} aria-hidden />
-        </ThemeIcon>
-        <Title order={2} size="h3">
-          {say("boxes.alone")}
-        </Title>
+    <>
+      <BoxList cluster={cluster} />
+      <Section title={say("boxes.alone")}>
         <Text maw={620}>{say("boxes.alone.why")}</Text>
-        <Group justify="center" mt="sm">
+        <Group>
           <Button leftSection={<IconServer2 size={18} aria-hidden />} onClick={() => chosen.read("begin")}>
             {say("boxes.begin")}
           </Button>
@@ -28,7 +32,7 @@ export function SingleBoxCard({ chosen }: { readonly chosen: BoxSelection }) {
             {say("boxes.join")}
           </Button>
         </Group>
-      </Stack>
-    </Card>
+      </Section>
+    </>
   );
 }

@@ -11,6 +11,7 @@ import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx"
 import { collatorOf } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 /**
  * Returns the status colour for a user source, such as a directory, from its last sync and whether it is
@@ -54,7 +55,12 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
         {run?.endedAt !== undefined && <RelativeTime at={run.endedAt} />}
         {run?.counts && !run.problem && <Text size="sm">{say("source.counts", run.counts)}</Text>}
       </Group>
-      {run?.problem && <ErrorAlert>{run.problem.sentence}</ErrorAlert>}
+      {run?.problem && (
+        <ErrorAlert>
+          {run.problem.sentence}
+          <SettingLink after={`source.problem.${run.problem.code}`} />
+        </ErrorAlert>
+      )}
       {run?.awaits !== undefined && <MassClosureWarning source={source.name} leavers={run.awaits} />}
       <LastRunRejections source={source} />
       <Group gap="xs">
@@ -99,7 +105,13 @@ function PreviewSpinner() {
 function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
   const { say } = useWords();
   const { problem, added, changed, left, refused } = preview;
-  if (problem) return <ErrorAlert>{problem.sentence}</ErrorAlert>;
+  if (problem)
+    return (
+      <ErrorAlert>
+        {problem.sentence}
+        <SettingLink after={`source.problem.${problem.code}`} />
+      </ErrorAlert>
+    );
   const parts = [
     { n: added.n, sentence: say("source.preview.added", { n: added.n }), names: added.names },
     { n: changed.n, sentence: say("source.preview.changed", { n: changed.n }), names: changed.names },

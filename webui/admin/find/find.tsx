@@ -116,7 +116,13 @@ function usePalette(combobox: ComboboxStore, field: RefObject<HTMLInputElement |
 }
 
 const idOf = (found: SearchResult): string =>
-  "at" in found ? found.at : "help" in found ? found.help : "type" in found ? found.type : found.deed.id;
+  "at" in found
+    ? `${found.at} ${found.name}`
+    : "help" in found
+      ? found.help
+      : "type" in found
+        ? found.type
+        : found.deed.id;
 
 function ResultList({ groups, says }: SearchResults) {
   const { say } = useWords();

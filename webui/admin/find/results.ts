@@ -8,12 +8,12 @@ import { callApi } from "../../shared/api.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { consolePages, mayOpenPage } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { printersQuery, terminalsQuery } from "../parts/queries.ts";
-import { accountUrl, jobUrl, printerUrl, queueUrl, settingUrl, terminalUrl } from "../parts/urls.ts";
+import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
+import { accountUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
 import { queuesQuery } from "../printers/queries.ts";
-import { settingsQuery } from "../system/queries.ts";
 import type { PaletteCommand } from "./commands.ts";
 import { jobNumberPattern, type Verbs } from "./parse.ts";
+import { findPlaces } from "./places.ts";
 import { commandKinds, useCommandMatches, useVerbs } from "./use-commands.ts";
 
 export type SearchResult = { readonly name: string; readonly more?: string | undefined } & (
@@ -108,6 +108,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
   const filterMatches = <T>(items: readonly T[], textsOf: (item: T) => (string | undefined)[]): T[] =>
     text === "" ? [] : items.filter((item) => matchesText(...textsOf(item))).slice(0, maxResults);
   const searchWords = text.length < minSearchLength ? [] : toSearchWords(text).split(" ").filter(Boolean);
+  const pages = consolePages.filter((page) => mayOpenPage(page, may));
   return [
     { title: say("admin.find.say"), found: suggestCommands(words, verbs, text) },
     {
@@ -152,22 +153,15 @@ function useRecordResults(text: string): readonly ResultGroup[] {
           : [],
     },
     {
-      title: say("admin.find.pages"),
-      found: consolePages
-        .filter((page) => mayOpenPage(page, may))
-        .map(({ at, title }) => ({ at, name: say(title) }))
-        .filter(({ name }) => matchesText(name)),
-    },
-    {
-      title: say("admin.page.settings"),
-      found: (text.length < minSearchLength
-        ? []
-        : filterMatches(settings, ({ name, label }) => [name, label])
-      ).map(({ name, label, section }) => ({
-        at: settingUrl(name),
-        name: label,
-        more: section,
-      })),
+      title: say("find.places"),
+      found:
+        text === ""
+          ? pages.map(({ at, title }) => ({ at, name: say(title) }))
+          : findPlaces(text.slice(0, 64), language, {
+              pages,
+              may,
+              settings: searchWords.length > 0 ? settings : [],
+            }),
     },
     {
       title: say("admin.find.help"),

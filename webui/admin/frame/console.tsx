@@ -42,6 +42,8 @@ import { MyLanguage } from "./my-language.tsx";
 import { Navigation } from "./navigation.tsx";
 import { NoSuchPage } from "./no-such-page.tsx";
 import { PageTabs } from "./page-tabs.tsx";
+import { RefusalLink } from "../parts/setting-link.tsx";
+import { RefusalLinkContext } from "../../shared/states.tsx";
 
 const NeedsSecondFactor = lazySection(() =>
   import("../sign-in/needs-second-factor.tsx").then((file) => file.SecondFactorRequiredPage),
@@ -95,21 +97,23 @@ function ConsoleLayout() {
       <main className={classes.main}>
         <CurrentPageTabs />
         <FindFixContext value={findFix}>
-          <Switch>
-            {permittedPages.map(({ at, Page }) => (
-              <Route key={at} path={at}>
-                <Page />
+          <RefusalLinkContext value={RefusalLink}>
+            <Switch>
+              {permittedPages.map(({ at, Page }) => (
+                <Route key={at} path={at}>
+                  <Page />
+                </Route>
+              ))}
+              {firstPageUrl !== undefined && firstPageUrl !== "/admin" && (
+                <Route path="/admin">
+                  <Redirect to={firstPageUrl} replace />
+                </Route>
+              )}
+              <Route>
+                <NoSuchPage />
               </Route>
-            ))}
-            {firstPageUrl !== undefined && firstPageUrl !== "/admin" && (
-              <Route path="/admin">
-                <Redirect to={firstPageUrl} replace />
-              </Route>
-            )}
-            <Route>
-              <NoSuchPage />
-            </Route>
-          </Switch>
+            </Switch>
+          </RefusalLinkContext>
         </FindFixContext>
       </main>
     </Box>

@@ -8,6 +8,7 @@ import type { Tone } from "../../shared/theme.ts";
 import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 /** A certificate expires "soon" within this many days, the same threshold as in the box's own warnings. */
 const soonDays = 30;
@@ -65,7 +66,12 @@ export function HostNames({
   const isUncovered = (name: string): boolean => inForce !== undefined && !coversName(inForce.names, name);
   return (
     <Stack gap="sm">
-      {names.length === 0 && <Text>{say("admin.certificate.names.none")}</Text>}
+      {names.length === 0 && (
+        <Text>
+          {say("admin.certificate.names.none")}
+          <SettingLink after="admin.certificate.names.none" />
+        </Text>
+      )}
       {names.map((name, index) => (
         <HostName key={name} name={name} told={index === 0 ? say("admin.certificate.names.first") : ""}>
           {isUncovered(name) && (

@@ -11,8 +11,8 @@ import {
   Textarea,
   TextInput,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconAlertTriangle } from "@tabler/icons-react";
-import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -64,23 +64,24 @@ function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: Non
 
 function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: readonly string[] }) {
   const { say } = useWords();
-  const [typed, setTyped] = useState({
-    directory: acme?.directory ?? "",
-    email: acme?.email ?? "",
-    names: (acme?.names ?? names).join(", "),
-    keyId: acme?.keyId ?? "",
-    hmac: "",
-    root: "",
+  const form = useForm({
+    initialValues: {
+      directory: acme?.directory ?? "",
+      email: acme?.email ?? "",
+      names: (acme?.names ?? names).join(", "),
+      keyId: acme?.keyId ?? "",
+      hmac: "",
+      root: "",
+      agreed: false,
+    },
   });
-  const [agreed, setAgreed] = useState(false);
+  const { agreed, ...typed } = form.values;
   const order = useAction(
     () => callApi("PUT /api/v1/certificate/acme", { body: buildOrderBody(typed) }),
-    () => setTyped((previous) => ({ ...previous, hmac: "" })),
+    () => form.setFieldValue("hmac", ""),
   );
   const bindField = (key: keyof typeof typed) => ({
-    value: typed[key],
-    onChange: ({ currentTarget: { value } }: { readonly currentTarget: { readonly value: string } }) =>
-      setTyped((previous) => ({ ...previous, [key]: value })),
+    ...form.getInputProps(key),
     autoComplete: "off",
     spellCheck: false,
   });
@@ -128,8 +129,7 @@ function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: r
         />
         <Checkbox
           label={say("admin.certificate.order.agreed")}
-          checked={agreed}
-          onChange={(event) => setAgreed(event.currentTarget.checked)}
+          {...form.getInputProps("agreed", { type: "checkbox" })}
         />
         <ProblemNotice error={order.error} />
         <Group>

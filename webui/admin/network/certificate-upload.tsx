@@ -1,7 +1,7 @@
 // Form that uploads a certificate: its files as they were issued, and the passphrase of the key.
 import { Alert, Button, FileInput, Group, PasswordInput, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCertificate, IconCircleCheck } from "@tabler/icons-react";
-import { useState } from "react";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -12,8 +12,8 @@ const maxBytes = 44_000;
 
 export function CertificateUploadForm() {
   const { say } = useWords();
-  const [files, setFiles] = useState<File[]>([]);
-  const [passphrase, setPassphrase] = useState("");
+  const form = useForm({ initialValues: { files: [] as File[], passphrase: "" } });
+  const { files, passphrase } = form.values;
   const isTooLarge = files.reduce((sum, { size }) => sum + size, 0) > maxBytes;
   const { mutate, isPending, error, isSuccess } = useAction(
     async () =>
@@ -21,16 +21,15 @@ export function CertificateUploadForm() {
         body: { files: await Promise.all(files.map(readAsBase64)), passphrase },
       }),
     () => {
-      setFiles([]);
-      setPassphrase("");
+      form.setFieldValue("files", []);
+      form.setFieldValue("passphrase", "");
     },
   );
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         mutate();
-      }}
+      })}
     >
       <Stack>
         <Text>{say("admin.certificate.bring.what")}</Text>
@@ -43,14 +42,12 @@ export function CertificateUploadForm() {
           clearButtonProps={{ "aria-label": say("page.close") }}
           accept=".pem,.crt,.cer,.der,.key,.pfx,.p12,.p7b,.txt"
           styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
-          value={files}
-          onChange={setFiles}
+          {...form.getInputProps("files")}
           error={isTooLarge ? say("admin.certificate.bring.large") : undefined}
         />
         <PasswordInput
           label={say("admin.certificate.bring.passphrase")}
-          value={passphrase}
-          onChange={(event) => setPassphrase(event.currentTarget.value)}
+          {...form.getInputProps("passphrase")}
           autoComplete="off"
         />
         <ProblemNotice error={error} />

@@ -12,7 +12,7 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -80,15 +80,20 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
     .flatMap(({ addresses }) => addresses)
     .filter((address) => !address.includes(":"));
   const [currentAddress = "", currentPrefix = "24"] = currentCidr.split("/");
-  const [isFixed, setFixed] = useState(plan?.fixed !== undefined);
-  const [address, setAddress] = useState(plan?.fixed?.address ?? currentAddress);
-  const [prefix, setPrefix] = useState(plan?.fixed?.prefix ?? Number(currentPrefix));
-  const keepPrefix = (typed = prefix): void => setPrefix(typed);
-  const [gateway, setGateway] = useState((plan?.fixed ?? network).gateway ?? "");
-  const [nameServers, setNameServers] = useState(plan?.nameServers.join(" ") ?? "");
-  const [timeServers, setTimeServers] = useState(plan?.timeServers.join(" ") ?? "");
-  const [proxy, setProxy] = useState(network.proxy ?? "");
-  const [vlan, setVlan] = useState(plan?.vlan);
+  const form = useForm({
+    initialValues: {
+      isFixed: plan?.fixed !== undefined,
+      address: plan?.fixed?.address ?? currentAddress,
+      prefix: plan?.fixed?.prefix ?? Number(currentPrefix),
+      gateway: (plan?.fixed ?? network).gateway ?? "",
+      nameServers: plan?.nameServers.join(" ") ?? "",
+      timeServers: plan?.timeServers.join(" ") ?? "",
+      proxy: network.proxy ?? "",
+      vlan: plan?.vlan,
+    },
+  });
+  const { isFixed, address, prefix, gateway, nameServers, timeServers, proxy, vlan } = form.values;
+  const keepPrefix = (typed = prefix): void => form.setFieldValue("prefix", typed);
   const serversHint = say("network.servers.hint");
   const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }) };
   const hostCheck = useHostCheck(isFixed && address !== currentAddress ? address : "");
@@ -103,22 +108,23 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
   });
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         hostCheck.submit(() => mutate());
-      }}
+      })}
     >
       <Stack>
         {unconfirmed !== undefined && !data && !isPending && <UnconfirmedNotice token={unconfirmed} />}
         <SegmentedControl
           aria-label={say("network.how")}
           value={isFixed ? "fixed" : "automatic"}
-          onChange={(value) => setFixed(value === "fixed")}
+          onChange={(value) => form.setFieldValue("isFixed", value === "fixed")}
           data={listAddressModes(say)}
         />
         {isFixed && (
           <SimpleGrid cols={{ base: 1, xs: 2 }}>
-            {renderAddressField(say("network.address"), address, setAddress)}
+            {renderAddressField(say("network.address"), address, (value) =>
+              form.setFieldValue("address", value),
+            )}
             <IntegerInput
               label={say("network.prefix")}
               title={say("network.prefix.hint")}
@@ -127,7 +133,9 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
               value={prefix}
               set={keepPrefix}
             />
-            {renderAddressField(say("network.gateway"), gateway, setGateway)}
+            {renderAddressField(say("network.gateway"), gateway, (value) =>
+              form.setFieldValue("gateway", value),
+            )}
           </SimpleGrid>
         )}
         <IntegerInput
@@ -136,11 +144,26 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
           min={1}
           max={4094}
           value={vlan}
-          set={setVlan}
+          set={(value) => form.setFieldValue("vlan", value)}
         />
-        {renderAddressField(say("network.name-servers"), nameServers, setNameServers, serversHint)}
-        {renderAddressField(say("network.time-servers"), timeServers, setTimeServers, serversHint)}
-        {renderAddressField(say("network.proxy"), proxy, setProxy, say("network.proxy.form"))}
+        {renderAddressField(
+          say("network.name-servers"),
+          nameServers,
+          (value) => form.setFieldValue("nameServers", value),
+          serversHint,
+        )}
+        {renderAddressField(
+          say("network.time-servers"),
+          timeServers,
+          (value) => form.setFieldValue("timeServers", value),
+          serversHint,
+        )}
+        {renderAddressField(
+          say("network.proxy"),
+          proxy,
+          (value) => form.setFieldValue("proxy", value),
+          say("network.proxy.form"),
+        )}
         {hostCheck.notice}
         <ProblemNotice error={error} />
         {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}

@@ -1,6 +1,7 @@
 // Shows the box's network and clock, tests each network service, and offers the settings form if the host
 // allows changes.
 import { Alert, Button, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useDisclosure } from "@mantine/hooks";
 import {
   IconAlertTriangle,
@@ -10,7 +11,7 @@ import {
   IconInfoCircle,
 } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -21,6 +22,7 @@ import { Facts } from "../parts/facts.tsx";
 import { NetworkAuthority } from "./network-authority.tsx";
 import { NetworkForm } from "./network-form.tsx";
 import { networkQuery } from "./queries.ts";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 /** With `brief`, shows only the address and clock until the user expands the details. */
 export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {
@@ -89,7 +91,12 @@ function Details({ network }: { readonly network: NetworkView }) {
           kind="syslog"
           label={say("network.try.syslog")}
           first={network.syslog ?? ""}
-          hint={say("network.try.syslog.hint")}
+          hint={
+            <>
+              {say("network.try.syslog.hint")}
+              <SettingLink after="network.try.syslog.hint" />
+            </>
+          }
         />
       </Part>
     </>
@@ -165,29 +172,28 @@ interface ServiceTestProps {
   readonly kind: "name" | "time" | "proxy" | "syslog" | "box-name";
   readonly label: string;
   readonly first: string;
-  readonly hint?: string;
+  readonly hint?: ReactNode;
 }
 
 function ServiceTest({ kind, label, first, hint }: ServiceTestProps) {
   const { say } = useWords();
-  const [target, setTarget] = useState(first);
+  const form = useForm({ initialValues: { target: first } });
+  const { target } = form.values;
   const { mutate, data, error, isPending } = useMutation({
     mutationFn: () => callApi("POST /api/v1/network/trial", { body: { try: kind, what: target } }),
   });
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         mutate();
-      }}
+      })}
     >
       <Group align="flex-end" gap="xs">
         <TextInput
           flex={1}
           label={label}
           {...omitUndefined({ description: hint })}
-          value={target}
-          onChange={(event) => setTarget(event.currentTarget.value)}
+          {...form.getInputProps("target")}
           maxLength={255}
           spellCheck={false}
           autoCapitalize="none"

@@ -12,6 +12,7 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { type ChangeEvent, type ReactNode, useState } from "react";
@@ -51,7 +52,8 @@ export function OAuthForm({ provider, saved, done }: Props) {
     ...kept
   } = saved?.provider === provider ? saved : {};
   const empty: Draft = { tenant: "", clientId: "", secret: "", secretEndsOn: "", sender: "", mailbox: "" };
-  const [draft, setDraft] = useState<Draft>({ ...empty, ...kept });
+  const form = useForm<Draft>({ initialValues: { ...empty, ...kept } });
+  const draft = form.values;
   const filled = Object.entries(draft).flatMap(([field, text]) =>
     text.trim() ? [[field, text.trim()]] : [],
   );
@@ -61,7 +63,7 @@ export function OAuthForm({ provider, saved, done }: Props) {
   const change = (changed: Partial<Draft>): void => {
     trial.reset();
     save.reset();
-    setDraft((before) => ({ ...before, ...changed }));
+    form.setValues(changed);
   };
   const props = { draft, change, hasSecret };
   const { sending, reading } = trial.data ?? {};
@@ -147,7 +149,8 @@ function Result({ title, result }: { readonly title: string; readonly result: Ma
 function MicrosoftSteps(props: FieldsProps) {
   const { say } = useWords();
   const { draft, change, hasSecret } = props;
-  const [objectId, setObjectId] = useState("");
+  const form = useForm({ initialValues: { objectId: "" } });
+  const { objectId } = form.values;
   // The saved end date belongs to the saved secret.
   const setSecret = (secret: string): void =>
     change({ secret, ...(hasSecret && draft.secret === "" && { secretEndsOn: "" }) });
@@ -186,8 +189,7 @@ function MicrosoftSteps(props: FieldsProps) {
       <Step text={say("mail.steps.microsoft.object")}>
         <TextInput
           label={say("mail.oauth.object")}
-          value={objectId}
-          onChange={(event) => setObjectId(event.currentTarget.value)}
+          {...form.getInputProps("objectId")}
           autoComplete="off"
           spellCheck={false}
         />

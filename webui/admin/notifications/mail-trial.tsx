@@ -1,8 +1,8 @@
 // Tests a configured mail server by sending a real mail, and lists the mails that could not be delivered.
 import { Button, Group, List, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconMail } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -11,13 +11,11 @@ import { mailQuery } from "./queries.ts";
 
 const maxShown = 10;
 
-/**
- * Sends a test mail through one mail server. The component uses no <form> element, because it is rendered
- * inside the settings form.
- */
+/** Sends a test mail through one mail server. */
 export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
   const { say, language } = useWords();
-  const [to, setTo] = useState("");
+  const form = useForm({ initialValues: { to: "" } });
+  const { to } = form.values;
   const { mutate, error, isPending, data } = useAction(async () => {
     await callApi("POST /api/v1/mail/trial", { body: { to: to.trim(), server } });
     return to.trim();
@@ -31,13 +29,20 @@ export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
   if (server !== 1 && !mail?.servers.some(({ number }) => number === server)) return null;
   return (
     <Stack gap="sm">
-      <Group align="flex-end" gap="xs">
+      <Group
+        component="form"
+        align="flex-end"
+        gap="xs"
+        onSubmit={(event) => {
+          event.preventDefault();
+          mutate();
+        }}
+      >
         <TextInput
           flex="0 1 320px"
           type="email"
           label={say("mail.trial.to")}
-          value={to}
-          onChange={(event) => setTo(event.currentTarget.value)}
+          {...form.getInputProps("to")}
           maxLength={254}
         />
         <Button
@@ -45,7 +50,7 @@ export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
           leftSection={<IconMail size={18} aria-hidden />}
           loading={isPending}
           disabled={!to.includes("@")}
-          onClick={() => mutate()}
+          type="submit"
         >
           {say("mail.trial.act")}
         </Button>

@@ -17,6 +17,9 @@ import { Section } from "../parts/section.tsx";
 import { OAuthForm } from "./mail-oauth-form.tsx";
 import { MailTrial } from "./mail-trial.tsx";
 import { mailQuery } from "./queries.ts";
+import { MailServerForm } from "./mail-server-form.tsx";
+import type { SettingGroupName } from "../parts/setting-groups.ts";
+import { settingGroupUrl } from "../parts/urls.ts";
 
 const providers = ["microsoft", "google"] as const;
 const providerNames = { microsoft: "source.cloud.entra", google: "source.cloud.google" } as const;
@@ -51,6 +54,9 @@ export function MailPage() {
       >
         {open && mail && <OAuthForm provider={open} saved={mail.oauth} done={aside.close} />}
       </Aside>
+      <Aside title={say("settings.group.mail")} opened={aside.open === "server"} close={aside.close}>
+        <MailServerForm close={aside.close} />
+      </Aside>
     </>
   );
 }
@@ -66,6 +72,9 @@ function Offer({ connect }: { readonly connect: (provider: string) => void }) {
             {say(`mail.oauth.connect.${provider}`)}
           </Button>
         ))}
+        <Button variant="default" onClick={() => connect("server")}>
+          {say("mail.other-server")}
+        </Button>
       </Group>
     </Section>
   );
@@ -121,11 +130,11 @@ function State({ account }: { readonly account: { readonly works?: boolean } | u
   );
 }
 
-function SettingsLink({ search }: { readonly search: string }) {
+function SettingsLink({ group }: { readonly group: SettingGroupName }) {
   const { say } = useWords();
   return (
-    <Anchor component={Link} href={`/admin/settings?q=${search}`} size="sm" w="fit-content">
-      {say("mail.other-server")}
+    <Anchor component={Link} href={settingGroupUrl(group)} size="sm" w="fit-content">
+      {say("settings.of-group", { group: say(`settings.group.${group}`) })}
     </Anchor>
   );
 }
@@ -145,7 +154,10 @@ function Sending({ servers, mails }: Pick<MailStateView, "servers" | "mails">) {
           <MailTrial server={number} />
         </Stack>
       ))}
-      <SettingsLink search="mail." />
+      <Group>
+        <SettingsLink group="mail" />
+        <SettingsLink group="mail-second" />
+      </Group>
     </Section>
   );
 }
@@ -181,7 +193,7 @@ function Reading({
         </>
       )}
       {oauth?.mailbox && <TrustSwitch oauth={oauth} />}
-      <SettingsLink search="mailToPrint." />
+      <SettingsLink group="mail-to-print" />
     </Section>
   );
 }

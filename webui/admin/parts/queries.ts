@@ -26,3 +26,6 @@ export const statusQuery = queryOptions({
   queryFn: () => callApi("GET /api/v1/status"),
   refetchInterval: slowPollMs,
 });
+/** Cached per language, because the box translates the labels and section titles. */
+export const settingsQuery = (language: string) =>
+  queryOptions({ queryKey: ["settings", language], queryFn: () => callApi("GET /api/v1/settings") });

@@ -1,4 +1,6 @@
 // Builds the URLs of individual users, printers, jobs and other items in the admin console.
+import { findSettingGroup, type SettingGroupName } from "./setting-groups.ts";
+
 export const accountUrl = (login: string): string => `/admin/accounts/${encodeURIComponent(login)}`;
 /** Returns the URL that opens a printer's drawer over the printer list. */
 export const printerUrl = (name: string): string => `/admin/printers?open=${encodeURIComponent(name)}`;
@@ -14,8 +16,13 @@ export const queueUrl = (name: string): string => `/admin/queues?open=${encodeUR
 export const terminalUrl = (name: string): string => `/admin/terminals?open=${encodeURIComponent(name)}`;
 /** Returns the URL that opens a copier's drawer over the copier list. */
 export const copierAt = (name: string): string => `/admin/copiers?open=${encodeURIComponent(name)}`;
-/** Returns the URL of the settings page, with a search for this setting. */
-export const settingUrl = (name: string): string => `/admin/settings?q=${encodeURIComponent(name)}`;
+export const settingGroupUrl = (group: SettingGroupName): string => `/admin/settings/advanced?group=${group}`;
+/** Returns the URL that opens a setting for editing, with the focus in its field. */
+export const settingUrl = (name: string): string =>
+  `${settingGroupUrl(findSettingGroup(name) ?? "general")}&setting=${encodeURIComponent(name)}`;
+export const boxUrl = (name: string): string => `/admin/boxes/${encodeURIComponent(name)}`;
+/** This address leads to the record of the box that serves the page, whatever its name is. */
+export const thisBoxUrl = "/admin/system";
 
 /** Returns the URL of the jobs that ended in a date range and match a report's filters. */
 export const reportJobsUrl = (

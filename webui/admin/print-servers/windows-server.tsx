@@ -16,6 +16,7 @@ import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { queueModes } from "../printers/queue-form.tsx";
+import { settingUrl } from "../parts/urls.ts";
 
 interface Preview {
   readonly queues: readonly WindowsQueueView[];
@@ -84,7 +85,7 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
       {lpdPort === undefined && (
         <Alert color="yellow">
           {`${say("print-servers.windows.lpd")} `}
-          <Anchor component={Link} href="/admin/settings?q=lpd" size="sm" underline="always">
+          <Anchor component={Link} href={settingUrl("listen.lpd")} size="sm" underline="always">
             {say("admin.page.settings")}
           </Anchor>
         </Alert>

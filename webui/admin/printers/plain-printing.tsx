@@ -8,6 +8,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 export function PlainPrinting() {
   const { say, when } = useWords();
@@ -79,6 +80,7 @@ function PlainIppButton({ isOpen }: { readonly isOpen: boolean }) {
       {isOpen && (
         <Text size="sm" c="dimmed">
           {say("plain.close.hint")}
+          <SettingLink after="plain.close.hint" />
         </Text>
       )}
       <ProblemNotice error={error} />

@@ -8,6 +8,7 @@ import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
 
@@ -47,6 +48,7 @@ export function ReportMails({ name }: { readonly name: ReportMailView["report"] 
       ) : (
         <Text size="sm" c="dimmed">
           {say("report.mail.set-up")}
+          <SettingLink after="report.mail.set-up" />
         </Text>
       )}
     </Section>

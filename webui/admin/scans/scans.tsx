@@ -19,6 +19,7 @@ import { Allowed } from "../parts/permissions.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";
 import { ScanTargets } from "./scan-targets.tsx";
 import { ScannerForm } from "./scanner-form.tsx";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 type Scan = ClientAnswer<Contract["GET /api/v1/scans"]>["scans"][number];
 
@@ -59,6 +60,7 @@ export function ScansPage() {
           {data.ftp === undefined
             ? say("admin.scanner.ftp.off")
             : say("admin.scanner.ftp", { address: data.ftp })}
+          {data.ftp === undefined && <SettingLink after="admin.scanner.ftp.off" />}
         </Text>
       )}
       <LatestScans />

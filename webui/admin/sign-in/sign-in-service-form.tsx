@@ -2,7 +2,6 @@
 // the URLs to register with it.
 import {
   Alert,
-  Anchor,
   Button,
   Group,
   PasswordInput,
@@ -13,9 +12,9 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconAddressBook } from "@tabler/icons-react";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -27,6 +26,7 @@ import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-
 import { RemoveButton } from "../parts/remove.tsx";
 import { AddressField, SamlFields } from "./provider-fields.tsx";
 import { type Draft, type PartProps, plainTextProps, toDraft, toRequestBody } from "./service-draft.ts";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 type Kind = SignInServiceView["kind"];
 
@@ -44,12 +44,16 @@ interface Props {
 
 export function SignInServiceForm({ service, done, added, anew }: Props) {
   const { say } = useWords();
-  const [naming, setNaming] = useState<NameAndTitle>({
-    name: service?.name ?? "",
-    title: service?.title ?? "",
+  const form = useForm<{ naming: NameAndTitle; draft: Draft }>({
+    initialValues: {
+      naming: { name: service?.name ?? "", title: service?.title ?? "" },
+      draft: toDraft(service),
+    },
   });
-  const [draft, setDraft] = useState(toDraft(service));
-  const put = (part: Partial<Draft>): void => setDraft((previous) => ({ ...previous, ...part }));
+  const { naming, draft } = form.values;
+  const setNaming = (typed: NameAndTitle): void => form.setFieldValue("naming", typed);
+  const put = (part: Partial<Draft>): void =>
+    form.setFieldValue("draft", (previous) => ({ ...previous, ...part }));
   const [version] = useState(service?.version ?? 0);
   const { mutate, error, isPending } = useAction(
     (baseVersion: number) =>
@@ -194,10 +198,8 @@ function RegistrationUrls({ service: { kind, register } }: { readonly service: S
   if (!register)
     return (
       <Alert color="yellow" icon={<IconAddressBook aria-hidden />}>
-        {say("services.register.name")}{" "}
-        <Anchor component={Link} href="/admin/settings">
-          {say("services.register.settings")}
-        </Anchor>
+        {say("services.register.name")}
+        <SettingLink after="services.register.name" />
       </Alert>
     );
   return (

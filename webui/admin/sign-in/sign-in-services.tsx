@@ -15,6 +15,9 @@ import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { SignInServiceForm } from "./sign-in-service-form.tsx";
 import { TrialResult } from "./trial-result.tsx";
+import { Section } from "../parts/section.tsx";
+import { settingGroups } from "../parts/setting-groups.ts";
+import { SettingList } from "../parts/setting-list.tsx";
 
 const servicesQuery = queryOptions({
   queryKey: ["sign-in-services"],
@@ -46,6 +49,9 @@ export function SignInServicesPage() {
         keyOf={({ name }) => name}
         empty={{ title: say("services.none"), hint: say("services.none.hint") }}
       />
+      <Section title={say("settings.group.sign-in")}>
+        <SettingList names={settingGroups["sign-in"].names} />
+      </Section>
       <Aside title={say("services.add")} opened={aside.adding} close={aside.close} size={600}>
         <SignInServiceForm done={aside.close} added={({ name }) => aside.show(name)} />
       </Aside>

@@ -7,25 +7,11 @@ const EstablishmentPage = lazySection(() =>
   import("./establishment.tsx").then((file) => file.EstablishmentPage),
 );
 const LogPage = lazySection(() => import("./log.tsx").then((file) => file.LogPage), 640);
-const SettingsPage = lazySection(() => import("./settings.tsx").then((file) => file.SettingsPage), 640);
-const SystemPage = lazySection(() => import("./system.tsx").then((file) => file.SystemPage));
-
-export const statusPages: readonly ConsolePage[] = [
-  {
-    at: "/admin/system",
-    title: "admin.page.system",
-    label: "menu.status",
-    permissions: ["box.see"],
-    help: "log#state",
-    fixes: [
-      {
-        codes: ["books-behind", "books-stopped", "state-contradicts", "disk-readable", "recovery-key"],
-        label: "admin.fix.system",
-      },
-    ],
-    Page: SystemPage,
-  },
-];
+const ServicesPage = lazySection(() => import("./services.tsx").then((file) => file.ServicesPage), 640);
+const AdvancedSettingsPage = lazySection(
+  () => import("./advanced-settings.tsx").then((file) => file.AdvancedSettingsPage),
+  640,
+);
 
 export const settingsPages: readonly ConsolePage[] = [
   {
@@ -34,17 +20,8 @@ export const settingsPages: readonly ConsolePage[] = [
     label: "admin.page.settings",
     permissions: ["settings.change"],
     help: "settings#change",
-    fixes: [
-      {
-        codes: ["proxy-unnamed", "proxy-silent"],
-        label: "admin.fix.settings",
-        at: () => "/admin/settings?q=reverseProxies",
-      },
-      { codes: ["snmp-anywhere"], label: "admin.fix.settings", at: () => "/admin/settings?q=snmp.networks" },
-      { codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" },
-      { codes: ["no-tls"], label: "admin.fix.tls", at: () => "/admin/settings?q=listen" },
-    ],
-    Page: SettingsPage,
+    fixes: [{ codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" }],
+    Page: ServicesPage,
   },
   {
     at: "/admin/establishment",
@@ -54,6 +31,18 @@ export const settingsPages: readonly ConsolePage[] = [
     help: "settings#establishment",
     fixes: [],
     Page: EstablishmentPage,
+  },
+];
+
+export const advancedPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/settings/advanced",
+    title: "admin.page.advanced",
+    label: "menu.advanced",
+    permissions: ["settings.change"],
+    help: "settings#change",
+    fixes: [],
+    Page: AdvancedSettingsPage,
   },
 ];
 

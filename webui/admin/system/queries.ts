@@ -1,4 +1,4 @@
-// Queries about the box's settings, version and first run.
+// Queries about the box's place, version and first run.
 import { queryOptions } from "@tanstack/react-query";
 import { callApi } from "../../shared/api.ts";
 import { slowPollMs } from "../parts/queries.ts";
@@ -8,9 +8,6 @@ export const firstRunQuery = queryOptions({
   queryFn: () => callApi("GET /api/v1/first-run"),
   refetchInterval: slowPollMs,
 });
-/** Cached per language, because the box translates the labels and section titles. */
-export const settingsQuery = (language: string) =>
-  queryOptions({ queryKey: ["settings", language], queryFn: () => callApi("GET /api/v1/settings") });
 export const placeQuery = queryOptions({ queryKey: ["place"], queryFn: () => callApi("GET /api/v1/place") });
 export const aboutQuery = queryOptions({
   queryKey: ["about"],

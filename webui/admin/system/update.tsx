@@ -1,5 +1,6 @@
 // Shows the appliance's software version and installs an update file.
 import { Button, FileInput, Group, Progress, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconFileImport } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -48,7 +49,8 @@ const isInstalling = (update: UpdateView | undefined): boolean =>
 
 function UpdateUploadForm() {
   const { say } = useWords();
-  const [file, setFile] = useState<File | null>(null);
+  const form = useForm({ initialValues: { file: null as File | null } });
+  const { file } = form.values;
   const [percent, setPercent] = useState(0);
   const { mutate, data, error, isPending } = useAction(
     (chosen: File) =>
@@ -59,10 +61,9 @@ function UpdateUploadForm() {
   if (data) return <Text role="status">{say("update.taken", { version: data.version })}</Text>;
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (file) mutate(file);
-      }}
+      })}
     >
       <Stack gap="sm">
         <FileInput
@@ -73,8 +74,7 @@ function UpdateUploadForm() {
           leftSection={<IconFileImport size={18} aria-hidden />}
           clearButtonProps={{ "aria-label": say("page.close") }}
           styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
-          value={file}
-          onChange={setFile}
+          {...form.getInputProps("file")}
           disabled={isPending}
         />
         {isPending && (

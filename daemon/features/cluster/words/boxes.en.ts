@@ -55,6 +55,12 @@ export const boxes = {
 
   "boxes.begin": "Start a cluster with this box",
   "boxes.begin.act": "Start it and restart",
+  "box.timeline": "History",
+  "box.unknown": "No box is called “{name}”",
+  "box.event.started": "Started with version {version}.",
+  "box.event.seen": "Last answer.",
+  "box.event.joined": "Joined the cluster.",
+  "box.event.removed": "Removed: {reason}",
   "boxes.begin.what": "Accounts, credit, settings and waiting jobs are kept.",
   "boxes.begin.what.main": "This box becomes the first main box.",
   "boxes.begin.what.cut": "After a power cut, it is as before.",

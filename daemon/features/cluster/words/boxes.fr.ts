@@ -62,6 +62,12 @@ export const boxes: Translation<typeof english> = {
 
   "boxes.begin": "Commencer un ensemble ici",
   "boxes.begin.act": "Commencer et redémarrer",
+  "box.timeline": "Historique",
+  "box.unknown": "Aucun boîtier ne s'appelle « {name} »",
+  "box.event.started": "Démarré, en version {version}.",
+  "box.event.seen": "Dernière réponse.",
+  "box.event.joined": "Ajouté à l'ensemble.",
+  "box.event.removed": "Retiré : {reason}",
   "boxes.begin.what": "Comptes, crédit, réglages et impressions en attente sont conservés.",
   "boxes.begin.what.main": "Ce boîtier devient le premier boîtier principal.",
   "boxes.begin.what.cut": "En cas de coupure de courant, il redevient comme avant.",

@@ -91,12 +91,7 @@ export async function checkForServerUpdate({
   try {
     if (response.status !== 200) throw new Error(`${from} answers ${response.status}`);
     const chunks = response.body[Symbol.asyncIterator]();
-    let beginning = Buffer.alloc(0);
-    while (beginning.length < maxUpdateHeaderBytes) {
-      const { value, done } = await chunks.next();
-      if (done) break;
-      beginning = Buffer.concat([beginning, value]);
-    }
+    const beginning = await readBeginning(chunks);
     const release = parseUnverifiedHeader(beginning);
     if (release === undefined || !isWorthTrying(release, running, await updates.state())) return;
     const outcome = await updates.take(prependChunk(beginning, chunks));
@@ -117,4 +112,28 @@ async function* prependChunk(
 ): AsyncIterable<Uint8Array> {
   yield beginning;
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+}
+
+async function readBeginning(chunks: AsyncIterator<Uint8Array>): Promise<Buffer> {
+  let beginning = Buffer.alloc(0);
+  while (beginning.length < maxUpdateHeaderBytes) {
+    const { value, done } = await chunks.next();
+    if (done) break;
+    beginning = Buffer.concat([beginning, value]);
+  }
+  return beginning;
+}
+
+/** Reads which release a server offers, without downloading it or checking its signature. */
+export async function readOfferedRelease(
+  http: HttpClient,
+  url: string,
+): Promise<ReturnType<typeof parseUnverifiedHeader>> {
+  const response = await http.open(url, { method: "GET", maxRedirects: 5 });
+  try {
+    if (response.status !== 200) return undefined;
+    return parseUnverifiedHeader(await readBeginning(response.body[Symbol.asyncIterator]()));
+  } finally {
+    response.close();
+  }
 }

@@ -2,7 +2,6 @@
 
 export const settingsPage = {
   "people.credit.reason": "Payment",
-  "price.from-day": "Apply from {day}",
-  "settings.usual": "The essentials",
   "settings.advanced": "Advanced",
+  "price.from-day": "Apply from {day}",
 } as const;

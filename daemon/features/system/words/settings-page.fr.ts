@@ -5,7 +5,6 @@ import type { settingsPage as english } from "./settings-page.en.ts";
 
 export const settingsPage: Translation<typeof english> = {
   "people.credit.reason": "Paiement",
-  "price.from-day": "Appliquer dès {day}",
-  "settings.usual": "L'essentiel",
   "settings.advanced": "Avancé",
+  "price.from-day": "Appliquer dès {day}",
 };

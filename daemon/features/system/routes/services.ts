@@ -1,0 +1,71 @@
+// Routes for the services that an administrator sets up, such as mail or backups: their state and their tests.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { time } from "../../../http/schemas/shapes.ts";
+
+export const serviceNames = [
+  "mail",
+  "directory",
+  "sign-in",
+  "payment",
+  "backup",
+  "network",
+  "mail-to-print",
+  "guests",
+  "scans",
+  "print-room",
+  "updates",
+] as const;
+export type ServiceName = (typeof serviceNames)[number];
+
+const serviceView = z
+  .object({
+    name: z.enum(serviceNames),
+    /** `advice` means that the service works but deserves a look, and `needs` that someone must act. */
+    state: z.enum(["ready", "advice", "needs", "off"]),
+    facts: z.array(z.object({ label: z.string(), text: z.string() })),
+    /** The most urgent finding about the service. */
+    finding: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
+    /** False if the service, as it is set up, depends on nothing that the box could try. */
+    canTest: z.boolean(),
+    /** The last test at this box. It is absent once the service has been set up differently. */
+    test: z.object({ at: time, passed: z.boolean(), sentence: z.string() }).exactOptional(),
+  })
+  .meta({ id: "Service" });
+export type ServiceView = z.output<typeof serviceView>;
+
+const access = {
+  subject: "settings",
+  who: "operator",
+  freshProof: "never",
+  approval: "never",
+  repeat: "runs-again",
+} as const;
+
+export const serviceRoutes = defineRoutes({
+  "GET /api/v1/services": {
+    summary: {
+      en: "Each service with its state and its last test. Contacts no other machine",
+      fr: "Chaque service, son état et son dernier test. Ne contacte aucune autre machine",
+    },
+    ...access,
+    permission: "settings.change",
+    answer: z.object({ services: z.array(serviceView) }),
+  },
+  "GET /api/v1/unused-services": {
+    summary: { en: "The services that are off", fr: "Les services désactivés" },
+    ...access,
+    permission: "console.open",
+    answer: z.object({ names: z.array(z.enum(serviceNames)) }),
+  },
+  "POST /api/v1/services/{name}/test": {
+    summary: {
+      en: "Test a service now, and keep the result",
+      fr: "Tester un service maintenant, et garder le résultat",
+    },
+    ...access,
+    permission: "settings.change",
+    params: z.strictObject({ name: z.enum(serviceNames) }),
+    answer: serviceView,
+  },
+});

@@ -1,0 +1,96 @@
+// The services that carry messages and documents: mail, printing by mail, scans and the print room.
+import { refuse } from "../../../domain/refusal.ts";
+import { formatCount } from "../../../words/format.ts";
+import { refusalSentence } from "../../../words/refusal-sentence.ts";
+import { say } from "../../../words/say.ts";
+import { buildTrialMail, describeMailProblem } from "../../notifications/index.ts";
+import { fail, joinTitles, pass, type ServiceEntry } from "./service-entry.ts";
+
+export const mail: ServiceEntry = {
+  findings: /^mail-/,
+  isOn: ({ mailer }) => mailer.isSetUp,
+  listFacts: ({ mailer, config }, language) => [
+    ["service.fact.server", joinTitles(mailer.servers().map(({ server }) => ({ name: server })))],
+    ["service.fact.sender", config.mail.sender ?? say(language, "service.none")],
+    ["service.fact.waiting", formatCount(language, mailer.pending().length)],
+  ],
+  planTest({ mailer, config }) {
+    const to = config.mail.sender ?? config.mail.second.sender ?? config.mail.third.sender;
+    if (to === undefined) return undefined;
+    return {
+      setup: { ...config.mail, anomalies: undefined },
+      async run() {
+        const failure = await mailer.attempt(buildTrialMail(to, config.language));
+        return failure
+          ? fail((language) =>
+              say(language, "refused.mail-failed.detail", { detail: describeMailProblem(language, failure) }),
+            )
+          : pass((language) => say(language, "mail.trial.done", { to }));
+      },
+    };
+  },
+};
+
+export const mailToPrint: ServiceEntry = {
+  findings: /^mailbox-/,
+  isOn: ({ config, mailbox }) => mailbox.state() !== undefined || config.mailToPrint.listen !== undefined,
+  listFacts: ({ config, mailbox }, language) => [
+    ["service.fact.address", config.mailToPrint.address ?? say(language, "service.none")],
+    ["service.fact.server", mailbox.state()?.server ?? say(language, "service.this-box")],
+    ["service.fact.sender-check", config.mailToPrint.trustedService ?? say(language, "service.this-box")],
+  ],
+  planTest: ({ config, mailbox }) =>
+    mailbox.state() && {
+      setup: [config.mailToPrint, config.mail.oauth],
+      async run() {
+        const read = await mailbox.read(async () => true);
+        if (!("failure" in read)) return pass((language) => say(language, "service.test.mailbox"));
+        return fail((language) =>
+          say(language, "service.test.mailbox.failed", {
+            detail: describeMailProblem(language, read.failure),
+          }),
+        );
+      },
+    },
+};
+
+export const scans: ServiceEntry = {
+  isOn: ({ accounting }) => accounting.query({ name: "scanning" }).scanners.length > 0,
+  listFacts({ accounting, config }, language) {
+    const { scanners, to } = accounting.query({ name: "scanning" });
+    return [
+      ["service.fact.scanners", joinTitles(scanners)],
+      ["service.fact.destination", say(language, `admin.scans.to.${to}`)],
+      ["service.fact.kept", say(language, "service.days", { n: config.scans.keepDays })],
+    ];
+  },
+  planTest({ accounting, scans: scanning, currency }) {
+    const { folder } = accounting.query({ name: "scanning" });
+    if (!folder) return undefined;
+    return {
+      setup: folder,
+      async run(login) {
+        const user = accounting.query({ name: "user-by-name", typed: login });
+        if (!user) return fail((language) => say(language, "service.test.scans.nobody"));
+        const outcome = await scanning.trial(user, folder);
+        if ("name" in outcome) return pass((language) => say(language, "service.test.scans"));
+        const refusal = refuse("scan-not-delivered", { detail: outcome.problem });
+        return fail((language) => refusalSentence(language, refusal, currency));
+      },
+    };
+  },
+};
+
+export const printRoom: ServiceEntry = {
+  // A print room that is closed for the holidays still has orders to look up.
+  isOn: ({ accounting }) => accounting.query({ name: "print-room" }) !== undefined,
+  listFacts({ accounting }, language) {
+    const { open = false, papers = [], bindings = [] } = accounting.query({ name: "print-room" }) ?? {};
+    return [
+      ["service.fact.orders", say(language, open ? "service.open" : "service.closed")],
+      ["service.fact.papers", formatCount(language, papers.length)],
+      ["service.fact.bindings", formatCount(language, bindings.length)],
+    ];
+  },
+  planTest: () => undefined,
+};

@@ -1,0 +1,41 @@
+// What each service tells about itself, so that the console can show it as a card.
+import type { Key } from "../../../words/en.ts";
+import type { Language } from "../../../words/say.ts";
+import type { SystemContext } from "../service.ts";
+
+export interface TestOutcome {
+  readonly passed: boolean;
+  /** The sentence is stored and outlives erasures, so it must not name a person. */
+  readonly describe: (language: Language) => string;
+}
+
+export type ServiceFact = readonly [label: Extract<Key, `service.fact.${string}`>, text: string];
+
+export interface ServiceEntry {
+  /** Matches the codes of the findings that concern the service. */
+  readonly findings?: RegExp;
+  readonly isOn: (context: SystemContext) => boolean;
+  /** Returns three facts. The console shows the last test instead of the third, if there can be one. */
+  readonly listFacts: (context: SystemContext, language: Language) => ServiceFact[] | Promise<ServiceFact[]>;
+  /** Returns undefined if there is nothing to try. */
+  readonly planTest: (context: SystemContext) => TestPlan | undefined;
+}
+
+interface TestPlan {
+  /** The setup that the test tries. A stored result counts only while this stays the same. */
+  readonly setup: unknown;
+  /** `login` names the operator who asked for the test. */
+  readonly run: (login: string) => Promise<TestOutcome>;
+}
+
+export const pass = (describe: TestOutcome["describe"]): TestOutcome => ({ passed: true, describe });
+export const fail = (describe: TestOutcome["describe"]): TestOutcome => ({ passed: false, describe });
+
+const maxTitles = 3;
+
+/** Lists the first few records by their titles. */
+export const joinTitles = (records: readonly { readonly name: string; readonly title?: string }[]): string =>
+  [
+    ...records.slice(0, maxTitles).map(({ name, title = name }) => title),
+    ...(records.length > maxTitles ? ["…"] : []),
+  ].join(", ");

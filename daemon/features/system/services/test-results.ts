@@ -1,0 +1,44 @@
+// Keeps the last test of each service in a file. Each box has its own, because each reaches other servers by
+// its own network.
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { z } from "zod";
+import { replaceFile } from "../../../runtime/files.ts";
+import { languages } from "../../../words/say.ts";
+import type { ServiceName } from "../routes/services.ts";
+
+const testResult = z.object({
+  at: z.number(),
+  passed: z.boolean(),
+  /** A keyed hash of the setup that was tested. */
+  setup: z.string(),
+  sentences: z.record(z.enum(languages), z.string()),
+});
+type TestResult = z.output<typeof testResult>;
+
+export interface TestResults {
+  find(name: ServiceName): Promise<TestResult | undefined>;
+  /** Runs a test and stores its result. A caller who asks while the same test runs waits for that one. */
+  record(name: ServiceName, test: () => Promise<TestResult>): Promise<void>;
+}
+
+export function openTestResults(data: string): TestResults {
+  const fileOf = (name: ServiceName): string => join(data, `test-of-${name}.json`);
+  const running = new Map<ServiceName, Promise<void>>();
+  return {
+    // A missing or damaged file only means that the service shows as not tested.
+    find: (name) =>
+      readFile(fileOf(name), "utf8")
+        .then((text) => testResult.parse(JSON.parse(text)))
+        .catch(() => undefined),
+    record(name, test) {
+      const run =
+        running.get(name) ??
+        test()
+          .then((result) => replaceFile(fileOf(name), JSON.stringify(result)))
+          .finally(() => running.delete(name));
+      running.set(name, run);
+      return run;
+    },
+  };
+}

@@ -1,0 +1,67 @@
+// Tests the states of a box's services, and that their tests try the real thing and are remembered.
+import assert from "node:assert/strict";
+import { mkdtemp, readdir, rm, truncate } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { ServiceName } from "../../daemon/features/system/routes/services.ts";
+import { until } from "../cluster/until.ts";
+import { startSmtpServer } from "../fakes/smtp-server.ts";
+import { shareHall } from "./hall.ts";
+
+const shared = shareHall();
+const call = async () => (await shared()).box.client;
+const read = async (name: ServiceName) =>
+  (await (await call()).call("GET /api/v1/services")).services.find((each) => each.name === name);
+const run = async (name: ServiceName) =>
+  (await call()).call("POST /api/v1/services/{name}/test", { params: { name } });
+const set = async (values: Record<string, string>) =>
+  (await call()).call("PATCH /api/v1/settings", { body: { values } });
+
+test("what is not set up is off, and has no test", async () => {
+  const { names } = await (await call()).call("GET /api/v1/unused-services");
+  for (const name of ["directory", "payment", "scans", "print-room"] as const) {
+    assert.ok(names.includes(name), name);
+    assert.equal((await read(name))?.state, "off");
+    await assert.rejects(run(name), /nothing to test|rien à tester/);
+  }
+});
+
+test("the mail test sends a mail, and its result stays until the setup changes", async () => {
+  const server = await startSmtpServer();
+  await set({
+    "mail.server": "127.0.0.1",
+    "mail.port": String(server.port),
+    "mail.encryption": "none",
+    "mail.sender": "print@school.example",
+  });
+  assert.equal((await read("mail"))?.test, undefined);
+  await run("mail");
+  assert.deepEqual((await server.mail()).to, ["print@school.example"]);
+  assert.equal((await read("mail"))?.test?.passed, true);
+  await server[Symbol.asyncDispose]();
+  const failed = await run("mail");
+  assert.deepEqual([failed.state, failed.test?.passed], ["needs", false]);
+  await set({ "mail.sender": "other@school.example" });
+  assert.equal((await read("mail"))?.test, undefined);
+});
+
+test("the backup test reads the stored file, and notices when it is cut short or gone", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "quoin-backups-"));
+  t.after(() => rm(folder, { recursive: true }));
+  await (await call()).call("PUT /api/v1/nightly-backup", { body: { folder } });
+  await until(async () => (await read("backup"))?.canTest === true, "the first backup is made");
+  assert.equal((await run("backup")).test?.passed, true);
+  const file = join(folder, (await readdir(folder)).find((name) => name.endsWith(".backup")) ?? "");
+  await truncate(file, 600);
+  assert.equal((await run("backup")).state, "needs");
+  await rm(file);
+  assert.equal((await run("backup")).test?.passed, false);
+});
+
+test("the guests' test fails while their queue does not exist", async () => {
+  await set({ "visits.open": "true", "visits.queue": "nowhere" });
+  assert.equal((await run("guests")).test?.passed, false);
+  await set({ "visits.queue": "" });
+  assert.equal((await run("guests")).test?.passed, true);
+});

@@ -1,0 +1,143 @@
+// Tests that every setting has a place in the console, that messages link to it, and that the search finds it.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+import { settings } from "../../config/index.ts";
+import { en } from "../../daemon/words/en.ts";
+import { settings as frenchSettings } from "../../daemon/words/fr/settings.ts";
+import { loadConsoleModule, loadConsolePages } from "./console-pages.ts";
+
+const { pages, findFix } = await loadConsolePages();
+const { settingGroups } = await loadConsoleModule<{ settingGroups: Record<string, { names: string[] }> }>(
+  "parts/setting-groups.ts",
+);
+const { settingLinks, findRefusalLink } = await loadConsoleModule<{
+  settingLinks: Record<string, string>;
+  findRefusalLink: (code: string, facts: object) => string | undefined;
+}>("parts/setting-links.ts");
+const { findPlaces } = await loadConsoleModule<{
+  findPlaces: (text: string, language: string, reachable: object) => { at: string }[];
+}>("find/places.ts");
+const vocabulary = await loadConsoleModule<{ otherNames: Record<string, string>; acts: { at: string }[] }>(
+  "find/vocabulary.ts",
+);
+const names = settings.map(({ name }) => name);
+
+test("every setting is in exactly one group", () => {
+  const placed = Object.values(settingGroups).flatMap((group) => group.names);
+  assert.deepEqual(placed.toSorted(), names.toSorted());
+});
+
+test("every link and every word of the search leads to a page, and to a setting that is on it", () => {
+  const addresses = [
+    ...Object.values(settingLinks),
+    ...Object.keys(vocabulary.otherNames),
+    ...vocabulary.acts.map(({ at }) => at),
+  ];
+  for (const address of addresses) {
+    const { pathname, searchParams } = new URL(address, "http://box");
+    assert.ok(
+      pages.some(({ at }) => at === pathname),
+      address,
+    );
+    const setting = searchParams.get("setting");
+    if (setting) assert.ok(settingGroups[searchParams.get("group") ?? ""]?.names.includes(setting), address);
+  }
+});
+
+const sendsToSetting =
+  /\b(in|to|from|under) (the )?(\w+ )?settings?\b|\(Settings,|check the mail settings|(isn't|aren't|not) set up|enter a mail server|on the Mail page/i;
+const namesSetting = (text: string): boolean =>
+  names.some((name) => name.includes(".") && text.includes(name));
+
+/** Texts that need no link, each pattern with its reason. */
+const exempt = [
+  /^(cli|stick|fault)\.|^doctor\.config-invalid$/, // They are read at the command line, or while the console is down.
+  /^scan\.problem\./, // They are for people who may not change settings.
+  /^(adding|trust)\.|^(discovery\.no-printer|refused\.cloud-not-told)$/, // They mean the settings of another device.
+  /^mail\.(remedy|state)/, // They appear on the mail page, or in a finding that leads there.
+  /^(service\.|papers\.hint$|backup\.)/, // They describe the settings and ask for no change.
+];
+
+test("every text that sends its reader to a setting has a link", () => {
+  const sending = Object.entries(en)
+    .filter(([, text]) => sendsToSetting.test(JSON.stringify(text)) || namesSetting(JSON.stringify(text)))
+    .map(([key]) => key)
+    .filter((key) => !exempt.some((pattern) => pattern.test(key)));
+  assert.ok(sending.length > 20, `${sending.length} texts were found`);
+  const isLinked = (key: string): boolean =>
+    key.startsWith("doctor.") ? findFix(key.split(".")[1] ?? "", "hall") !== undefined : key in settingLinks;
+  assert.deepEqual(
+    sending.filter((key) => !isLinked(key)),
+    [],
+  );
+});
+
+test("a finding that names a setting opens that very setting", () => {
+  for (const [key, text] of Object.entries(en).filter(([each]) => /^doctor\..*\.remedy$/.test(each))) {
+    const name = names.find((each) => each.includes(".") && JSON.stringify(text).includes(`setting ${each}`));
+    if (name) assert.ok(findFix(key.split(".")[1] ?? "", "")?.at.endsWith(`setting=${name}`), key);
+  }
+  assert.match(findFix("snmp-anywhere", "")?.at ?? "", /setting=snmp\.networks$/);
+});
+
+test("a refusal is linked by its code or its detail, and a hint by the page that shows it", () => {
+  assert.equal(findRefusalLink("slip-needs-mail", {}), "/admin/mail");
+  assert.match(findRefusalLink("bad-input", { detail: "other-port" }) ?? "", /setting=printers\.ports$/);
+  assert.equal(findRefusalLink("bad-input", { detail: "missing" }), undefined);
+  const cwd = join(import.meta.dirname, "../../webui/admin");
+  const shown = execFileSync("grep", ["-rhoE", 'after="[^"]+"', "."], { cwd, encoding: "utf8" });
+  const hints = Object.keys(settingLinks).filter(
+    (key) => !/^(doctor|refused|detail|source\.problem)\./.test(key),
+  );
+  assert.deepEqual(
+    hints.filter((key) => !shown.includes(`"${key}"`)),
+    [],
+  );
+});
+
+const labelled = Object.entries(frenchSettings).map(([name, { label }]) => ({ name, label }));
+const find = (text: string, language = "fr"): string[] =>
+  findPlaces(text, language, { pages, settings: labelled, may: () => true }).map(({ at }) =>
+    at.replace("/admin/", ""),
+  );
+
+/** What people type, by the address that must come first. */
+const firstResults: Readonly<Record<string, string>> = {
+  quotas: "quota, QUOTAS, pages offertes, free pages",
+  accounts: "badge, badges, carte perdue, mot de passe, mots de passe, password, élèves, eleve, teachers",
+  "accounts?add=1": "ajouter un élève, ajouter des eleves, nouvel élève, add a pupil, créer un compte",
+  "printers?add=1": "ajouter une imprimante, add printer",
+  mail: "messagerie, messag, courriel, smtp, e-mails",
+  refunds: "rembourser, remboursements, refund",
+  printers: "toner, toners, cartouches, bourrage, ink",
+  backup: "sauvegarde, sauvegardes, restaurer, backup",
+  establishment: "logo, blason",
+  prices: "tarifs, prix, prices",
+  sources: "ldap, annuaire, active directory",
+  certificate: "certificat, https",
+  privacy: "rgpd, gdpr",
+  "cash-desk": "espèces, caisse, cash",
+  copiers: "photocopies",
+  system: "mises à jour, updates",
+  "settings/advanced?group=guests": "invités, visitors",
+  "settings/advanced?group=sign-in&setting=people.secondFactor": "double authentification, 2FA",
+  "settings/advanced?group=documents&setting=spool.holdHours": "duree de garde, spool.holdHours",
+};
+
+test("the words that people use find their page, setting or act first, in either language", () => {
+  const wrong = Object.entries(firstResults).flatMap(([at, texts]) =>
+    texts
+      .split(", ")
+      .flatMap((text) => ["fr", "en"].map((language) => ({ text, language, first: find(text, language)[0] })))
+      .filter(({ first }) => first !== at),
+  );
+  assert.deepEqual(wrong, []);
+});
+
+test("the search offers nothing for noise, and nothing that the user may not open", () => {
+  for (const text of ["", "de la", "zzzz", "(*["]) assert.deepEqual(find(text), []);
+  assert.deepEqual(findPlaces("ajouter un élève", "fr", { pages, settings: [], may: () => false }), []);
+  assert.deepEqual(findPlaces("sauvegarde", "fr", { pages: [], settings: [], may: () => true }), []);
+});

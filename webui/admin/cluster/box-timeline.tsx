@@ -1,0 +1,59 @@
+// What happened to one box, newest first.
+import { useQuery } from "@tanstack/react-query";
+import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
+import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+
+interface Props {
+  readonly box: ClusterBoxView | undefined;
+  /** Only the box that serves the page has a status. */
+  readonly status: StatusView | undefined;
+}
+
+interface BoxEvent {
+  readonly id: string;
+  readonly at: number;
+  readonly sentence: string;
+}
+
+const maxChanges = 20;
+
+export function BoxTimeline({ box, status }: Props) {
+  const words = useWords();
+  const { say, language, when } = words;
+  // In a cluster, the audit does not say at which box a setting was changed, so only rows that name the box fit.
+  const search = box && box.role !== "alone" ? { search: box.name } : {};
+  const { data, error } = useQuery({
+    queryKey: ["box-changes", search, language],
+    queryFn: () =>
+      callApi("GET /api/v1/audit/changes", { query: { thing: "boxes", limit: maxChanges, ...search } }),
+    enabled: usePermissions()("audit.see") && box !== undefined,
+    meta: { isCostly: () => true },
+  });
+  const events = [...listOwnEvents(words, { box, status }), ...(data?.entries ?? [])].sort(
+    (a, b) => b.at - a.at,
+  );
+  return (
+    <Section title={say("box.timeline")}>
+      <Facts facts={events.map(({ at, sentence }) => [when(at), sentence])} />
+      <ProblemNotice error={error} />
+    </Section>
+  );
+}
+
+function listOwnEvents({ say }: Words, { box, status }: Props): BoxEvent[] {
+  const verified = status?.books.verified;
+  const events: [at: number | undefined, sentence: string][] = [
+    [status?.startedAt, say("box.event.started", { version: status?.version ?? "" })],
+    [verified?.at, verified?.sentence ?? ""],
+    [box?.state === "silent" ? box.seenAt : undefined, say("box.event.seen")],
+    [box?.role === "alone" ? undefined : box?.joinedAt, say("box.event.joined")],
+    [box?.removed?.at, say("box.event.removed", { reason: box?.removed?.reason ?? "" })],
+  ];
+  return events.flatMap(([at, sentence]) => (at === undefined ? [] : [{ id: sentence, at, sentence }]));
+}

@@ -1,0 +1,83 @@
+// Ranks pages, settings and acts by how well they fit the typed words.
+import { type Key, type Language, say } from "../../../daemon/words/index.ts";
+import { toSearchWords } from "../../help/find.ts";
+import { findSettingGroup, settingGroupNames } from "../parts/setting-groups.ts";
+import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
+import { acts, otherNames } from "./vocabulary.ts";
+
+export interface Place {
+  readonly at: string;
+  readonly name: string;
+  /** Says what kind of place it is. */
+  readonly more: string;
+}
+
+/** What the signed-in user may open. */
+export interface Reachable {
+  readonly pages: readonly { readonly at: string; readonly title: Extract<Key, `admin.page.${string}`> }[];
+  readonly settings: readonly { readonly name: string; readonly label: string }[];
+  readonly may: (permission: (typeof acts)[number]["permission"]) => boolean;
+}
+
+const maxPlaces = 8;
+const fillers = new Set("un une le la les l d de du des en et mon ma mes a an the of to my".split(" "));
+
+/** Splits a text into words without accents, articles and plural endings. */
+const toStems = (text: string): string[] =>
+  toSearchWords(text)
+    .split(" ")
+    .filter((word) => word !== "" && !fillers.has(word))
+    .map((word) => (word.length > 3 ? word.replace(/(?<=ss|x)es$|(?<!s)s$|(?<=u)x$/, "") : word));
+
+/** Scores 3 for the same words, 2 if the name has all typed words, and 1 if it has words that begin so. */
+function scoreName(typed: readonly string[], name: string): number {
+  const stems = toStems(name);
+  if (typed.every((word) => stems.includes(word))) return stems.length === typed.length ? 3 : 2;
+  return typed.every((word) => stems.some((stem) => stem.startsWith(word))) ? 1 : 0;
+}
+
+export function findPlaces(text: string, language: Language, reachable: Reachable): Place[] {
+  const typed = toStems(text);
+  if (typed.length === 0) return [];
+  return listCandidates(language, reachable)
+    .map(({ words = "", ...place }) => {
+      const names = [place.name, ...words.split(", ")];
+      // Among equal matches, a place wins if the match comes earlier among its names.
+      return { place, score: Math.max(...names.map((name, n) => scoreName(typed, name) - n / 100)) };
+    })
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score)
+    .slice(0, maxPlaces)
+    .map(({ place }) => place);
+}
+
+function listCandidates(
+  language: Language,
+  { pages, settings, may }: Reachable,
+): (Place & { readonly words: string | undefined })[] {
+  const describe = (at: string, name: string, more: string) => ({ at, name, more, words: otherNames[at] });
+  const ofSettings = say(language, "admin.page.settings");
+  return [
+    ...pages.map(({ at, title }) => describe(at, say(language, title), say(language, "find.page"))),
+    ...acts
+      .filter(({ at, permission }) => may(permission) && pages.some((page) => page.at === at.split("?")[0]))
+      .map(({ at, name, words }) => ({
+        at,
+        name: say(language, name),
+        more: say(language, "find.act"),
+        words,
+      })),
+    ...(settings.length === 0 ? [] : settingGroupNames).map((group) =>
+      describe(settingGroupUrl(group), say(language, `settings.group.${group}`), ofSettings),
+    ),
+    ...settings.map(({ name, label }) => {
+      const group = findSettingGroup(name);
+      const place = describe(
+        settingUrl(name),
+        label,
+        group ? say(language, `settings.group.${group}`) : ofSettings,
+      );
+      return { ...place, words: [place.words ?? "", name].join(", ") };
+    }),
+  ];
+}

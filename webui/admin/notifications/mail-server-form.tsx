@@ -1,0 +1,15 @@
+// Form for the site's own mail server, whose settings make sense only together.
+import { Skeleton } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useWords } from "../../shared/words.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { settingsQuery } from "../parts/queries.ts";
+import { SettingsForm } from "../parts/settings-form.tsx";
+
+const names = ["server", "sender", "port", "encryption", "user", "password"].map((name) => `mail.${name}`);
+
+export function MailServerForm({ close }: { readonly close: () => void }) {
+  const { data, error, refetch } = useQuery(settingsQuery(useWords().language));
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  return data ? <SettingsForm view={data} names={names} close={close} /> : <Skeleton h={420} />;
+}

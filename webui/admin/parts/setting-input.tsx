@@ -1,0 +1,66 @@
+// The input that fits a setting's kind of value. Every value is edited as the text that the API takes.
+import { NativeSelect, Switch, Textarea, TextInput } from "@mantine/core";
+import type { ReactNode } from "react";
+import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import { useWords } from "../../shared/words.tsx";
+
+interface Props {
+  readonly setting: SettingView;
+  readonly value: string;
+  readonly change: (text: string) => void;
+  readonly error: ReactNode;
+  readonly autoFocus?: boolean;
+}
+
+export const isFixedSetting = ({ source }: SettingView): boolean =>
+  source === "file" || source === "flag" || source === "cluster";
+
+/** Says where a setting that the console cannot change is changed instead. */
+export function FixedNote({ setting: { source, where = "" } }: { readonly setting: SettingView }) {
+  const { say } = useWords();
+  if (source === "cluster") return say("settings.fixed.cluster");
+  return say(source === "file" ? "settings.fixed" : "settings.fixed.flag", { where });
+}
+
+/** Removes the quotes or brackets that an example has in the settings file. */
+const toFieldExample = (example: string): string => example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
+
+export function SettingInput({ setting, value, change, error, autoFocus = false }: Props) {
+  const { kind, label, what, options = [], optionLabels = options, secret, example } = setting;
+  const disabled = isFixedSetting(setting);
+  const common = {
+    label,
+    description: disabled ? <FixedNote setting={setting} /> : what,
+    error,
+    disabled,
+    autoFocus,
+  };
+  if (kind === "yes")
+    return (
+      <Switch
+        {...common}
+        checked={value === "true"}
+        onChange={(event) => change(String(event.currentTarget.checked))}
+      />
+    );
+  const typed = {
+    ...common,
+    value,
+    onChange: (event: { currentTarget: { value: string } }) => change(event.currentTarget.value),
+  };
+  if (kind === "choice")
+    return (
+      <NativeSelect
+        {...typed}
+        data={options.map((option, n) => ({ value: option, label: optionLabels[n] ?? option }))}
+      />
+    );
+  const text = { ...typed, placeholder: secret ? "" : toFieldExample(example), spellCheck: false };
+  if (kind === "list" || setting.name === "network.authority")
+    return (
+      <Textarea {...text} autosize minRows={2} maxRows={16} styles={{ input: { fontFamily: "monospace" } }} />
+    );
+  return (
+    <TextInput {...text} type={secret ? "password" : "text"} autoComplete={secret ? "new-password" : "off"} />
+  );
+}

@@ -1,0 +1,46 @@
+// Says where the console takes a reader whom a finding, a refusal or a hint sends to a setting.
+import type { Key } from "../../../daemon/words/index.ts";
+import { settingGroupUrl, settingUrl } from "./urls.ts";
+
+const mail = "/admin/mail";
+
+/** The address for each text, by the text's key. A finding's remedy uses the key of the finding. */
+export const settingLinks = {
+  "doctor.no-tls": settingUrl("listen.https"),
+  "doctor.snmp-anywhere": settingUrl("snmp.networks"),
+  "doctor.device-ambiguous": settingUrl("terminals"),
+  "doctor.device-absent": settingUrl("terminals"),
+  "doctor.device-cctalk-locked": settingUrl("devices.cctalkPin"),
+  "doctor.proxy-unnamed": settingUrl("network.reverseProxies"),
+  "doctor.proxy-silent": settingUrl("network.reverseProxies"),
+  "doctor.certificate-outside": settingUrl("names"),
+  "refused.slip-needs-mail": mail,
+  "refused.mail-failed": mail,
+  "refused.public-name-needed": settingUrl("names"),
+  "refused.no-such-thing.simulated": settingUrl("terminals"),
+  "detail.mail-not-set-up": mail,
+  "detail.mail-off": mail,
+  "detail.folder-off": "/admin/scans",
+  "detail.other-port": settingUrl("printers.ports"),
+  "source.problem.cloud-untrusted": settingUrl("network.authority"),
+  "admin.certificate.names.none": settingUrl("names"),
+  "admin.scanner.ftp.off": settingUrl("scans.ftp"),
+  "boxes.begin.needs.address": settingUrl("cluster.address"),
+  "network.try.syslog.hint": settingUrl("log.syslog"),
+  "plain.close.hint": settingGroupUrl("ports"),
+  "report.mail.set-up": mail,
+  "services.register.name": settingUrl("names"),
+} as const satisfies Partial<Record<Key, string>>;
+
+/** Returns the address for the first of these keys that has one. */
+export const findSettingLink = (...keys: readonly string[]): string | undefined =>
+  keys
+    .filter((key): key is keyof typeof settingLinks => Object.hasOwn(settingLinks, key))
+    .map((key) => settingLinks[key])[0];
+
+/** Returns the address of the setting that a refusal of the box asks for. */
+export const findRefusalLink = (code: string, facts: Readonly<Record<string, unknown>>): string | undefined =>
+  findSettingLink(
+    `detail.${facts["detail"]}`,
+    `refused.${code}${facts["settings"] === undefined ? "" : ".simulated"}`,
+  );

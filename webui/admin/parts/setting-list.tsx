@@ -1,0 +1,86 @@
+// Lists settings as text. The address names the one setting that is open for editing.
+import { Anchor, Skeleton, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link, useSearchParams } from "wouter";
+import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import { StatusBadge } from "../../shared/states.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { LoadError } from "./load-error.tsx";
+import { settingsQuery } from "./queries.ts";
+import { RestartOffer } from "./restart.tsx";
+import { FixedNote, isFixedSetting } from "./setting-input.tsx";
+import classes from "./setting-list.module.css";
+import { SettingsForm } from "./settings-form.tsx";
+
+export function SettingList({ names }: { readonly names: readonly string[] }) {
+  const { language } = useWords();
+  const [search, setSearch] = useSearchParams();
+  const { data: view, error, refetch } = useQuery(settingsQuery(language));
+  if (error && !view) return <LoadError error={error} again={() => void refetch()} />;
+  if (!view) return <Skeleton h={names.length * 48} />;
+  const settings = names.flatMap((name) => view.settings.find((setting) => setting.name === name) ?? []);
+  const buildSearch = (name: string): URLSearchParams =>
+    new URLSearchParams({ ...Object.fromEntries(search), setting: name });
+  return (
+    <div>
+      {settings.some(({ waits }) => waits) && <RestartOffer />}
+      <ul className={classes.list}>
+        {settings.map((setting) => (
+          <li key={setting.name} data-setting={setting.name}>
+            {search.get("setting") === setting.name ? (
+              <SettingsForm
+                view={view}
+                names={[setting.name]}
+                close={() => setSearch(buildSearch(""), { replace: true })}
+              />
+            ) : (
+              <SettingRow setting={setting} editAt={`?${buildSearch(setting.name)}`} />
+            )}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function SettingRow({ setting, editAt }: { readonly setting: SettingView; readonly editAt: string }) {
+  const words = useWords();
+  const { say, when } = words;
+  const { label, what, waits, changed, source } = setting;
+  return (
+    <div className={classes.row}>
+      <div>
+        <Text fw={500}>{label}</Text>
+        <Text size="sm" c="dimmed">
+          {what}
+        </Text>
+      </div>
+      <div>
+        <Text lineClamp={3} dir="auto">
+          {formatValue(words, setting)}
+        </Text>
+        {waits && <StatusBadge tone="waiting">{say("settings.waits")}</StatusBadge>}
+        <Text size="sm" c="dimmed">
+          {isFixedSetting(setting) && <FixedNote setting={setting} />}
+          {source === "box" &&
+            changed &&
+            say("settings.changed.by", { by: changed.by, at: when(changed.at) })}
+        </Text>
+      </div>
+      {!isFixedSetting(setting) && (
+        <Anchor component={Link} href={editAt} size="sm" aria-label={say("settings.edit", { label })}>
+          {say("service.change")}
+        </Anchor>
+      )}
+    </div>
+  );
+}
+
+function formatValue(
+  { say }: Words,
+  { kind, value, secret, source, options, optionLabels }: SettingView,
+): string {
+  if (secret) return source === "default" ? say("settings.value.default") : "••••••••";
+  if (kind === "yes") return say(value === "true" ? "settings.value.yes" : "settings.value.no");
+  return optionLabels?.[options?.indexOf(value) ?? -1] ?? (value || say("settings.value.empty"));
+}

@@ -1,0 +1,132 @@
+// Form for a few settings, which are saved together or not at all.
+import { Button, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useQueryClient } from "@tanstack/react-query";
+import { useRef } from "react";
+import type { SettingsView, SettingView } from "../../../daemon/features/system/routes/settings.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi, Problem } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { settingsQuery } from "./queries.ts";
+import { isFixedSetting, SettingInput } from "./setting-input.tsx";
+import { useHostCheck } from "./uncovered-hosts.tsx";
+
+interface Props {
+  readonly view: SettingsView;
+  readonly names: readonly string[];
+  /** Called after saving, and when the user cancels. */
+  readonly close: () => void;
+}
+
+/** Typed texts by setting name. A setting that the user has not touched has no entry. */
+type Edits = Readonly<Record<string, string>>;
+
+/** The settings whose values the box's authority must permit. */
+const hostSettings = ["names", "network.domains"];
+
+export function SettingsForm({ view, names, close }: Props) {
+  const { say } = useWords();
+  const { form, edits, save, error, isPending, leave } = useSettingsEdits({ view, names, close });
+  const hostCheck = useHostCheck(hostSettings.map((name) => edits[name] ?? "").join(" "));
+  const errors = new Map(
+    error instanceof Problem ? error.errors.map(({ field, detail }) => [field, detail]) : [],
+  );
+  // The box may ask for a second setting, such as the password for a new server, so the form grows by it.
+  const shown = [...new Set([...names, ...Object.keys(edits), ...errors.keys()])].flatMap(
+    (name) => view.settings.find((setting) => setting.name === name) ?? [],
+  );
+  const [first] = shown;
+  const isConflict = error instanceof Problem && error.code === "settings-changed";
+  return (
+    <form onSubmit={form.onSubmit(() => hostCheck.submit(() => save(toChanges(edits, shown))))}>
+      <Stack gap="sm" maw={560}>
+        {shown.map((setting) => (
+          <div key={setting.name}>
+            <SettingInput
+              setting={setting}
+              value={edits[setting.name] ?? setting.value}
+              change={(text) => form.setFieldValue("edits", { ...edits, [setting.name]: text })}
+              error={errors.get(setting.name)}
+              autoFocus={setting === first}
+            />
+            {isConflict && !setting.secret && (
+              <Text size="sm">
+                {say("settings.now", { value: setting.value || say("settings.nothing") })}
+              </Text>
+            )}
+          </div>
+        ))}
+        {hostCheck.notice}
+        {!shown.some(({ name }) => errors.has(name)) && <ProblemNotice error={error} />}
+        <Group gap="xs">
+          <Button
+            type="submit"
+            loading={isPending || hostCheck.isChecking}
+            disabled={shown.every(isFixedSetting)}
+          >
+            {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "page.save")}
+          </Button>
+          <Button variant="default" onClick={leave}>
+            {say("settings.undo")}
+          </Button>
+          {names.length === 1 && first?.source === "box" && (
+            <Button variant="subtle" maw="100%" onClick={() => save({ [first.name]: null })}>
+              {say("settings.default", { value: first.default.slice(0, 40) || say("settings.nothing") })}
+            </Button>
+          )}
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+/** An emptied field of a setting that is empty by default goes back to that default. */
+const toChanges = (edits: Edits, settings: readonly SettingView[]): Record<string, string | null> =>
+  Object.fromEntries(
+    settings.flatMap(({ name, default: standard }) => {
+      const text = edits[name];
+      return text === undefined ? [] : [[name, text === "" && standard === "" ? null : text]];
+    }),
+  );
+
+/** Holds the edits and saves them. All but secrets are kept in sessionStorage, so that a reload loses nothing. */
+function useSettingsEdits({ view, names, close }: Props) {
+  const { language } = useWords();
+  const client = useQueryClient();
+  const storageKey = `quoin-settings ${names.join(" ")}`;
+  const since = useRef(view.revision);
+  const isSecret = (name: string): boolean => view.settings.some((each) => each.name === name && each.secret);
+  const form = useForm<{ edits: Edits }>({
+    initialValues: { edits: loadEdits(storageKey) },
+    onValuesChange: ({ edits }) =>
+      sessionStorage.setItem(
+        storageKey,
+        JSON.stringify(Object.entries(edits).filter(([name]) => !isSecret(name))),
+      ),
+  });
+  const leave = (): void => {
+    sessionStorage.removeItem(storageKey);
+    close();
+  };
+  const { mutate, error, isPending } = useAction(async (values: Record<string, string | null>) => {
+    try {
+      const saved = await callApi("PATCH /api/v1/settings", { body: { since: since.current, values } });
+      client.setQueryData(settingsQuery(language).queryKey, saved);
+    } catch (refusal) {
+      // The form now shows what the other person saved, so the next save may replace it.
+      if (refusal instanceof Problem && refusal.code === "settings-changed")
+        since.current = (await callApi("GET /api/v1/settings")).revision;
+      throw refusal;
+    }
+  }, leave);
+  return { form, edits: form.values.edits, save: mutate, error, isPending, leave };
+}
+
+function loadEdits(storageKey: string): Edits {
+  try {
+    return Object.fromEntries(JSON.parse(sessionStorage.getItem(storageKey) ?? "[]") as [string, string][]);
+  } catch {
+    return {};
+  }
+}
