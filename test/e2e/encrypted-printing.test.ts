@@ -116,7 +116,7 @@ test("the console shows who prints in the clear and closes plain IPP; it warns b
   assert.equal((await print(box, "amelie", false)).http, 426);
 
   const names = async () => (await box.client.call("GET /api/v1/certificate", {})).names;
-  await page.goto(`${box.ready.http}/admin/settings`);
+  await page.goto(`${box.ready.http}/admin/settings?q=names`);
   await page.locator('[data-setting="names"] textarea').first().fill("print.school.example");
   await page.getByRole("button", { name: "Save", exact: true }).click();
   await page.getByText(/cover print\.school\.example yet/).waitFor();

@@ -5,21 +5,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { ServiceName } from "../../daemon/features/system/routes/services.ts";
-import { until } from "../cluster/until.ts";
+import { until } from "./boxes.ts";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { shareHall } from "./hall.ts";
 
 const shared = shareHall();
 const call = async () => (await shared()).box.client;
 const read = async (name: ServiceName) =>
-  (await (await call()).call("GET /api/v1/services")).services.find((each) => each.name === name);
+  (await (await call()).call("GET /api/v1/services", {})).services.find((each) => each.name === name);
 const run = async (name: ServiceName) =>
   (await call()).call("POST /api/v1/services/{name}/test", { params: { name } });
 const set = async (values: Record<string, string>) =>
   (await call()).call("PATCH /api/v1/settings", { body: { values } });
 
 test("what is not set up is off, and has no test", async () => {
-  const { names } = await (await call()).call("GET /api/v1/unused-services");
+  const { names } = await (await call()).call("GET /api/v1/unused-services", {});
   for (const name of ["directory", "payment", "scans", "print-room"] as const) {
     assert.ok(names.includes(name), name);
     assert.equal((await read(name))?.state, "off");

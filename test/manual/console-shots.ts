@@ -122,13 +122,18 @@ export const consoleShots: readonly Shot[] = [
     says: (page) => page.getByRole("main"),
   },
   listShot("console-ledger", "/admin/ledger", "admin.page.ledger", /./),
-  listShot("console-system", "/admin/system", "admin.page.system", "lycee"),
+  {
+    name: "console-system",
+    as: "administrator",
+    at: "/admin/system",
+    see: ({ page, say }) => page.getByRole("heading", { name: say("box.timeline") }).waitFor(),
+  },
   {
     name: "console-settings",
     as: "administrator",
     at: "/admin/settings",
     see: ({ page, say }) =>
-      page.getByRole("heading", { level: 1, name: say("admin.page.settings") }).waitFor(),
+      page.getByRole("article", { name: say("service.sign-in"), exact: true }).waitFor(),
   },
   {
     name: "console-restore",

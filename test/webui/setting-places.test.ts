@@ -109,7 +109,7 @@ const firstResults: Readonly<Record<string, string>> = {
   accounts: "badge, badges, carte perdue, mot de passe, mots de passe, password, élèves, eleve, teachers",
   "accounts?add=1": "ajouter un élève, ajouter des eleves, nouvel élève, add a pupil, créer un compte",
   "printers?add=1": "ajouter une imprimante, add printer",
-  mail: "messagerie, messag, courriel, smtp, e-mails",
+  mail: "messagerie, messager, courriel, smtp, e-mails",
   refunds: "rembourser, remboursements, refund",
   printers: "toner, toners, cartouches, bourrage, ink",
   backup: "sauvegarde, sauvegardes, restaurer, backup",

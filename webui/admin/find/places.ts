@@ -43,7 +43,7 @@ export function findPlaces(text: string, language: Language, reachable: Reachabl
     .map(({ words = "", ...place }) => {
       const names = [place.name, ...words.split(", ")];
       // Among equal matches, a place wins if the match comes earlier among its names.
-      return { place, score: Math.max(...names.map((name, n) => scoreName(typed, name) - n / 100)) };
+      return { place, score: Math.max(...names.map((name, n) => scoreName(typed, name) - n / 1000)) };
     })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)

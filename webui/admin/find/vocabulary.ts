@@ -68,9 +68,9 @@ const people =
 
 /** Combines the verbs for adding with each noun, as in "ajouter élève". */
 const adding = (nouns: string): string =>
-  nouns
-    .split(", ")
-    .map((noun) => `ajouter créer inscrire installer nouveau nouvel nouvelle add create install new ${noun}`)
+  "ajouter créer inscrire installer nouveau nouvel nouvelle add create install new"
+    .split(" ")
+    .flatMap((verb) => nouns.split(", ").map((noun) => `${verb} ${noun}`))
     .join(", ");
 
 export const acts: readonly Act[] = [

@@ -33,7 +33,6 @@ export const overview = {
   "entries.hint": "Search for a person, a reason or who did it.",
   "overview.day-head": "Day",
   "admin.fix.see-printer": "See the printer",
-  "admin.fix.tls": "Turn on encryption",
   "admin.fix.code": "Give a longer code",
   "admin.fix.terminal": "See the terminal",
   "admin.fix.books": "Check the ledger",

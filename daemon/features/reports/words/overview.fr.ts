@@ -37,7 +37,6 @@ export const overview: Translation<typeof english> = {
   "entries.hint": "Cherchez une personne, un motif ou un auteur.",
   "overview.day-head": "Jour",
   "admin.fix.see-printer": "Voir l'imprimante",
-  "admin.fix.tls": "Activer le chiffrement",
   "admin.fix.code": "Donner un code plus long",
   "admin.fix.terminal": "Voir le terminal",
   "admin.fix.books": "Vérifier les comptes",
