@@ -11,6 +11,7 @@ import { Console } from "./frame/console.tsx";
 import { AddressConfirmation } from "./network/address-confirmation.tsx";
 import { catalogues } from "./sentences.ts";
 import { SetupGate, setupQuery } from "./system/first-run/set-up.tsx";
+import "./frame/look.css";
 import "../shared/thumbs.css";
 
 /** Loaded lazily, because the wizard runs only once per box. */

@@ -1,14 +1,13 @@
 // Builds the console's menu from the pages that each folder declares in its `pages.tsx`. The router and the
 // search use the same list of pages.
 import {
-  IconChartBar,
-  IconCoins,
+  IconAdjustmentsHorizontal,
+  IconChartLine,
+  IconCurrencyEuro,
   IconFileText,
   IconHome,
   IconListCheck,
   IconPrinter,
-  IconServer2,
-  IconSettings,
   IconUsers,
 } from "@tabler/icons-react";
 import type { HelpAddress } from "../help/chapters.ts";
@@ -23,7 +22,7 @@ import { jobPages } from "./jobs/pages.tsx";
 import { budgetPages, groupPages, limitPages } from "./limits/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
-import type { ConsolePage, FixLink, MenuEntry, MenuKey, RecordPage } from "./parts/console-page.ts";
+import type { ConsolePage, FixLink, MenuTab, MenuKey, RecordPage } from "./parts/console-page.ts";
 import type { Permission } from "./parts/permissions.tsx";
 import { findSettingLink } from "./parts/setting-links.ts";
 import { paymentPages } from "./payments/pages.tsx";
@@ -40,74 +39,62 @@ import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
 
-/** A top-level section of the menu, expanded while one of its pages is open. */
-export interface MenuSectionSpec {
+/** A head of the menu. Its tabs stand above its pages. */
+interface MenuHead {
   readonly key: MenuKey;
   readonly Icon: typeof IconHome;
-  readonly entries: readonly MenuEntry[];
+  readonly tabs: readonly MenuTab[];
 }
 
-/** Gives each page a menu entry of its own. */
-const asEntries = (...lists: (readonly ConsolePage[])[]): MenuEntry[] =>
-  lists.flat().map((singlePageEntry) => ({ key: singlePageEntry.label, pages: [singlePageEntry] }));
+/** Gives each page a tab of its own. */
+const asTabs = (...lists: (readonly ConsolePage[])[]): MenuTab[] =>
+  lists.flat().map((page) => ({ key: page.label, pages: [page] }));
 
-/** Makes the pages the tabs of one menu entry. */
-const asTabs = (key: MenuEntry["key"], ...lists: (readonly ConsolePage[])[]): MenuEntry => ({
+/** Makes one tab that opens the first page. Buttons in that page's head lead to the others. */
+const asOneTab = (key: MenuTab["key"], ...lists: (readonly ConsolePage[])[]): MenuTab => ({
   key,
   pages: lists.flat(),
 });
 
-export const menu: readonly MenuSectionSpec[] = [
-  { key: "menu.home", Icon: IconHome, entries: asEntries(homePages) },
-  { key: "menu.jobs", Icon: IconFileText, entries: [asTabs("menu.jobs", jobPages, printRoomPages)] },
+const menu: readonly MenuHead[] = [
+  { key: "menu.home", Icon: IconHome, tabs: asTabs(homePages) },
+  { key: "menu.jobs", Icon: IconFileText, tabs: asTabs(jobPages, scanPages, printRoomPages) },
   {
     key: "menu.printers",
     Icon: IconPrinter,
-    entries: [
-      ...asEntries(printerPages),
-      asTabs("admin.page.queues", queuePages, printServerPages),
-      ...asEntries(terminalPages, copierPages, scanPages),
-    ],
+    tabs: asTabs(printerPages, copierPages, queuePages, terminalPages, printServerPages),
   },
-  {
-    key: "menu.people",
-    Icon: IconUsers,
-    entries: [asTabs("menu.people", peoplePages, directoryPages, signInPages)],
-  },
-  {
-    key: "menu.who-may-what",
-    Icon: IconListCheck,
-    entries: [asTabs("menu.who-may-what", groupPages, pricePages, limitPages)],
-  },
+  { key: "menu.people", Icon: IconUsers, tabs: asTabs(peoplePages, directoryPages) },
+  { key: "menu.who-may-what", Icon: IconListCheck, tabs: asTabs(groupPages, pricePages, limitPages) },
   {
     key: "menu.money",
-    Icon: IconCoins,
-    entries: [
-      asTabs("admin.page.cash-desk", tillPages),
-      ...asEntries(budgetPages, voucherPages),
-      asTabs("menu.online", paymentPages),
-      asTabs("menu.refunds", refundPages),
-      ...asEntries(ledgerPages),
+    Icon: IconCurrencyEuro,
+    tabs: [
+      asOneTab("admin.page.cash-desk", tillPages),
+      ...asTabs(budgetPages, voucherPages),
+      asOneTab("menu.online", paymentPages),
+      asOneTab("menu.refunds", refundPages),
+      ...asTabs(ledgerPages),
     ],
   },
-  { key: "menu.reports", Icon: IconChartBar, entries: reportEntries },
-  { key: "menu.boxes", Icon: IconServer2, entries: asEntries(statusPages, clusterPages, backupPages) },
+  { key: "menu.reports", Icon: IconChartLine, tabs: reportEntries },
   {
-    key: "menu.system",
-    Icon: IconSettings,
-    entries: [
-      asTabs("menu.network", networkPages),
-      asTabs("admin.page.settings", settingsPages, mailPages, advancedPages),
-      ...asEntries(privacyPages, logPages, approvalPages),
-      asTabs("admin.page.api", apiPages),
-      ...asEntries(aboutPages),
+    key: "menu.settings",
+    Icon: IconAdjustmentsHorizontal,
+    tabs: [
+      { ...asOneTab("menu.services", settingsPages, mailPages, signInPages, networkPages, backupPages), linksItsPages: true },
+      asOneTab("menu.boxes", statusPages, clusterPages),
+      ...asTabs(privacyPages, approvalPages),
+      asOneTab("admin.page.api", apiPages),
+      asOneTab("admin.page.log", logPages, aboutPages),
+      asOneTab("menu.advanced", advancedPages),
     ],
   },
 ];
 
 export const consolePages: readonly ConsolePage[] = menu
-  .flatMap((head) => head.entries)
-  .flatMap((entry) => entry.pages);
+  .flatMap((head) => head.tabs)
+  .flatMap((tab) => tab.pages);
 
 export const recordPages: readonly RecordPage[] = [...peopleRecords, ...boxRecords];
 
@@ -118,35 +105,40 @@ export const mayOpenPage = ({ permissions }: Pick<ConsolePage, "permissions">, m
   permissions.some(may);
 
 /** Returns the menu without the pages that a user with these permissions may not open. */
-export const filterMenu = (may: HasPermission): readonly MenuSectionSpec[] =>
+export const filterMenu = (may: HasPermission): readonly MenuHead[] =>
   menu
     .map((head) => ({
       ...head,
-      entries: head.entries
-        .map((entry) => ({
-          ...entry,
-          pages: entry.pages.filter((singlePageEntry) => mayOpenPage(singlePageEntry, may)),
-        }))
-        .filter((entry) => entry.pages.length > 0),
+      tabs: head.tabs
+        .map((tab) => ({ ...tab, pages: tab.pages.filter((page) => mayOpenPage(page, may)) }))
+        .filter((tab) => tab.pages.length > 0),
     }))
-    .filter((head) => head.entries.length > 0);
+    .filter((head) => head.tabs.length > 0);
 
-/**
- * Finds the menu entry that contains the page at this path. Returns undefined if the user's menu has no such
- * page.
- */
-export const findMenuEntry = (path: string, may: HasPermission): MenuEntry | undefined =>
-  filterMenu(may)
-    .flatMap((head) => head.entries)
-    .find((entry) => entry.pages.some((each) => each.at === path));
+interface Place {
+  readonly head: MenuHead;
+  readonly tab: MenuTab;
+  readonly page: ConsolePage;
+}
+
+/** Finds where a path is in the user's menu. For a record, that is the place of its list. */
+export function findPlace(path: string, may: HasPermission): Place | undefined {
+  const places = filterMenu(may).flatMap((head) =>
+    head.tabs.flatMap((tab) => tab.pages.map((page) => ({ head, tab, page }))),
+  );
+  return (
+    places.find(({ page }) => page.at === path) ??
+    places.find(({ page }) => page.at !== "/admin" && path.startsWith(`${page.at}/`))
+  );
+}
 
 /** Finds the manual section for an address: that of its record page, of its page, or of the parent page. */
 export function findHelp(address: string): HelpAddress {
-  const singlePageEntry =
+  const page =
     recordPages.find(({ at }) => address.startsWith(at.replace(/:\w+$/, ""))) ??
     consolePages.find(({ at }) => at === address) ??
     consolePages.find(({ at }) => at !== "/admin" && address.startsWith(`${at}/`));
-  return singlePageEntry?.help ?? "console";
+  return page?.help ?? "console";
 }
 
 /**
@@ -158,9 +150,9 @@ export function findFix(code: string, subject = ""): FixLink | undefined {
   if (setting !== undefined) return { at: setting, label: "admin.fix.setting" };
   const matches = (known: string | RegExp): boolean =>
     typeof known === "string" ? known === code : known.test(code);
-  for (const singlePageEntry of consolePages) {
-    const fix = singlePageEntry.fixes.find(({ codes }) => codes.some(matches));
-    if (fix) return { at: fix.at?.(subject) ?? singlePageEntry.at, label: fix.label };
+  for (const page of consolePages) {
+    const fix = page.fixes.find(({ codes }) => codes.some(matches));
+    if (fix) return { at: fix.at?.(subject) ?? page.at, label: fix.label };
   }
   return undefined;
 }

@@ -9,12 +9,6 @@ import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobCard, type JobCardProps } from "./waiting-job-card.tsx";
 
-/**
- * Seconds in which a deletion can be undone: long enough to read and tap. After that the user can simply
- * resend the document.
- */
-const undoWithinS = 10;
-
 /** Returns a mutation that deletes the user's jobs one by one, each with time for an undo. */
 export const useDeleteJobs = () =>
   useAction(async (ids: readonly string[]) => {

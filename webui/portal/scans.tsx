@@ -15,9 +15,6 @@ import { useWords } from "../shared/words.tsx";
 /** Polling interval, because the box sends live events for jobs but not for scans. */
 const refreshMs = 10_000;
 
-/** A deleted scan can be restored for this long. */
-const undoMs = 10_000;
-
 type MyScans = ClientAnswer<Contract["GET /api/v1/me/scans"]>;
 
 export function MyScansSection() {
@@ -173,7 +170,6 @@ function DeleteScanButton({ id, name }: Pick<ScanView, "id" | "name">) {
       showToast({
         sentence: say("portal.deleted", { title: name }),
         undo: () => callApi("POST /api/v1/me/scans/{scan}/keep", { params }),
-        withinMs: undoMs,
       }),
   );
   return (

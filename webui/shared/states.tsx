@@ -1,8 +1,9 @@
 // Shared status components: loading spinner, unreachable notice, error alerts and status badges.
-import { Alert, Badge, Button, Center, Loader, Stack } from "@mantine/core";
+import { Alert, Button, Center, Loader, Stack } from "@mantine/core";
 import {
   IconAlertTriangle,
   IconCircleCheck,
+  IconClock,
   IconCloudOff,
   IconHelpCircle,
   IconHourglass,
@@ -17,7 +18,8 @@ import {
   useEffectEvent,
 } from "react";
 import { Problem, UnreachableError } from "./api.ts";
-import { type Tone, toneColor } from "./theme.ts";
+import classes from "./states.module.css";
+import type { Tone } from "./theme.ts";
 import { useWords } from "./words.tsx";
 
 /** Spinner for a page that is waiting for its first data. */
@@ -90,28 +92,27 @@ export function ErrorAlert({ role, children }: { readonly role?: "alert"; readon
 export const toneIcons: Readonly<Record<Tone, typeof IconHelpCircle>> = {
   ready: IconCircleCheck,
   held: IconHourglass,
-  waiting: IconHourglass,
+  waiting: IconClock,
   needs: IconAlertTriangle,
   cutoff: IconPlugConnectedX,
   unknown: IconHelpCircle,
 };
 
+interface StatusBadgeProps {
+  readonly tone: Tone;
+  /** Tints the badge. Only the state in a record's head is tinted. */
+  readonly isPill?: boolean;
+  readonly children: ReactNode;
+}
+
 /** Status badge. It always has an icon and a label, so it never relies on colour alone. */
-export function StatusBadge({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) {
+export function StatusBadge({ tone, isPill, children }: StatusBadgeProps) {
   const Icon = toneIcons[tone];
   return (
-    <Badge
-      color={toneColor[tone]}
-      variant="light"
-      c="var(--mantine-color-text)"
-      tt="none"
-      fw={550}
-      size="lg"
-      miw="max-content"
-      leftSection={<Icon size={16} color={`var(--mantine-color-${toneColor[tone]}-text)`} aria-hidden />}
-    >
-      {children}
-    </Badge>
+    <span className={classes.badge} data-tone={tone} data-pill={isPill || undefined}>
+      <Icon size={16} stroke={1.8} aria-hidden />
+      <span>{children}</span>
+    </span>
   );
 }
 

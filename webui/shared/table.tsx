@@ -121,7 +121,7 @@ export function DataTable<Row>(props: TableProps<Row>) {
           <Table
             className={classes.table}
             highlightOnHover
-            verticalSpacing={8}
+            verticalSpacing={2}
             horizontalSpacing="clamp(6px, 0.7vw, 12px)"
           >
             <HeaderRow columns={shownColumns} view={view} keys={found.map(keyOf)} selection={selection} />
@@ -253,7 +253,7 @@ function Toolbar<Row>({
     <Group gap="xs" className={classes.tools}>
       <TextInput
         className={classes.filter}
-        leftSection={<IconSearch size={18} aria-hidden />}
+        leftSection={<IconSearch size={16} aria-hidden />}
         aria-label={say("table.filter")}
         placeholder={say("table.filter")}
         value={view.filter}
@@ -264,12 +264,12 @@ function Toolbar<Row>({
       <Tooltip label={say("table.csv")}>
         <ActionIcon
           variant="default"
-          size={36}
+          size={32}
           aria-label={say("table.csv")}
           disabled={!rows?.length}
           onClick={() => void exportCsv()}
         >
-          <IconDownload size={18} aria-hidden />
+          <IconDownload size={16} aria-hidden />
         </ActionIcon>
       </Tooltip>
       {tools && <Group className={classes.acts}>{tools}</Group>}
@@ -291,8 +291,8 @@ function ColumnMenu<Row>({
     <Menu closeOnItemClick={false} position="bottom-end">
       <Menu.Target>
         <Tooltip label={say("table.columns")}>
-          <ActionIcon variant="default" size={36} aria-label={say("table.columns")}>
-            <IconColumns3 size={18} aria-hidden />
+          <ActionIcon variant="default" size={32} aria-label={say("table.columns")}>
+            <IconColumns3 size={16} aria-hidden />
           </ActionIcon>
         </Tooltip>
       </Menu.Target>
@@ -336,6 +336,8 @@ function HeaderRow<Row>({ columns, view, keys, selection }: HeaderRowProps<Row>)
         {selection && (
           <Table.Th w={40}>
             <Checkbox
+              size="xs"
+              radius={4}
               aria-label={say("table.all")}
               checked={areAllSelected}
               indeterminate={!areAllSelected && selection.selected.size > 0}

@@ -34,7 +34,7 @@ export const theme = createTheme({
   colors: { teal, dark: ink },
   autoContrast: true,
   defaultRadius: 8,
-  fontFamily: "'Inter Variable', system-ui, sans-serif",
+  fontFamily: "'Wider Space', 'Inter Variable', system-ui, sans-serif",
   fontFamilyMonospace: "ui-monospace, monospace",
   respectReducedMotion: true,
   cursorType: "pointer",

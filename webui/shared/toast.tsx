@@ -1,26 +1,24 @@
 // Toast that reports an action and offers its undo, used instead of asking for confirmation beforehand.
-import { Button, CloseButton, Group, Paper, Text } from "@mantine/core";
-import { IconArrowBackUp } from "@tabler/icons-react";
+import { CloseButton } from "@mantine/core";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useState } from "react";
-import { useAction } from "./actions.ts";
 import { ProblemNotice } from "./states.tsx";
-import classes from "./undo.module.css";
+import classes from "./toast.module.css";
 import { useWords } from "./words.tsx";
 
 interface Toast {
   readonly sentence: string;
   /** Undoes the action. Omit it if the action cannot be undone. */
   readonly undo?: (() => Promise<unknown>) | undefined;
-  /** How long the undo is offered. If omitted, there is no time limit. */
-  readonly withinMs?: number;
 }
 
-/** How long a toast without an undo stays: twice the time needed to read a long sentence. */
-const displayMs = 15_000;
+/** How long a toast stays, and so how long an action can be undone. */
+export const undoWithinS = 10;
+const undoKey = "undo";
 
-const ToastContext = createContext<(undoable: Toast) => void>(() => undefined);
+const ToastContext = createContext<(toast: Toast) => void>(() => undefined);
 /** Returns a function that shows a toast, with an optional undo. */
-export const useToast = (): ((undoable: Toast) => void) => useContext(ToastContext);
+export const useToast = (): ((toast: Toast) => void) => useContext(ToastContext);
 
 /** Provider for {@link useToast}. It shows only the latest toast. */
 export function ToastProvider({ children }: { readonly children: ReactNode }) {
@@ -28,39 +26,47 @@ export function ToastProvider({ children }: { readonly children: ReactNode }) {
   return (
     <ToastContext value={setToast}>
       {children}
-      <div role="status">
-        {toast && <ToastBar key={toast.sentence} undoable={toast} close={() => setToast(undefined)} />}
+      <div role="status" className={classes.room}>
+        {toast && <ToastBar key={toast.sentence} toast={toast} close={() => setToast(undefined)} />}
       </div>
     </ToastContext>
   );
 }
 
-function ToastBar({ undoable, close }: { readonly undoable: Toast; readonly close: () => void }) {
+function ToastBar({ toast, close }: { readonly toast: Toast; readonly close: () => void }) {
   const { say } = useWords();
+  const client = useQueryClient();
+  const { mutate, error, isIdle, isPending } = useMutation({
+    mutationKey: [undoKey],
+    mutationFn: async () => toast.undo?.(),
+    onSuccess: close,
+    onSettled: () => void client.invalidateQueries(),
+  });
   const dismiss = useEffectEvent(close);
+  // Once the user has pressed "Undo" the toast stays, so that they can read a refusal.
   useEffect(() => {
-    if (undoable.undo && undoable.withinMs === undefined) return;
-    const timer = setTimeout(() => dismiss(), undoable.withinMs ?? displayMs);
+    if (!toast || !isIdle) return;
+    const timer = setTimeout(() => dismiss(), undoWithinS * 1_000);
     return () => clearTimeout(timer);
-  }, [undoable]);
-  const { mutate, error, isPending } = useAction(async () => undoable.undo?.(), close);
+  }, [toast, isIdle]);
+  // The next action ends the offer, because "Undo" would seem to be about that action.
+  useEffect(
+    () =>
+      client.getMutationCache().subscribe(({ type, mutation }) => {
+        if (type === "added" && mutation.options.mutationKey?.[0] !== undoKey) dismiss();
+      }),
+    [client],
+  );
   return (
-    <Paper className={classes.bar} shadow="sm" p="sm" withBorder>
-      <Group justify="flex-end" gap="xs">
-        <Text flex="1 1 220px">{undoable.sentence}</Text>
-        {undoable.undo && (
-          <Button
-            variant="light"
-            leftSection={<IconArrowBackUp size={18} aria-hidden />}
-            loading={isPending}
-            onClick={() => mutate()}
-          >
-            {say("page.undo")}
-          </Button>
-        )}
-        <CloseButton size={44} iconSize={20} aria-label={say("page.close")} onClick={close} />
-      </Group>
+    <div className={classes.bar} data-toast>
+      <p className={classes.sentence}>{toast.sentence}</p>
+      {toast.undo && (
+        <button type="button" className={classes.undo} disabled={isPending} onClick={() => mutate()}>
+          {say("page.undo")}
+        </button>
+      )}
+      <CloseButton variant="transparent" c="inherit" aria-label={say("page.close")} onClick={close} />
       <ProblemNotice error={error} />
-    </Paper>
+    </div>
   );
 }

@@ -137,8 +137,9 @@ export const labels = {
   "menu.boxes": "Boxes",
   "menu.status": "Status",
   "menu.cluster": "Cluster",
-  "menu.system": "System",
-  "menu.network": "Network",
+  "menu.settings": "Settings",
+  "menu.services": "Services",
+  "menu.advanced": "Advanced",
 
   "tab.account": "Account and credit",
   "tab.history": "History",

@@ -2,6 +2,12 @@
 
 export const lists = {
   "page.save": "Save",
+  "page.cancel": "Cancel",
+  "page.edit": "Edit",
+  "page.edit.named": "Edit: {name}",
+  "page.more-acts": "More actions",
+  "page.crumbs": "You are here",
+  "page.further": "More pages",
   "page.close": "Close",
   "page.undo": "Undo",
   "page.amount.unclear": "“{typed}”: {one} or {other}?",

@@ -140,8 +140,9 @@ export const labels: Translation<typeof english> = {
   "menu.boxes": "Boîtiers",
   "menu.status": "État",
   "menu.cluster": "Ensemble",
-  "menu.system": "Système",
-  "menu.network": "Réseau et certificat",
+  "menu.settings": "Réglages",
+  "menu.services": "Services",
+  "menu.advanced": "Avancé",
 
   "tab.account": "Compte et crédit",
   "tab.history": "Historique",

@@ -4,6 +4,12 @@ import type { Translation } from "../shape.ts";
 
 export const lists: Translation<typeof english> = {
   "page.save": "Enregistrer",
+  "page.cancel": "Annuler",
+  "page.edit": "Modifier",
+  "page.edit.named": "Modifier : {name}",
+  "page.more-acts": "Autres actions",
+  "page.crumbs": "Vous êtes ici",
+  "page.further": "Autres pages",
   "page.close": "Fermer",
   "page.undo": "Annuler",
   "page.amount.unclear": "« {typed} » : {one} ou {other} ?",

@@ -4,14 +4,13 @@ import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/job
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import type { Words } from "../../shared/words.tsx";
-import { undoWithinS } from "../jobs/job-delete.tsx";
+import { undoWithinS } from "../../shared/toast.tsx";
 import { formatJobNumber, formatJobTitle } from "../jobs/job-words.ts";
 import { assertUndone } from "../parts/bulk-result.ts";
 
 export interface CommandResult {
   readonly sentence: string;
   readonly undo?: () => Promise<unknown>;
-  readonly withinMs?: number;
 }
 
 export interface PaletteCommand {
@@ -167,7 +166,6 @@ export function buildDeleteCommand(words: Words, job: JobView, reason: string): 
       return {
         sentence,
         undo: () => callApi("POST /api/v1/jobs/{job}/keep", { params }),
-        withinMs: undoWithinS * 1_000,
       };
     },
   };

@@ -38,9 +38,9 @@ export function SearchPalette() {
         <TextInput
           ref={field}
           className={classes.find}
-          leftSection={<IconSearch size={18} aria-hidden />}
+          leftSection={<IconSearch size={16} aria-hidden />}
           rightSection={<Kbd className={classes.keys}>{say("admin.find.keys")}</Kbd>}
-          rightSectionWidth={72}
+          rightSectionWidth={52}
           rightSectionPointerEvents="none"
           aria-label={say("admin.find")}
           placeholder={say("admin.find")}

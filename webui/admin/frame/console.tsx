@@ -1,23 +1,7 @@
-// Layout of the admin console: the menu on the left (a drawer on narrow screens), and a header with the
-// search, the signed-in user and the language.
-import {
-  ActionIcon,
-  Anchor,
-  Box,
-  Burger,
-  Button,
-  Card,
-  Center,
-  Group,
-  Stack,
-  Text,
-  Title,
-  Tooltip,
-} from "@mantine/core";
-import { useDisclosure } from "@mantine/hooks";
-import { IconLogout } from "@tabler/icons-react";
-import { Link, Redirect, Route, Switch, useLocation } from "wouter";
-import { HelpButton, HelpLink } from "../../shared/help.tsx";
+// The admin console: its frame, and the router that opens the pages which the operator may see.
+import { Anchor, Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
+import { Redirect, Route, Switch, useLocation } from "wouter";
+import { HelpLink } from "../../shared/help.tsx";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { Logo } from "../../shared/logo.tsx";
 import { ProofDialog } from "../../shared/reauthentication-dialog.tsx";
@@ -25,25 +9,14 @@ import { useSession, useSignOut } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
-import {
-  consolePages,
-  filterMenu,
-  findFix,
-  findHelp,
-  findMenuEntry,
-  mayOpenPage,
-  recordPages,
-} from "../pages.tsx";
-import { Aside } from "../parts/drawer.tsx";
+import { consolePages, filterMenu, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { OwnAccountButton } from "../sign-in/own-account.tsx";
-import classes from "./console.module.css";
-import { MyLanguage } from "./my-language.tsx";
+import { Shell } from "../parts/shell.tsx";
 import { Navigation } from "./navigation.tsx";
 import { NoSuchPage } from "./no-such-page.tsx";
-import { PageTabs } from "./page-tabs.tsx";
 import { RefusalLink } from "../parts/setting-link.tsx";
 import { RefusalLinkContext } from "../../shared/states.tsx";
+import { PageTop } from "./page-top.tsx";
 
 const NeedsSecondFactor = lazySection(() =>
   import("../sign-in/needs-second-factor.tsx").then((file) => file.SecondFactorRequiredPage),
@@ -57,45 +30,14 @@ export function Console() {
 }
 
 function ConsoleLayout() {
-  const { say } = useWords();
-  const [opened, { toggle, close }] = useDisclosure(false);
+  const [path] = useLocation();
   const may = usePermissions();
   const permittedPages = [...consolePages, ...recordPages].filter((page) => mayOpenPage(page, may));
-  const firstPageUrl = filterMenu(may)[0]?.entries[0]?.pages[0]?.at;
+  const firstPageUrl = filterMenu(may)[0]?.tabs[0]?.pages[0]?.at;
   return (
-    <Box className={classes.frame}>
-      <header className={classes.head}>
-        <Burger
-          className={classes.burger}
-          opened={opened}
-          onClick={toggle}
-          size="sm"
-          aria-label={say("admin.menu")}
-        />
-        <Link href="/admin" className={classes.mark} aria-label="Quoin">
-          <Logo />
-          <Text fw={650} size="lg" c="var(--mantine-color-text)" visibleFrom="sm" component="span">
-            Quoin
-          </Text>
-        </Link>
-        <SearchPalette />
-        <UserControls />
-      </header>
-      <nav className={classes.side} aria-label={say("admin.menu")}>
-        <Navigation />
-      </nav>
-      <Aside title="Quoin" opened={opened} close={close} side="left" size={288}>
-        <nav aria-label={say("admin.menu")}>
-          <Navigation chosen={close} />
-        </nav>
-        <Stack mt="lg" align="flex-start">
-          <OwnAccountButton />
-          <MyLanguage />
-        </Stack>
-      </Aside>
+    <Shell menu={(close) => <Navigation chosen={close} />} search={<SearchPalette />} help={findHelp(path)}>
       <ProofDialog />
-      <main className={classes.main}>
-        <CurrentPageTabs />
+      <PageTop>
         <FindFixContext value={findFix}>
           <RefusalLinkContext value={RefusalLink}>
             <Switch>
@@ -115,48 +57,9 @@ function ConsoleLayout() {
             </Switch>
           </RefusalLinkContext>
         </FindFixContext>
-      </main>
-    </Box>
+      </PageTop>
+    </Shell>
   );
-}
-
-function CurrentPageTabs() {
-  const [path] = useLocation();
-  const entry = findMenuEntry(path, usePermissions());
-  return entry && entry.pages.length > 1 ? <PageTabs entry={entry} /> : null;
-}
-
-function UserControls() {
-  const { say } = useWords();
-  const signOut = useSignOut();
-  return (
-    <Group gap="xs" wrap="nowrap" className={classes.who}>
-      <Box visibleFrom="md">
-        <MyLanguage />
-      </Box>
-      <Box visibleFrom="sm">
-        <OwnAccountButton />
-      </Box>
-      <PageHelpButton />
-      <Tooltip label={say("portal.leave")}>
-        <ActionIcon
-          variant="subtle"
-          color="gray"
-          size={44}
-          onClick={() => void signOut()}
-          aria-label={say("portal.leave")}
-        >
-          <IconLogout aria-hidden />
-        </ActionIcon>
-      </Tooltip>
-    </Group>
-  );
-}
-
-/** Help button that opens the manual at the section about the current page. */
-function PageHelpButton() {
-  const [path] = useLocation();
-  return <HelpButton place={findHelp(path)} />;
 }
 
 /** Notice for a signed-in user without a role. */

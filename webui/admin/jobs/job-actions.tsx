@@ -9,7 +9,7 @@ import type { BulkResultView } from "../../../daemon/http/schemas/bulk-actions.t
 import { useIdempotentAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey, Problem } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
+import { undoWithinS, useToast } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { describeOutcome, describeUndoFailures } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
@@ -17,7 +17,7 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
 import { queuesQuery } from "../printers/queries.ts";
-import { DeleteJobsForm, undoWithinS } from "./job-delete.tsx";
+import { DeleteJobsForm } from "./job-delete.tsx";
 
 interface Props {
   readonly chosen: readonly JobView[];
@@ -142,7 +142,6 @@ export function useJobAction(jobs: readonly JobView[], done: () => void) {
       showToast({
         sentence: describeOutcome(words, result, sentenceOf[action.act]),
         undo: undoRequests.length === 0 ? undefined : () => undoAll(words, undoRequests),
-        ...(action.act === "delete" && undoRequests.length > 0 ? { withinMs: undoWithinS * 1_000 } : {}),
       });
       done();
     },

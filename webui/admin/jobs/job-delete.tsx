@@ -7,9 +7,6 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { formatJobTitle } from "./job-words.ts";
 
-/** Seconds in which a deletion can be undone: long enough to read the toast and click. */
-export const undoWithinS = 10;
-
 interface Props {
   readonly jobs: readonly JobView[];
   readonly remove: (reason: string) => void;

@@ -22,16 +22,18 @@ export interface RecordPage {
 export interface ConsolePage extends RecordPage {
   /** The name by which the search finds the page. */
   readonly title: TitleKey;
-  /** The label of the page's menu entry or tab: the page's title, or a shorter text. */
+  /** The label of the page's tab or button: the page's title, or a shorter text. */
   readonly label: TitleKey | MenuKey;
   /** The problems that the box reports (findings) that an administrator fixes on this page. */
   readonly fixes: readonly PageFix[];
 }
 
-/** An entry of the console's menu. If it has several pages, they are shown as tabs. */
-export interface MenuEntry {
+/** A tab of one of the menu's heads. It opens its first page, whose head has buttons for the others. */
+export interface MenuTab {
   readonly key: TitleKey | MenuKey;
   readonly pages: readonly ConsolePage[];
+  /** The first page links to the others by itself, so its head gets no buttons for them. */
+  readonly linksItsPages?: true;
 }
 
 /**

@@ -67,7 +67,7 @@ export function Aside({ title, opened, close, children, side = "right", size = 5
       <Drawer.Content bg="var(--quoin-card)">
         {/* Not Mantine's Drawer.Header, which would give the page a second header landmark. */}
         <Group justify="space-between" wrap="nowrap" px="md" py="sm">
-          <Drawer.Title fw={650} fz="lg" style={{ overflowWrap: "anywhere" }}>
+          <Drawer.Title fw={600} fz="lg" style={{ overflowWrap: "anywhere" }}>
             {title}
           </Drawer.Title>
           <Drawer.CloseButton aria-label={say("page.close")} />

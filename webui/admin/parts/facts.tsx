@@ -1,23 +1,122 @@
-// List of name and value pairs, one per line. Empty values are skipped.
-import { Text } from "@mantine/core";
-import type { ReactNode } from "react";
+// The facts of a record. They are text, and each is edited alone, on demand.
+import { Button, Group, UnstyledButton } from "@mantine/core";
+import { type UseFormInput, type UseFormReturnType, useForm } from "@mantine/form";
+import { IconPencil } from "@tabler/icons-react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { useAction } from "../../shared/actions.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
 import classes from "./facts.module.css";
 
-export function Facts({ facts }: { readonly facts: readonly (readonly [name: string, value: ReactNode])[] }) {
+interface FactsProps {
+  /** Facts that are only read. Those without a value are left out. */
+  readonly facts?: readonly (readonly [name: string, value: ReactNode])[];
+  /** Puts the values at the right edge, for sums. */
+  readonly isSpread?: boolean;
+  /** Further facts, as {@link EditableFact}. */
+  readonly children?: ReactNode;
+}
+
+export function Facts({ facts = [], isSpread, children }: FactsProps) {
   return (
-    <dl className={classes.facts}>
+    <dl className={classes.facts} data-spread={isSpread || undefined}>
       {facts
         .filter(([, value]) => value !== undefined && value !== "")
         .map(([name, value]) => (
-          <div key={name} className={classes.fact}>
-            <Text component="dt" c="dimmed" size="sm">
-              {name}
-            </Text>
-            <Text component="dd" className="figures" m={0} dir="auto">
-              {value}
-            </Text>
-          </div>
+          <EditableFact key={name} name={name} value={value} />
         ))}
+      {children}
     </dl>
+  );
+}
+
+interface EditableFactProps {
+  readonly name: string;
+  readonly value: ReactNode;
+  /** Returns the fact's form, usually a {@link FactForm}. Without it the fact is only read. */
+  readonly edit?: ((close: () => void) => ReactNode) | false | undefined;
+  /** Opens the form at once, for a link that leads to this fact. */
+  readonly startsOpen?: boolean;
+}
+
+export function EditableFact({ name, value, edit, startsOpen = false }: EditableFactProps) {
+  const { say } = useWords();
+  const [stage, setStage] = useState<"read" | "open" | "closed">(startsOpen ? "open" : "read");
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (stage === "closed") button.current?.focus();
+  }, [stage]);
+  const isOpen = stage === "open" && !!edit;
+  return (
+    <div
+      className={classes.fact}
+      data-editable={(edit && !isOpen) || undefined}
+      data-open={isOpen || undefined}
+    >
+      <dt>{name}</dt>
+      {isOpen ? (
+        <dd>{edit(() => setStage("closed"))}</dd>
+      ) : (
+        <dd>
+          <div className={classes.value} dir="auto">
+            {value}
+          </div>
+          {edit && (
+            <UnstyledButton
+              ref={button}
+              className={classes.edit}
+              aria-label={say("page.edit.named", { name })}
+              onClick={() => setStage("open")}
+            >
+              <IconPencil size={16} stroke={1.6} aria-hidden />
+              {say("page.edit")}
+            </UnstyledButton>
+          )}
+        </dd>
+      )}
+    </div>
+  );
+}
+
+interface FactFormProps<Values extends Record<string, unknown>> {
+  readonly initialValues: Values;
+  readonly validate?: UseFormInput<Values>["validate"];
+  readonly save: (values: Values) => Promise<unknown>;
+  readonly close: () => void;
+  /** Returns the fields. Each needs a label or an `aria-label`. */
+  readonly children: (form: UseFormReturnType<Values>) => ReactNode;
+}
+
+/** The form of one fact. Enter saves, Escape cancels, and a refusal keeps what was typed. */
+export function FactForm<Values extends Record<string, unknown>>(props: FactFormProps<Values>) {
+  const { initialValues, validate = {}, save, close, children } = props;
+  const { say } = useWords();
+  const form = useForm<Values>({ initialValues, validate });
+  const { mutate, error, isPending } = useAction(save, close);
+  const element = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    element.current?.querySelector<HTMLElement>("input:not([type=hidden]), select, textarea")?.focus();
+  }, []);
+  return (
+    <form
+      ref={element}
+      className={classes.form}
+      onSubmit={form.onSubmit((values) => mutate(values))}
+      onKeyDown={({ key, target }) => {
+        // In an open list of choices, Escape closes only the list.
+        if (key === "Escape" && !(target as HTMLElement).hasAttribute("data-expanded")) close();
+      }}
+    >
+      {children(form)}
+      <ProblemNotice error={error} />
+      <Group gap="xs">
+        <Button type="submit" size="xs" loading={isPending}>
+          {say("page.save")}
+        </Button>
+        <Button variant="subtle" color="gray" size="xs" onClick={close}>
+          {say("page.cancel")}
+        </Button>
+      </Group>
+    </form>
   );
 }

@@ -1,30 +1,94 @@
-// Header of every console page: title, hint and action buttons.
-import { Group, Text, Title } from "@mantine/core";
-import { type ReactNode, useEffect } from "react";
+// Head of every console page: title, hint and action buttons.
+import { Text, VisuallyHidden } from "@mantine/core";
+import { IconChevronRight } from "@tabler/icons-react";
+import { createContext, type ReactNode, useContext, useEffect } from "react";
+import { createPortal } from "react-dom";
+import { Link } from "wouter";
+import { useWords } from "../../shared/words.tsx";
+import classes from "./page-head.module.css";
+
+interface HeadSlot {
+  /** The element above the frame's tabs, into which the page's head is drawn. */
+  readonly element: HTMLElement | null;
+  /** The name of the menu's head, which is the visible title of all its tabs. */
+  readonly title?: string | undefined;
+  /** Links to the further pages of the open tab. */
+  readonly links?: ReactNode;
+}
+
+/** Provided by the frame, which keeps its tabs in place while a page loads. */
+export const HeadSlotContext = createContext<HeadSlot | undefined>(undefined);
 
 interface Props {
   readonly title: string;
+  /** A few quiet words beside the title, such as the date. */
+  readonly beside?: ReactNode;
+  /** A sentence at the top of the page, below the tabs. */
   readonly hint?: string;
   readonly children?: ReactNode;
 }
 
-export function PageHead({ title, hint, children }: Props) {
+export function PageHead({ title, beside, hint, children }: Props) {
+  useDocumentTitle(title);
+  const slot = useContext(HeadSlotContext);
+  const visibleTitle = slot?.title ?? title;
+  const head = (
+    <div className={classes.head}>
+      <h1 className={classes.title}>
+        {visibleTitle === title ? (
+          title
+        ) : (
+          <>
+            <span aria-hidden>{visibleTitle}</span>
+            <VisuallyHidden>{title}</VisuallyHidden>
+          </>
+        )}
+      </h1>
+      {beside && <span className={classes.beside}>{beside}</span>}
+      {(children || slot?.links) && (
+        <div className={classes.acts}>
+          {slot?.links}
+          {children}
+        </div>
+      )}
+    </div>
+  );
+  return (
+    <>
+      {slot ? slot.element && createPortal(head, slot.element) : <div className={classes.alone}>{head}</div>}
+      {hint !== undefined && (
+        <Text c="dimmed" size="sm" mb="sm">
+          {hint}
+        </Text>
+      )}
+    </>
+  );
+}
+
+export function useDocumentTitle(title: string): void {
   useEffect(() => {
     document.title = `${title} · Quoin`;
   }, [title]);
+}
+
+export interface Crumb {
+  readonly at: string;
+  readonly label: string;
+}
+
+/** The way back from a record, or from a page that is no tab. */
+export function Crumbs({ crumbs }: { readonly crumbs: readonly Crumb[] }) {
+  const { say } = useWords();
   return (
-    <Group justify="space-between" align="flex-end" mb="md" gap="sm">
-      <div style={{ minWidth: 0 }}>
-        <Title order={1} size="h2" style={{ overflowWrap: "anywhere" }}>
-          {title}
-        </Title>
-        {hint !== undefined && (
-          <Text c="dimmed" maw={720}>
-            {hint}
-          </Text>
-        )}
-      </div>
-      {children && <Group gap="xs">{children}</Group>}
-    </Group>
+    <nav className={classes.crumbs} aria-label={say("page.crumbs")}>
+      {crumbs.map(({ at, label }, index) => (
+        <span key={label}>
+          {index > 0 && <IconChevronRight size={12} aria-hidden />}
+          <Link href={at} dir="auto">
+            {label}
+          </Link>
+        </span>
+      ))}
+    </nav>
   );
 }

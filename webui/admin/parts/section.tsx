@@ -1,28 +1,30 @@
-// Card with a heading, used for each section of a page.
-import { Card, Group, Stack, Title } from "@mantine/core";
+// A section of a page: a heading and its content, parted from the one before by space and a hairline.
+import { Stack } from "@mantine/core";
 import type { ReactNode } from "react";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
+import classes from "./section.module.css";
 
 interface Props {
   readonly title: string;
   /** Element id, so that a URL fragment can link to the section. */
   readonly id?: string;
+  /** A count or a few quiet words beside the heading. */
+  readonly beside?: ReactNode;
+  /** A link or buttons at the right of the heading. */
   readonly aside?: ReactNode;
+  /** Leaves out the hairline, for a section that stands beside another or is parted by space alone. */
+  readonly isBare?: boolean;
   readonly children: ReactNode;
 }
 
-export function Section({ title, id, aside, children }: Props) {
+export function Section({ title, id, beside, aside, isBare, children }: Props) {
   return (
-    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" {...omitUndefined({ id })}>
-      <Stack gap="sm">
-        <Group justify="space-between">
-          <Title order={2} size="h4">
-            {title}
-          </Title>
-          {aside}
-        </Group>
-        {children}
-      </Stack>
-    </Card>
+    <section className={classes.section} id={id} data-bare={isBare || undefined}>
+      <div className={classes.head}>
+        <h2>{title}</h2>
+        {beside && <span className={classes.beside}>{beside}</span>}
+        {aside && <div className={classes.aside}>{aside}</div>}
+      </div>
+      <Stack gap="sm">{children}</Stack>
+    </section>
   );
 }

@@ -1,7 +1,7 @@
 // Console pages for reports, grouped into the entries of their menu.
 import type { HelpAddress } from "../../help/chapters.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, MenuEntry, MenuKey } from "../parts/console-page.ts";
+import type { ConsolePage, MenuTab, MenuKey } from "../parts/console-page.ts";
 import { isAboutDevices, type ReportName, reportUrl } from "./report-address.ts";
 
 const ReportPage = lazySection(() => import("./report.tsx").then((file) => file.ReportPage));
@@ -41,7 +41,7 @@ const reportPage = (name: ReportName, label: MenuKey, help: HelpAddress): Consol
   Page: ReportPage,
 });
 
-export const reportEntries: readonly MenuEntry[] = [
+export const reportEntries: readonly MenuTab[] = [
   {
     key: "menu.by-department",
     pages: [

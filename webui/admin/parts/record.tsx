@@ -1,0 +1,108 @@
+// The parts of a record's page: its head, its rare acts, its figures and its two columns.
+import { ActionIcon, Menu } from "@mantine/core";
+import { IconDots } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { useWords } from "../../shared/words.tsx";
+import { type Crumb, Crumbs, useDocumentTitle } from "./page-head.tsx";
+import classes from "./record.module.css";
+
+interface RecordHeadProps {
+  readonly crumbs: readonly Crumb[];
+  /** Initials or a glyph, at the left of the title. */
+  readonly picture?: ReactNode;
+  readonly title: string;
+  /** A `StatusBadge` with `isPill`. */
+  readonly state?: ReactNode;
+  readonly subtitle?: ReactNode;
+  /** One sentence on what matters most, below the head. */
+  readonly lead?: ReactNode;
+  /** The buttons. At most one is filled, and a {@link MoreMenu} comes last. */
+  readonly children?: ReactNode;
+}
+
+export function RecordHead({ crumbs, picture, title, state, subtitle, lead, children }: RecordHeadProps) {
+  useDocumentTitle(title);
+  return (
+    <div className={classes.top}>
+      <Crumbs crumbs={crumbs} />
+      <div className={classes.head}>
+        {picture}
+        <div className={classes.name}>
+          <div className={classes.title}>
+            <h1 dir="auto">{title}</h1>
+            {state}
+          </div>
+          {subtitle && <div className={classes.subtitle}>{subtitle}</div>}
+        </div>
+        {children && <div className={classes.acts}>{children}</div>}
+      </div>
+      {lead && <p className={classes.lead}>{lead}</p>}
+    </div>
+  );
+}
+
+/** The "…" button, for rare or destructive acts. Its children are `Menu.Item`s. */
+export function MoreMenu({ label, children }: { readonly label?: string; readonly children: ReactNode }) {
+  const { say } = useWords();
+  return (
+    <Menu position="bottom-end" shadow="md" withinPortal={false}>
+      <Menu.Target>
+        <ActionIcon variant="default" size={32} aria-label={label ?? say("page.more-acts")}>
+          <IconDots size={16} aria-hidden />
+        </ActionIcon>
+      </Menu.Target>
+      <Menu.Dropdown>{children}</Menu.Dropdown>
+    </Menu>
+  );
+}
+
+/** A band of a few {@link Figure}s. A bare band has no tint and smaller figures, to stand below a chart. */
+export function Figures({ isBare, children }: { readonly isBare?: boolean; readonly children: ReactNode }) {
+  return (
+    <dl className={classes.figures} data-bare={isBare || undefined}>
+      {children}
+    </dl>
+  );
+}
+
+interface FigureProps {
+  readonly name: string;
+  readonly value: ReactNode;
+  /** Quiet words after the value, such as "left of 100". */
+  readonly unit?: ReactNode;
+  /** A `StatusBadge` at the right of the name. */
+  readonly state?: ReactNode;
+  /** A quiet line or a `Bar` below the value. */
+  readonly children?: ReactNode;
+}
+
+export function Figure({ name, value, unit, state, children }: FigureProps) {
+  return (
+    <div className={classes.figure}>
+      <dt>
+        {name}
+        {state}
+      </dt>
+      <dd>
+        <b>{value}</b> {unit}
+      </dd>
+      {children && <dd className={classes.below}>{children}</dd>}
+    </div>
+  );
+}
+
+/** The timeline on the left and the facts on the right. A narrow screen shows them one below the other. */
+export function RecordColumns({
+  side,
+  children,
+}: {
+  readonly side: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <div className={classes.columns}>
+      <div>{children}</div>
+      <div>{side}</div>
+    </div>
+  );
+}

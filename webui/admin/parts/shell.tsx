@@ -1,0 +1,114 @@
+// The frame of the console and of the first run: a side bar on the ground, and one sheet for the page.
+import { ActionIcon, Anchor, Burger, Tooltip } from "@mantine/core";
+import { useDisclosure } from "@mantine/hooks";
+import { IconLogout } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { Link } from "wouter";
+import type { HelpAddress } from "../../help/chapters.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { EstablishmentMark } from "../../shared/establishment-mark.tsx";
+import { HelpLink } from "../../shared/help.tsx";
+import { languageNames } from "../../shared/language-names.ts";
+import { Logo } from "../../shared/logo.tsx";
+import { useSignOut } from "../../shared/session.tsx";
+import { type Language, languages, useWords } from "../../shared/words.tsx";
+import { Aside } from "./drawer.tsx";
+import { OwnAccountButton } from "./own-account.tsx";
+import classes from "./shell.module.css";
+
+interface Props {
+  /** The heads of the console, or the steps of the first run. A choice calls `close` to close a phone's menu. */
+  readonly menu: (close: () => void) => ReactNode;
+  readonly search?: ReactNode;
+  /** Where "Help" opens the manual. */
+  readonly help: HelpAddress;
+  readonly children: ReactNode;
+}
+
+export function Shell({ menu, search, help, children }: Props) {
+  const { say } = useWords();
+  const [opened, { toggle, close }] = useDisclosure(false);
+  const menuAndFoot = (
+    <>
+      <nav aria-label={say("admin.menu")}>{menu(close)}</nav>
+      <Foot help={help} />
+    </>
+  );
+  return (
+    <div className={classes.frame}>
+      <header className={classes.side}>
+        <div className={classes.top}>
+          <Burger
+            className={classes.burger}
+            opened={opened}
+            onClick={toggle}
+            size="sm"
+            aria-label={say("admin.menu")}
+          />
+          <Link href="/admin" className={classes.school}>
+            <EstablishmentMark size={32} />
+          </Link>
+          {search}
+        </div>
+        <div className={classes.wide}>{menuAndFoot}</div>
+      </header>
+      <Aside title="Quoin" opened={opened} close={close} side="left" size={288}>
+        {menuAndFoot}
+      </Aside>
+      <main className={classes.sheet}>{children}</main>
+    </div>
+  );
+}
+
+function Foot({ help }: Pick<Props, "help">) {
+  const { say } = useWords();
+  const signOut = useSignOut();
+  return (
+    <div className={classes.foot}>
+      <div className={classes.me}>
+        <OwnAccountButton />
+        <Tooltip label={say("portal.leave")}>
+          <ActionIcon
+            variant="subtle"
+            color="gray"
+            size={32}
+            onClick={() => void signOut()}
+            aria-label={say("portal.leave")}
+          >
+            <IconLogout size={16} aria-hidden />
+          </ActionIcon>
+        </Tooltip>
+      </div>
+      <div className={classes.brand}>
+        <b>
+          <Logo size={20} />
+          Quoin
+        </b>
+        <OtherLanguages />
+        <HelpLink place={help} />
+      </div>
+    </div>
+  );
+}
+
+/** Offers the languages that are not in use, and saves the choice to the operator's profile. */
+function OtherLanguages() {
+  const { language: current, choose } = useWords();
+  const { mutate } = useAction((language: Language) => callApi("PATCH /api/v1/me", { body: { language } }));
+  return languages
+    .filter((language) => language !== current)
+    .map((language) => (
+      <Anchor
+        key={language}
+        component="button"
+        lang={language}
+        onClick={() => {
+          choose(language);
+          mutate(language);
+        }}
+      >
+        {languageNames[language]}
+      </Anchor>
+    ));
+}
