@@ -82,7 +82,10 @@ const menu: readonly MenuHead[] = [
     key: "menu.settings",
     Icon: IconAdjustmentsHorizontal,
     tabs: [
-      { ...asOneTab("menu.services", settingsPages, mailPages, signInPages, networkPages, backupPages), linksItsPages: true },
+      {
+        ...asOneTab("menu.services", settingsPages, mailPages, signInPages, networkPages, backupPages),
+        linksItsPages: true,
+      },
       asOneTab("menu.boxes", statusPages, clusterPages),
       ...asTabs(privacyPages, approvalPages),
       asOneTab("admin.page.api", apiPages),

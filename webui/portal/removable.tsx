@@ -6,6 +6,7 @@ import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { isolateName } from "../shared/names.ts";
 import { ProblemNotice } from "../shared/states.tsx";
+import { undoWithinS } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobCard, type JobCardProps } from "./waiting-job-card.tsx";
 

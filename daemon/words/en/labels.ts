@@ -139,7 +139,6 @@ export const labels = {
   "menu.cluster": "Cluster",
   "menu.settings": "Settings",
   "menu.services": "Services",
-  "menu.advanced": "Advanced",
 
   "tab.account": "Account and credit",
   "tab.history": "History",

@@ -142,7 +142,6 @@ export const labels: Translation<typeof english> = {
   "menu.cluster": "Ensemble",
   "menu.settings": "Réglages",
   "menu.services": "Services",
-  "menu.advanced": "Avancé",
 
   "tab.account": "Compte et crédit",
   "tab.history": "Historique",
