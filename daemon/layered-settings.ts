@@ -31,7 +31,7 @@ import {
   unreadableFault,
   writeOwnSettings,
 } from "./settings-file.ts";
-import { findStrayPasswords } from "./server-passwords.ts";
+import { findStrayPasswords, isTrustStray, trustSetting } from "./server-passwords.ts";
 
 /** The listen addresses that can be given as command-line flags. */
 export type ListenFlags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
@@ -267,6 +267,8 @@ export class BoxSettings {
       if (isRemoved) return this.#change({ ...request, values: { ...values, [setting]: null } });
       return refuseFields([{ setting, sentence: "", why: { code: "type-again" } }]);
     }
+    if (!names.includes(trustSetting) && isTrustStray(this.#latest.config, loaded.config))
+      return this.#change({ ...request, values: { ...values, [trustSetting]: null } });
     await writeOwnSettings(this.#sources.data, text);
     this.#ownText = text;
     this.#latest = loaded;

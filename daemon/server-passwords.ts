@@ -82,3 +82,19 @@ const destinationOf = (
   host === undefined
     ? undefined
     : hostDestination({ host, port, isEncrypted: encryption !== "none" }, usualPorts);
+
+export const trustSetting = "mailToPrint.trustedService";
+
+/**
+ * Says whether a change would carry the trust in a mail service over to another mailbox server, where anybody could
+ * forge that service's verdict. The trust may stay for the service's own server, and for mail that arrives by SMTP.
+ */
+export function isTrustStray({ mailToPrint: before }: Config, { mailToPrint: after }: Config): boolean {
+  const server = after.server?.toLowerCase();
+  const service = after.trustedService?.toLowerCase();
+  if (service === undefined || server === before.server?.toLowerCase()) return false;
+  if (server === undefined) return after.listen === undefined;
+  return !Object.entries(providerServers).some(
+    ([name, { reading }]) => name === service && reading.server === server,
+  );
+}

@@ -4,6 +4,7 @@ import type { Core } from "../core.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { SettingProblem, SettingState, SettingsChange } from "../layered-settings.ts";
 import { stripUrlCredentials, credentialsMask, maskUrlCredentials } from "../runtime/log.ts";
+import { trustSetting } from "../server-passwords.ts";
 import type { OutsideAct } from "../state/commands.ts";
 import { type Language, say } from "../words/index.ts";
 import { type SettingText, settingProblem, settingText, settingValueText } from "../words/settings.ts";
@@ -40,7 +41,9 @@ export async function changeSettings(
   });
   const acts = settings.list().flatMap((after) => {
     const old = before.find(({ name }) => name === after.name);
-    return old && Object.hasOwn(change.values, after.name) ? describeSettingChange(old, after) : [];
+    const isChanged =
+      Object.hasOwn(change.values, after.name) || (after.name === trustSetting && after.text === "");
+    return old && isChanged ? describeSettingChange(old, after) : [];
   });
   await recordOutsideActs(core, { kind: "operator", name: change.by }, acts);
   return undefined;

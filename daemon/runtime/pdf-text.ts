@@ -21,19 +21,29 @@ const directionMarks = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 const spellOut = (cluster: string): string =>
   Array.from(cluster, (each) => `[U+${(each.codePointAt(0) ?? 0).toString(16).toUpperCase()}]`).join("");
 
-/** Returns the pieces from left to right, or just the text if the main font has all of it. */
-export function typeset(
-  fonts: PdfFonts,
-  written: string,
-): string | readonly { text: string; font?: string }[] {
+interface Piece {
+  readonly text: string;
+  readonly font?: string;
+  /** The embedding level of the Unicode bidirectional algorithm. An odd one runs from right to left. */
+  readonly level: number;
+}
+
+/** Returns the pieces of one line from left to right, or just the text if the main font has all of it. */
+export function typeset(fonts: PdfFonts, line: string): string | readonly Piece[] {
+  const pieces = splitIntoPieces(fonts, line);
+  return typeof pieces === "string" ? pieces : reorderVisually(pieces);
+}
+
+/** Returns the pieces in reading order, in which a text has to be broken into lines. */
+export function splitIntoPieces(fonts: PdfFonts, written: string): string | readonly Piece[] {
   // Roboto lacks the narrow no-break space of French numbers.
   const text = written.replaceAll("\u202f", "\u00a0").normalize("NFC");
   if (plainText.test(text)) return text;
   return text
     .split("\n")
     .flatMap((line, i) => [
-      ...(i === 0 ? [] : [{ text: "\n" }]),
-      ...reorderVisually(splitIntoRuns(fonts, line)).map(({ font, text: piece }) => ({ text: piece, font })),
+      ...(i === 0 ? [] : [{ text: "\n", level: 0 }]),
+      ...splitIntoRuns(fonts, line).map(({ font, level, text: piece }) => ({ text: piece, font, level })),
     ]);
 }
 

@@ -2,7 +2,8 @@
 // forbidden to read any URL, or any file other than fonts.
 import pdfmake, { type Content } from "pdfmake";
 import { isFontFile, PdfFonts } from "./pdf-fonts.ts";
-import { typeset } from "./pdf-text.ts";
+import { orderLinesByDirection } from "./pdf-lines.ts";
+import { splitIntoPieces } from "./pdf-text.ts";
 
 export const ink = "#1c2433";
 export const accent = "#0f766e";
@@ -10,12 +11,13 @@ export const faint = "#94a3b8";
 
 pdfmake.setUrlAccessPolicy(() => false);
 pdfmake.setLocalAccessPolicy(isFontFile);
+orderLinesByDirection();
 
 /** The keys under which a definition has text, or further nodes. */
 const contentKeys = ["content", "header", "footer", "text", "stack", "columns", "ul", "ol", "table", "body"];
 
 function typesetAndRegister(fonts: PdfFonts, text: string): unknown {
-  const set = typeset(fonts, text);
+  const set = splitIntoPieces(fonts, text);
   if (typeof set !== "string") pdfmake.addFonts(fonts.files);
   return set;
 }

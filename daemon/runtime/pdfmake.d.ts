@@ -16,3 +16,12 @@ declare module "pdfmake" {
   };
   export default pdfmake;
 }
+
+declare module "pdfmake/js/LayoutBuilder.js" {
+  export interface Line {
+    /** The words of the line. pdfmake copies `level` from the piece of text that a word comes from. */
+    inlines: { readonly text: string; readonly width: number; readonly level?: number; x: number }[];
+  }
+  const layout: { default: { prototype: { buildNextLine(node: unknown): Line | null } } };
+  export default layout;
+}

@@ -234,3 +234,29 @@ test("every setting and section has its words in both languages, and no other ha
       `${name} says in French what it must be`,
     );
 });
+
+test("trust in a mail service ends with the mailbox's server, or the change is refused", async () => {
+  const [server, trust] = ["mailToPrint.server", "mailToPrint.trustedService"];
+  const mailbox = { "mailToPrint.address": "print@school.example", "mailToPrint.user": "print" };
+  const box = await readSettings(createSources());
+  const changeAndReadTrust = async (values: Record<string, string | null>) => {
+    assert.equal(await box.change({ values, ...by }), undefined);
+    return box.config.mailToPrint.trustedService;
+  };
+  assert.equal(await changeAndReadTrust({ ...mailbox, [server]: "imap.one.example", [trust]: "mx" }), "mx");
+  assert.equal(await changeAndReadTrust({ [server]: "IMAP.one.example" }), "mx");
+  assert.equal(await changeAndReadTrust({ [server]: "imap.two.example" }), undefined);
+  assert.equal(await changeAndReadTrust({ [trust]: "google" }), "google");
+  assert.equal(await changeAndReadTrust({ [server]: "imap.gmail.com" }), "google");
+  assert.equal(
+    await changeAndReadTrust({ [server]: null, "mailToPrint.address": null, "mailToPrint.user": null }),
+    undefined,
+  );
+
+  const fixed = await readSettings(createSources({}, "mailToPrint: { trustedService: mx }"));
+  const refused = await fixed.change({ values: { ...mailbox, [server]: "imap.two.example" }, ...by });
+  assert.deepEqual(
+    refused?.misfits?.map(({ setting, why }) => [setting, why?.code]),
+    [[trust, "fixed"]],
+  );
+});

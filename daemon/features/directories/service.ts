@@ -29,6 +29,7 @@ export interface DirectoriesService extends Pick<NetworkService, "certificates" 
     | "dueGifts"
     | "progress"
     | "problems"
+    | "sheets"
   >;
 }
 

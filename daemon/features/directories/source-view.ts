@@ -9,6 +9,7 @@ import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sourc
 import { buildScimView } from "./scim/scim-setup.ts";
 import type { DirectoriesContext } from "./service.ts";
 import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
+import type { SheetChoice } from "./sources/ldap-reader.ts";
 import { directoryOptions } from "./sources/ldap-settings.ts";
 import { listOptions } from "./sources/list-options.ts";
 import type { CheckedPerson, PersonProblem } from "./sources/source-person.ts";
@@ -65,7 +66,14 @@ function buildRunView(
       ? { problem: toProblemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
       : {}),
     ...defined({ awaits }),
+    ...(endedAt === undefined ? {} : describeSheets(language, context.sources.sheets(run.source))),
   };
+}
+
+function describeSheets(language: Language, sheets: SheetChoice | undefined): { unreadSheets?: string } {
+  if (!sheets) return {};
+  const facts = { sheet: sheets.read, others: sheets.others.join(", ") };
+  return { unreadSheets: say(language, "source.unread-sheets", facts) };
 }
 
 const codeOf = (problem: string | undefined): SourceProblemCode | undefined =>
@@ -138,5 +146,6 @@ export function runPreviewView(
     left: some(read.left.map(({ name }) => name)),
     asks: read.asks,
     refused: describeProblems(language, read.problems),
+    ...describeSheets(language, read.sheets),
   };
 }

@@ -192,7 +192,7 @@ test("codes that have become too short are told in both languages, with whose th
   for (const [language, words] of [
     [
       "en",
-      /Code too short for ann: with 11 people it needs 6 digits\..*at least 7 digits: quoin code set ann …/,
+      /Code too short for ann: with 11 people it needs 6 digits\..*Give ann a code of at least 7 digits/,
     ],
     ["fr", /trop court pour ann : avec 11 personnes, il faut 6 chiffres\..*au moins 7 chiffres/],
   ] as const) {

@@ -41,3 +41,21 @@ test("words run from right to left within a line, and a character without a font
   assert.equal(listPieces("6A محمد (عمر)"), "6A |(|عمر|)| |محمد");
   assert.equal(listPieces("a\u{10fffd}b"), "a[U+10FFFD]b");
 });
+
+test("a right-to-left text that wraps begins at the right of its first line", { skip }, async () => {
+  const words = ["אחד", "שתיים", "שלוש", "ארבע", "חמש", "שש", "שבע", "שמונה"];
+  const pdf = await renderPdf({
+    defaultStyle: { font: "Roboto" },
+    content: [{ table: { widths: [90], body: [[words.join(" ")]] } }],
+  });
+  const boxes = execFileSync("pdftotext", ["-bbox", "-", "-"], { input: pdf, encoding: "utf8" });
+  const placed = [...boxes.matchAll(/xMin="([\d.]+)" yMin="([\d.]+)".*>(.+)<\/word>/g)]
+    .map(([, x, y, word = ""]) => ({ x: Number(x), y: Number(y), word }))
+    .toSorted((a, b) => a.y - b.y || b.x - a.x);
+  assert.ok(new Set(placed.map(({ y }) => y)).size > 1, "the text wraps");
+  // Poppler lists the letters of each word from left to right.
+  assert.deepEqual(
+    placed.map(({ word }) => [...word].toReversed().join("")),
+    words,
+  );
+});

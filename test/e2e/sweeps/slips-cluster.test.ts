@@ -1,4 +1,4 @@
-// Tests the link of a slip at an observer, and that no box stores its secrets.
+// Tests the link of a slip at an observer, that no box stores its secrets, and slips and SCIM at a cut-off box.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -7,6 +7,7 @@ import { ask, must } from "../../daemon/http/safeguards-fixture.ts";
 import { needs } from "../../setup/tools.ts";
 import { formCluster, startBoxes, until } from "../boxes.ts";
 import { listFilesWith } from "../file-search.ts";
+import { pushUser } from "../scim-push.ts";
 import { readQrCode, readText } from "../slip-reader.ts";
 
 test("a link that is opened at an observer signs in once in the whole cluster", {
@@ -35,4 +36,32 @@ test("a link that is opened at an observer signs in once in the whole cluster", 
   assert.equal((await must({ url: observer.ready.http, headers }, "GET /me")).login, "lea");
   const again = await must({ url: voter.ready.http }, "POST /session", { login: "lea", password });
   assert.equal(again.mustChangePassword, undefined);
+});
+
+test("a cut-off box spends no link and takes no push, and both work after the cut", {
+  skip: needs("etcd", "pdftoppm", "zbarimg"),
+  timeout: 480_000,
+}, async () => {
+  await using boxes = await startBoxes(["own", "hosted"]);
+  await formCluster(boxes, 1);
+  const [voter, observer] = [boxes.at(0), boxes.at(1)];
+  await voter.quoin("user", "add", "lea");
+  const file = join(voter.data, "slips.pdf");
+  await until(() => voter.quoin("slips", "lea", "--pdf", file), "the cluster to take slips");
+  const { token } = await voter.quoin("sources", "scim", "cloud");
+  await voter.quoin("user", "add", "last");
+  await until(() => observer.quoin("user", "show", "last"), "the slip and the token to arrive");
+  const link = new URL(readQrCode(file)).hash.slice(1);
+  const follow = async () => (await ask({ url: observer.ready.http }, "POST /session/link", { link })).status;
+
+  await boxes.cutPower(0);
+  await boxes.waitForView(1, ({ linked }) => !linked, "it is cut off");
+  assert.notEqual(await follow(), 200);
+  assert.equal((await pushUser(observer, token, "nora")).status, 503);
+
+  const returned = await boxes.restart(0);
+  await boxes.waitForView(1, ({ linked }) => linked, "it is linked again");
+  await until(async () => (await follow()) === 200, "the link to sign in");
+  assert.equal(await follow(), 401);
+  assert.equal((await pushUser(returned, token, "nora")).status, 201);
 });

@@ -126,6 +126,7 @@ function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
           <NameList names={names} n={n} />
         </div>
       ))}
+      {preview.unreadSheets && <Text size="sm">{preview.unreadSheets}</Text>}
       <RejectedUsers refused={refused} />
     </Stack>
   );
@@ -200,7 +201,12 @@ function LastRunRejections({ source: { name, run } }: { readonly source: SourceV
     queryFn: () => callApi("GET /api/v1/sources/{source}", { params: { source: name } }),
     enabled: (run?.counts?.refused ?? 0) > 0,
   });
-  return <RejectedUsers refused={data?.refused ?? []} />;
+  return (
+    <>
+      {run?.unreadSheets && <Text size="sm">{run.unreadSheets}</Text>}
+      <RejectedUsers refused={data?.refused ?? []} />
+    </>
+  );
 }
 
 /** Lists the rows that a sync rejected, each with its reason. */

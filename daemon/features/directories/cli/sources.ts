@@ -125,6 +125,7 @@ async function preview({ client, language }: Context, name: string): Promise<Out
   if (problem) return { value, lines: [problem.sentence], code: 1 };
   const lines = [
     say(language, "cli.source.would", { added: added.n, changed: changed.n, left: left.n }),
+    ...(value.unreadSheets ? [value.unreadSheets] : []),
     ...added.names.map((each) => `+ ${each}`),
     ...left.names.map((each) => `- ${each}`),
     ...refused.map(({ row, why }) => `${row} · ${why}`),
@@ -153,6 +154,7 @@ async function waitForRun(context: Context, source: SourceView): Promise<Output>
     const lines = [
       say(language, "cli.source.done", { read, added, changed, left }),
       ...(awaits === undefined ? [] : [say(language, "cli.source.awaits", { n: awaits, name: source.name })]),
+      ...(run.unreadSheets ? [run.unreadSheets] : []),
       ...rows,
     ];
     return { value, lines };

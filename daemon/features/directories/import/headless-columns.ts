@@ -53,9 +53,27 @@ function beginsWithNames([first = [], second = [], ...others]: readonly Cells[])
   if (mostly(first, (cell) => classForm.test(cell)) && new Set(first).size < first.length) return true;
   const hasClasses = [second, ...others].some((cells) => mostly(cells, (cell) => classForm.test(cell)));
   if (hasClasses && first.every(isName) && first.some((cell) => /\P{ASCII}/u.test(cell))) return true;
+  if (mayBeFirstNames(first, [second, ...others], hasClasses)) return true;
   const isVaried = 2 * new Set(second).size > second.length;
   if (!mostly(first, isName) || !mostly(second, isOneName) || !isVaried) return false;
   return mostly(first, isInCapitals) || !mostly(second, isCapitalised);
+}
+
+/** Matches two consonants with which hardly any first name begins, as in `jdupont`. */
+const initialAndSurname = /^(?![bcfgkptv][lr]|[cdgkpstz]h|d[jmry]|s[ckptvw]|[dgk]w)[b-df-hj-np-tv-xz]{2}/i;
+
+/**
+ * Says whether bare words may be first names: they are in capitals and stand alone, or the list has classes. They
+ * are logins if another column has the whole names or matching mail addresses, or if many look like `jdupont`.
+ */
+function mayBeFirstNames(words: Cells, others: readonly Cells[], hasClasses: boolean): boolean {
+  const standsAlone = others.every((cells) => cells.length === 0);
+  if (!mostly(words, isName) || !(hasClasses || (standsAlone && mostly(words, isInCapitals)))) return false;
+  const logins = new Set(words.map((word) => word.toLowerCase()));
+  const confirmsLogin = (cell: string): boolean =>
+    isWholeName(cell) || (mailAddress.test(cell) && logins.has(cell.replace(/@.*/, "").toLowerCase()));
+  if (others.some((cells) => mostly(cells, confirmsLogin))) return false;
+  return 4 * words.filter((word) => initialAndSurname.test(word)).length < words.length;
 }
 
 /** Only capitals tell a surname from a first name. Without them the operator has to choose. */

@@ -56,6 +56,16 @@ const refusedPerson = z.object({
   why: z.string().meta(note("a sentence", "une phrase")),
 });
 
+const unreadSheets = z
+  .string()
+  .exactOptional()
+  .meta(
+    note(
+      "a sentence that names the sheets of a workbook that are not read",
+      "une phrase qui nomme les feuilles non lues d'un classeur",
+    ),
+  );
+
 const counts = z.object({ read: z.int(), added: z.int(), changed: z.int(), left: z.int(), refused: z.int() });
 
 const run = z
@@ -73,6 +83,7 @@ const run = z
     endedAt: time.exactOptional(),
     progress: z.object({ read: z.int(), done: z.int(), total: z.int().exactOptional() }).exactOptional(),
     counts: counts.exactOptional(),
+    unreadSheets,
     problem: problem.exactOptional(),
     awaits: z
       .int()
@@ -174,6 +185,7 @@ export const sourcePreview = z
         ),
       ),
     refused: z.array(refusedPerson),
+    unreadSheets,
   })
   .meta({ id: "SourcePreview" });
 export type SourcePreview = z.output<typeof sourcePreview>;

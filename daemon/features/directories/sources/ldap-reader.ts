@@ -31,7 +31,18 @@ export type ReadPage = readonly CheckedPerson[];
  */
 export type ReadEnd =
   | SourceProblem
-  | { readonly marker?: string; readonly titles?: ReadonlyMap<string, string>; readonly isWhole?: true };
+  | {
+      readonly marker?: string;
+      readonly titles?: ReadonlyMap<string, string>;
+      readonly isWhole?: true;
+      readonly sheets?: SheetChoice | undefined;
+    };
+
+/** The name of the sheet that was read from a workbook, and the names of its other sheets. */
+export interface SheetChoice {
+  readonly read: string;
+  readonly others: readonly string[];
+}
 
 interface ReadParts {
   readonly options: DirectoryOptions;

@@ -69,7 +69,10 @@ export class ListEraser {
       if (options.headerRow && row === list.headerRow) kept = Array.from({ length: row - 2 }, () => []);
       if (!isTheirs) kept.push(cleaned);
     }
-    if (isChanged) await this.#files.rewrite(file, found, formatList(kept));
+    if (!isChanged) return true;
+    await this.#files.rewrite(file, found, formatList(kept));
+    if (sheet.sheets.length > 1)
+      this.#parts.log.warn("an erasure kept only the sheet of a workbook that is read", { file });
     return true;
   }
 }

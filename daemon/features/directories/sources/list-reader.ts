@@ -75,7 +75,9 @@ export async function* readList(
     yield list.rows.slice(start, start + pageSize).map((row) => checkRow(deps, reading, row, identify(row)));
     await deps.clock.sleep(0);
   }
-  return { marker };
+  const others = sheet.sheets.toSpliced(sheet.sheet - 1, 1);
+  const read = sheet.sheets[sheet.sheet - 1] ?? "";
+  return { marker, sheets: others.length > 0 ? { read, others } : undefined };
 }
 
 interface Reading {

@@ -25,7 +25,7 @@ import { isSupann } from "./affiliations.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
 import { withAliasesFor } from "./ldap-aliases.ts";
-import type { DirectorySample, ReadEnd, ReadPage } from "./ldap-reader.ts";
+import type { DirectorySample, ReadEnd, ReadPage, SheetChoice } from "./ldap-reader.ts";
 import { type DirectoryOptions, directoryOptions } from "./ldap-settings.ts";
 import { creditTermsOf } from "../credit-choice.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
@@ -71,6 +71,7 @@ export interface RunPreview {
   readonly problems: readonly PersonProblem[];
   /** True if so many users would leave that an administrator must confirm. */
   readonly asks: boolean;
+  readonly sheets: SheetChoice | undefined;
 }
 
 interface RunRequest {
@@ -97,6 +98,7 @@ export class SourceRuns {
   readonly #eraser: ListEraser;
   readonly #progress = new Map<SourceName, RunProgress>();
   readonly #problems = new Map<SourceName, readonly PersonProblem[]>();
+  readonly #sheets = new Map<SourceName, SheetChoice | undefined>();
   readonly #running = new Map<SourceName, Promise<unknown>>();
   readonly #stopping = new AbortController();
 
@@ -156,6 +158,7 @@ export class SourceRuns {
       changed: comparison.changed.filter(({ isNew }) => !isNew).map(displayNameOf),
       left,
       problems: comparison.problems,
+      sheets: compared.sheets,
       asks: hasTooManyLeavers(left.length, countPresent(known), run?.left),
     };
   }
@@ -233,6 +236,11 @@ export class SourceRuns {
     return this.#problems.get(source) ?? [];
   }
 
+  /** The sheets of the workbook that the last run read, if it ran on this box. */
+  sheets(source: SourceName): SheetChoice | undefined {
+    return this.#sheets.get(source);
+  }
+
   async #due(source: Source): Promise<DueRun> {
     const { name, kind, options } = source;
     if (kind === "scim") return hasUnappliedPushes(this.#deps, source) ? "full" : undefined;
@@ -305,6 +313,7 @@ export class SourceRuns {
     { by: requester, full, leavers = 0, same }: RunRequest,
   ): Promise<RunResult> {
     const compared = await this.#compare(source, full, run.marker, same);
+    this.#sheets.set(source.name, isSourceProblem(compared) ? undefined : compared.sheets);
     if (isSourceProblem(compared)) return { counts: noCounts, ...compared };
     const { comparison, known, units, titles, sender: by = requester } = compared;
     const problems = comparison.problems.slice(0, maxProblems);
@@ -387,10 +396,13 @@ export class SourceRuns {
         // as a site without users.
         if (full && comparison.read === 0 && listsEverybody(source)) {
           this.#problems.set(source.name, comparison.problems.slice(0, maxProblems));
-          return { problem: "nobody-found", ...(source.kind === "list" ? value : {}) };
+          return {
+            problem: "nobody-found",
+            ...(source.kind === "list" ? defined({ marker: value.marker }) : {}),
+          };
         }
-        const { marker, titles = new Map(), isWhole = false } = value;
-        return { comparison, known, units, sender, marker, titles, isWhole };
+        const { marker, titles = new Map(), isWhole = false, sheets } = value;
+        return { comparison, known, units, sender, marker, titles, isWhole, sheets };
       }
       for (const person of value) comparison.add(person);
       this.#progress.set(source.name, { read: comparison.read, done: 0 });
@@ -466,6 +478,7 @@ interface RunComparison extends KnownUsers, Pick<OpenSource, "sender"> {
   readonly marker: string | undefined;
   readonly titles: ReadonlyMap<string, string>;
   readonly isWhole: boolean;
+  readonly sheets: SheetChoice | undefined;
 }
 
 interface RunResult {

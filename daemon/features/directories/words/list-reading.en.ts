@@ -17,6 +17,7 @@ export const listReading = {
   "import.columns.change": "Change the columns",
   "import.header-row": "Row with the column names",
   "import.header-row.none": "None",
+  "source.unread-sheets": "Only the sheet “{sheet}” is read. Left out: {others}.",
   "import.sheet": "Sheet",
   "import.sheet.hint": "Only this sheet is imported.",
   "import.unread-ends": "“{columns}” seems to say who has left. Choose its meaning to use it.",

@@ -20,6 +20,7 @@ export const listReading: Translation<typeof english> = {
   "import.columns.change": "Modifier les colonnes",
   "import.header-row": "Ligne des titres de colonnes",
   "import.header-row.none": "Aucune",
+  "source.unread-sheets": "Seule la feuille « {sheet} » est lue. Non lues : {others}.",
   "import.sheet": "Feuille",
   "import.sheet.hint": "Seule cette feuille est importée.",
   "import.unread-ends":

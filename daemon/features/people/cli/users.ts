@@ -8,6 +8,7 @@ import { toPrinterAndDayQuery, withPrinterAndDay } from "../../../cli/filter-opt
 import { splitList } from "../../../cli/input.ts";
 import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
 import { parseUntil } from "../../../cli/until.ts";
+import { normalizeLogin } from "../../../domain/login.ts";
 import { defined } from "../../../domain/defined.ts";
 import { timelineStates } from "../../../domain/ledger.ts";
 import type { UnitKind } from "../../../domain/organisational-unit.ts";
@@ -95,7 +96,14 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
             ...defined({ limited }),
           },
         });
-        return toUserOutput(context, "cli.user-changed", changed);
+        const output = toUserOutput(context, "cli.user-changed", changed);
+        const typed = logins === undefined ? undefined : splitList(logins).map(normalizeLogin);
+        const kept = changed.logins?.filter((login) => typed && !typed.includes(login)) ?? [];
+        const notice =
+          kept.length === 0
+            ? []
+            : [say(context.language, "cli.user-aliases-kept", { names: kept.join(", ") })];
+        return { ...output, lines: [...output.lines, ...notice] };
       }),
     )
     .command(

@@ -14,6 +14,7 @@ import { drawSlipSecrets } from "../../sign-in/index.ts";
 import type { SlipOrder, SlipResult } from "../routes/slips.ts";
 import type { PeopleContext } from "../service.ts";
 import { randomDigits } from "../sign-in-code-generator.ts";
+import { describeNamesakes } from "./namesakes.ts";
 import { planSlips, type Recipient } from "./plan.ts";
 import type { PrintedSlip, SlipSheets } from "./slips-pdf.ts";
 
@@ -58,7 +59,13 @@ export async function giveSlips(
   }));
   const result = { given: done.length, skipped: [...refused, ...plan.skipped] };
   if (order.by === "mail" || done.length === 0) return result;
-  const slips = done.flatMap((login) => given.get(login) ?? []);
+  const notes = describeNamesakes(
+    plan.recipients.map(({ user }) => user),
+    language,
+  );
+  const slips = done
+    .flatMap((login) => given.get(login) ?? [])
+    .map((slip) => ({ ...slip, ...defined({ namesake: notes.get(slip.login) }) }));
   const sheets: SlipSheets = { slips, site: context.config.box.name, page: request.page, language };
   try {
     const pdf = await makeFileInThread(new URL("./slips-thread.ts", import.meta.url), sheets);

@@ -1,6 +1,5 @@
 // Renders slips as a PDF to cut up, eight per page. Each class begins on a new page. Pages are drawn one by one,
 // because pdfmake holds a whole document in memory, and thousands of slips do not fit.
-import { buffer } from "node:stream/consumers";
 import PDFDocument from "pdfkit";
 import { dateOf } from "../../../runtime/clock.ts";
 import { accent, faint, ink } from "../../../runtime/pdf.ts";
@@ -14,6 +13,8 @@ export interface PrintedSlip {
   readonly login: string;
   /** The class. Empty if the person has none. */
   readonly department: string;
+  /** Tells the person from others of the same name in the class. */
+  readonly namesake?: string;
   readonly password: string;
   readonly link: string;
   readonly code?: string;
@@ -49,7 +50,8 @@ interface LineStyle {
 
 const valueStyle: LineStyle = { size: 13, isBold: true, isPersonal: true };
 
-export function renderSlipsPdf(sheets: SlipSheets): Promise<Uint8Array> {
+/** Yields the file page by page. */
+export async function* renderSlipsPdf(sheets: SlipSheets): AsyncGenerator<Uint8Array> {
   const { slips, language } = sheets;
   const pages = new SlipPages(sheets);
   for (const [department, members] of Map.groupBy(slips, (slip) => slip.department)) {
@@ -57,11 +59,14 @@ export function renderSlipsPdf(sheets: SlipSheets): Promise<Uint8Array> {
       .filter(Boolean)
       .join(" · ");
     for (const [i, slip] of members.entries()) {
-      if (i % slipsPerPage === 0) pages.addPage(heading);
+      if (i % slipsPerPage === 0) {
+        pages.addPage(heading);
+        yield pages.takeOutput();
+      }
       pages.drawSlip(slip, i % slipsPerPage);
     }
   }
-  return pages.finish();
+  yield* pages.finish();
 }
 
 class SlipPages {
@@ -81,7 +86,7 @@ class SlipPages {
   }
 
   drawSlip(
-    { name, login, department, password, link, code, lastDay: day, language }: PrintedSlip,
+    { name, login, department, namesake, password, link, code, lastDay: day, language }: PrintedSlip,
     place: number,
   ): void {
     const { site, page } = this.#sheets;
@@ -90,7 +95,10 @@ class SlipPages {
     const x = left + grid.padding;
     this.#pdf.rect(left, top, grid.width, grid.height).lineWidth(0.5).dash(3).stroke(faint);
     this.#write(name, x, top + 25, valueStyle);
-    this.#write([department, site].filter(Boolean).join(" · "), x, top + 39, { size: 8, color: accent });
+    this.#write([department, namesake, site].filter(Boolean).join(" · "), x, top + 39, {
+      size: 8,
+      color: accent,
+    });
     const values = { login, password, code };
     for (const [i, label] of (["login", "password", "code"] as const).entries()) {
       const value = values[label];
@@ -105,9 +113,16 @@ class SlipPages {
     this.#write(say(language, "slips.paper.until", { day }), x, top + 177, { size: 8, color: grey });
   }
 
-  finish(): Promise<Uint8Array> {
+  /** Returns the bytes that were written since the last call. */
+  takeOutput(): Uint8Array {
+    const chunks: Buffer[] = [];
+    for (let chunk = this.#pdf.read(); chunk !== null; chunk = this.#pdf.read()) chunks.push(chunk);
+    return Buffer.concat(chunks);
+  }
+
+  finish(): AsyncIterable<Uint8Array> {
     this.#pdf.end();
-    return buffer(this.#pdf);
+    return this.#pdf;
   }
 
   /** Writes one line with its baseline at `y`, smaller if it would be too wide. */

@@ -3,4 +3,4 @@ import { workerData } from "node:worker_threads";
 import { sendFile } from "../../../runtime/file-threads/worker.ts";
 import { renderSlipsPdf } from "./slips-pdf.ts";
 
-await sendFile([await renderSlipsPdf(workerData)]);
+await sendFile(renderSlipsPdf(workerData));

@@ -17,7 +17,9 @@ export const accounts = {
   "admin.account.login.hint": "Their computer user name. It can't be changed later.",
   "admin.account.groups.hint": "May change what they pay per page",
   "admin.account.logins": "Other logins",
-  "admin.account.logins.hint": "Prints sent under these names are theirs too.",
+  "admin.account.logins.hint":
+    "Prints sent under these names are theirs too. A directory's names can only be removed there.",
+  "cli.user-aliases-kept": "Kept, because a directory gives them: {names}. Remove them there.",
   "admin.account.endsAt": "Valid until",
   "admin.account.endsAt.hint": "Leave empty for no end.",
   "admin.account.kind": "Account type",

@@ -20,7 +20,9 @@ export const accounts: Translation<typeof english> = {
   "admin.account.login.hint": "Le nom de session de son ordinateur. Définitif.",
   "admin.account.groups.hint": "Peut changer le prix des pages",
   "admin.account.logins": "Logins associés",
-  "admin.account.logins.hint": "Les impressions envoyées sous ces noms sont aussi à elle.",
+  "admin.account.logins.hint":
+    "Les impressions envoyées sous ces noms sont aussi à elle. Un nom fourni par un annuaire se retire dans celui-ci.",
+  "cli.user-aliases-kept": "Conservés, car un annuaire les fournit : {names}. Retirez-les dans l'annuaire.",
   "admin.account.endsAt": "Valable jusqu'au",
   "admin.account.endsAt.hint": "Vide : sans fin.",
   "admin.account.kind": "Type de compte",

@@ -34,6 +34,7 @@ export const slips = {
   "slips.why.has-password": "They already have a password.",
   "slips.why.unknown": "Nobody has this login.",
   "slips.why.too-many": "That is too many at once. Ask again for the rest.",
+  "slips.paper.namesake": "Same name: {place} of {total}",
   "slips.paper.login": "Login",
   "slips.paper.password": "First password",
   "slips.paper.code": "Code at the printer",

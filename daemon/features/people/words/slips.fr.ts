@@ -39,6 +39,7 @@ export const slips: Translation<typeof english> = {
   "slips.why.has-password": "Un mot de passe existe déjà.",
   "slips.why.unknown": "Personne n'a cet identifiant.",
   "slips.why.too-many": "C'est trop en une fois. Recommencez pour le reste.",
+  "slips.paper.namesake": "Homonyme {place} sur {total}",
   "slips.paper.login": "Identifiant",
   "slips.paper.password": "Premier mot de passe",
   "slips.paper.code": "Code à l'imprimante",

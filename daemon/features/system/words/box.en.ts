@@ -18,15 +18,15 @@ export const box = {
   "doctor.price-missing": "{name}: there is no price profile {price}.",
   "doctor.price-missing.remedy": "quoin price set {price} --mono 0.05 --color 0.20",
   "doctor.no-printer": "No printer yet.",
-  "doctor.no-printer.remedy": "quoin printer add hall --uri ipp://192.168.1.20/ipp/print",
+  "doctor.no-printer.remedy": "Add a printer in the console.",
   "doctor.no-queue": "No queue yet: nobody can print.",
-  "doctor.no-queue.remedy": "quoin queue add main --pull hall --default",
+  "doctor.no-queue.remedy": "Add a queue in the console.",
   "doctor.no-default-queue": "No default queue.",
-  "doctor.no-default-queue.remedy": "Choose one with quoin queue add … --default.",
+  "doctor.no-default-queue.remedy": "Choose one in the console.",
   "doctor.queue-without-printer": "The queue {name} has no printer.",
-  "doctor.queue-without-printer.remedy": "quoin queue add {name} --pull hall",
+  "doctor.queue-without-printer.remedy": "Give it a printer in the console.",
   "doctor.printer-without-queue": "{name} isn't in any queue.",
-  "doctor.printer-without-queue.remedy": "Add it to a queue: quoin queue add main --pull hall,{name}",
+  "doctor.printer-without-queue.remedy": "Add it to a queue in the console.",
   "doctor.printer-silent": "No answer at {uri}. The printer is saved: check that it is on.",
   "doctor.printer-unreachable": "{name} doesn't answer.",
   "doctor.printer-unreachable.remedy":
@@ -47,13 +47,12 @@ export const box = {
     "Your SNMP community or user goes to any printer that someone adds or searches for.",
   "doctor.snmp-anywhere.remedy": "Name the printers' networks in the setting snmp.networks.",
   "doctor.printer-snmp": "{name} doesn't report all its details: {reason}.",
-  "doctor.printer-snmp.remedy":
-    "Check its SNMP settings, then: quoin printer add {name} --uri {uri} --snmp-user quoin",
+  "doctor.printer-snmp.remedy": "Check its SNMP settings, on the printer and in the console.",
   "doctor.codes-short": {
     one: "Code too short for {logins}: with {users} people it needs {digits} digits.",
     other: "{n} codes are too short ({logins}): with {users} people they need {digits} digits.",
   },
-  "doctor.codes-short.remedy": "Set a code of at least {asked} digits: quoin code set {login} …",
+  "doctor.codes-short.remedy": "Give {login} a code of at least {asked} digits.",
   "doctor.device-failed": "The device {name} doesn't work: {problem}.",
   "doctor.device-failed.remedy": "Unplug it, then plug it in again.",
   "doctor.device-profile": "The device {name} has no reader profile {problem}.",
@@ -80,8 +79,7 @@ export const box = {
   },
   "doctor.unexplained.remedy": "The page of {name} in the console shows which access to close.",
   "doctor.store-quarantined": "Damaged data was set aside in {file}.",
-  "doctor.store-quarantined.remedy":
-    "Restore the last backup (quoin restore my.backup), then delete that file.",
+  "doctor.store-quarantined.remedy": "Restore the last backup in the console, then delete that file.",
   "doctor.box-copy": "{name} has stopped printing: its data is an old copy.",
   "doctor.box-copy.remedy":
     "Stop any other box that uses this data. Then resume printing in the console of {name}, under Boxes.",
@@ -89,7 +87,7 @@ export const box = {
   "doctor.box-damaged.remedy": "Resume printing in the console of {name}, under Boxes.",
   "doctor.keys-damaged": "Cards, codes and passwords don't work: a key file is damaged ({files}).",
   "doctor.keys-damaged.remedy":
-    "Put the file back from a copy, or restore the last backup: quoin restore my.backup",
+    "Put the file back from a copy, or restore the last backup as the manual describes.",
   "doctor.documents-unreadable": {
     one: "A waiting document can't be read and won't print.",
     other: "{n} waiting documents can't be read and won't print.",
@@ -107,11 +105,9 @@ export const box = {
     one: "The box's data has an error: {breach}.",
     other: "The box's data has {n} errors, such as: {breach}.",
   },
-  "doctor.state-contradicts.remedy":
-    "Copy the data folder, then restore the last backup: quoin restore my.backup",
+  "doctor.state-contradicts.remedy": "Copy the data folder, then restore the last backup in the console.",
   "doctor.books-unsound": "Error in the ledger. {sentence}",
-  "doctor.books-unsound.remedy":
-    "Copy the data folder, then restore the last backup: quoin restore my.backup",
+  "doctor.books-unsound.remedy": "Copy the data folder, then restore the last backup in the console.",
   "doctor.books-stopped": "The ledger can't be saved: {problem}. {rows} entries are waiting.",
   "doctor.books-stopped.remedy": "Check that the disk is neither full nor failing.",
   "doctor.books-behind": "{rows} entries are not in the ledger yet.",

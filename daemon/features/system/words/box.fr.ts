@@ -21,15 +21,15 @@ export const box: Translation<typeof english> = {
   "doctor.price-missing": "{name} : le profil de prix {price} n'existe pas.",
   "doctor.price-missing.remedy": "quoin price set {price} --mono 0.05 --color 0.20",
   "doctor.no-printer": "Aucune imprimante.",
-  "doctor.no-printer.remedy": "quoin printer add hall --uri ipp://192.168.1.20/ipp/print",
+  "doctor.no-printer.remedy": "Ajoutez une imprimante dans la console.",
   "doctor.no-queue": "Aucune file : personne ne peut imprimer.",
-  "doctor.no-queue.remedy": "quoin queue add main --pull hall --default",
+  "doctor.no-queue.remedy": "Ajoutez une file dans la console.",
   "doctor.no-default-queue": "Aucune file par défaut.",
-  "doctor.no-default-queue.remedy": "Choisissez-en une avec quoin queue add … --default.",
+  "doctor.no-default-queue.remedy": "Choisissez-en une dans la console.",
   "doctor.queue-without-printer": "La file {name} n'a pas d'imprimante.",
-  "doctor.queue-without-printer.remedy": "quoin queue add {name} --pull hall",
+  "doctor.queue-without-printer.remedy": "Donnez-lui une imprimante dans la console.",
   "doctor.printer-without-queue": "{name} n'est dans aucune file.",
-  "doctor.printer-without-queue.remedy": "Ajoutez-la à une file : quoin queue add main --pull hall,{name}",
+  "doctor.printer-without-queue.remedy": "Ajoutez-la à une file dans la console.",
   "doctor.printer-silent":
     "Pas de réponse à {uri}. L'imprimante est enregistrée : vérifiez qu'elle est allumée.",
   "doctor.printer-unreachable": "{name} ne répond pas.",
@@ -52,13 +52,12 @@ export const box: Translation<typeof english> = {
     "Votre communauté ou votre utilisateur SNMP part vers toute imprimante ajoutée ou cherchée.",
   "doctor.snmp-anywhere.remedy": "Indiquez les réseaux des imprimantes dans le réglage snmp.networks.",
   "doctor.printer-snmp": "{name} ne donne pas tous ses détails : {reason}.",
-  "doctor.printer-snmp.remedy":
-    "Vérifiez ses réglages SNMP, puis : quoin printer add {name} --uri {uri} --snmp-user quoin",
+  "doctor.printer-snmp.remedy": "Vérifiez ses réglages SNMP, sur l'imprimante et dans la console.",
   "doctor.codes-short": {
     one: "Code trop court pour {logins} : avec {users} personnes, il faut {digits} chiffres.",
     other: "{n} codes trop courts ({logins}) : avec {users} personnes, il faut {digits} chiffres.",
   },
-  "doctor.codes-short.remedy": "Donnez un code d'au moins {asked} chiffres : quoin code set {login} …",
+  "doctor.codes-short.remedy": "Donnez à {login} un code d'au moins {asked} chiffres.",
   "doctor.device-failed": "L'appareil {name} ne marche pas : {problem}.",
   "doctor.device-failed.remedy": "Débranchez-le, puis rebranchez-le.",
   "doctor.device-profile": "L'appareil {name} n'a pas de profil lecteur {problem}.",
@@ -87,7 +86,7 @@ export const box: Translation<typeof english> = {
   "doctor.unexplained.remedy": "La fiche de {name}, dans la console, indique quels accès fermer.",
   "doctor.store-quarantined": "Des données abîmées ont été mises de côté dans {file}.",
   "doctor.store-quarantined.remedy":
-    "Restaurez la dernière sauvegarde (quoin restore my.backup), puis supprimez ce fichier.",
+    "Restaurez la dernière sauvegarde dans la console, puis supprimez ce fichier.",
   "doctor.box-copy": "{name} n'imprime plus : ses données sont une ancienne copie.",
   "doctor.box-copy.remedy":
     "Arrêtez tout autre boîtier qui utilise ces données. Puis remettez {name} en service dans sa console, page Boîtiers.",
@@ -95,7 +94,7 @@ export const box: Translation<typeof english> = {
   "doctor.box-damaged.remedy": "Remettez {name} en service dans sa console, page Boîtiers.",
   "doctor.keys-damaged": "Cartes, codes et mots de passe ne marchent plus : fichier de clés abîmé ({files}).",
   "doctor.keys-damaged.remedy":
-    "Remettez ce fichier depuis une copie, ou restaurez la dernière sauvegarde : quoin restore my.backup",
+    "Remettez ce fichier depuis une copie, ou restaurez la dernière sauvegarde en suivant le manuel.",
   "doctor.documents-unreadable": {
     one: "Un document en attente est illisible et ne s'imprimera pas.",
     other: "{n} documents en attente sont illisibles et ne s'imprimeront pas.",
@@ -116,10 +115,10 @@ export const box: Translation<typeof english> = {
     other: "Les données du boîtier contiennent {n} erreurs, dont : {breach}.",
   },
   "doctor.state-contradicts.remedy":
-    "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
+    "Copiez le dossier de données, puis restaurez la dernière sauvegarde dans la console.",
   "doctor.books-unsound": "Erreur dans les comptes. {sentence}",
   "doctor.books-unsound.remedy":
-    "Copiez le dossier de données, puis restaurez la dernière sauvegarde : quoin restore my.backup",
+    "Copiez le dossier de données, puis restaurez la dernière sauvegarde dans la console.",
   "doctor.books-stopped":
     "Les comptes ne peuvent pas être enregistrés : {problem}. {rows} mouvements attendent.",
   "doctor.books-stopped.remedy": "Vérifiez que le disque n'est ni plein ni en panne.",

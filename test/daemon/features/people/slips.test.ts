@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
+import { describeNamesakes } from "../../../../daemon/features/people/slips/namesakes.ts";
 import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import { drawSlipSecrets } from "../../../../daemon/features/sign-in/slip-secrets.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
@@ -206,4 +207,26 @@ test("an administrator of one site gives no slip at another", async () => {
   const north = await signInBrowser(site.it, "north", ["administrator"], { sites: ["north"] });
   assert.deepEqual(listReasons(await must(north, "POST /slips", { logins: ["ann"] })), ["ann unknown"]);
   assert.equal(site.findAnn().slip, undefined);
+});
+
+test("a cluster at level 2 gives no slip, and says why", async () => {
+  await using site = await startSchool();
+  const { world } = site.it.box;
+  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
+  for (const request of ["POST /slips/preview", "POST /slips"])
+    assert.equal((await ask(site.boss, request, { logins: ["ann"] })).json.code, "upgrade-under-way");
+  assert.equal(site.findAnn().slip, undefined);
+});
+
+test("namesakes of one class are numbered, with a fact that only one of them has", () => {
+  const lea = { name: "Léa MARTIN", department: "6A", groups: ["pupils"] };
+  const people = [
+    { ...lea, login: "lea.martin2", name: "Martin Lea", groups: ["pupils", "latin"] },
+    { ...lea, login: "lea.martin" },
+    { ...lea, login: "lea.martin3", department: "6B" },
+  ];
+  assert.deepEqual(Object.fromEntries(describeNamesakes(people, "en")), {
+    "lea.martin": "Same name: 1 of 2",
+    "lea.martin2": "Same name: 2 of 2 (latin)",
+  });
 });

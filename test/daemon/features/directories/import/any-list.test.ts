@@ -109,6 +109,11 @@ test("a first name is never taken for a login", async () => {
     "lea;alpha\nhugo;bravo",
     "LEA;ALPHA\nHUGO;BRAVO",
     "Léa\nHugo",
+    "LEA;6A",
+    "LEA;6A\nHUGO;6B\nCHLOE;6B",
+    "lea;6A\nhugo;6B",
+    "LEA;6A;04A1B2C3\nHUGO;6B;04A1B2C4",
+    "LEA\nHUGO",
     "Prénom;Classe\nLéa;6A",
     "Vorname;Nachname\nLéa;Alpha",
   ])
@@ -228,4 +233,17 @@ test("each export gives the same people and keys, however it is saved", async ()
       assert.deepEqual(await listPeople(file), expected, about);
     }
   }
+});
+
+test("a list of logins without headers needs no choice of columns", async () => {
+  for (const file of [
+    "karim\nzoe",
+    "jdupont;6A\namartin;6B",
+    "JDUPONT\nPROUX",
+    "lea.martin;6A\nhugo2;6B",
+    "LEA;Léa Martin;6A\nHUGO;Hugo Roux;6B",
+    "lea;lea@school.example;6A\nhugo;hugo@school.example;6B",
+    "KARIM;04A1B2C3\nZOE;04A1B2C4",
+  ])
+    assert.deepEqual((await read(file)).logins, file.toLowerCase().match(/^[^;\n]+/gm), file);
 });

@@ -1,6 +1,7 @@
 // Tests a synchronised list that has no logins: who is found again, who leaves, and what an erasure takes out of it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import writeWorkbook from "write-excel-file/node";
 import { ErasedPeople, hashUserIdentifiers } from "../../../../../daemon/books/index.ts";
 import type { SourceName } from "../../../../../daemon/domain/ids.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
@@ -93,4 +94,28 @@ test("an erasure takes the person's row out of the file, and leaves their namesa
   await sources.run(source, { by, full: true });
   assert.deepEqual(await waitForRun(), { counts: [0, 0, 0], problem: undefined, rows: [] });
   assert.deepEqual([user("lea.martin"), user("lea.martin2")?.department], [undefined, "5A"]);
+});
+
+test("a run and its preview name the sheets of a workbook that are not read", async () => {
+  await using school = await openSchool();
+  const { web } = school.it;
+  const sheets = Object.entries({ "6A": "ALPHA", "6B": "BRAVO", "6C": "ECHO" }).map(([sheet, name]) => ({
+    sheet,
+    data: [
+      ["Nom", "Prénom"],
+      [name, "Léa"],
+    ].map((row) => row.map((value) => ({ value }))),
+  }));
+  await requestApi(web, "POST", "/api/v1/sources/pupils/file", {
+    raw: await writeWorkbook(sheets).toBuffer(),
+    headers: { "content-type": "application/octet-stream" },
+  });
+  assert.deepEqual((await school.waitForRun()).counts, [1, 0, 0]);
+  const readSentence = async () =>
+    (await requestApi(web, "GET", "/api/v1/sources/pupils")).json.source.run.unreadSheets;
+  const sentence = "Only the sheet “6A” is read. Left out: 6B, 6C.";
+  assert.equal(await readSentence(), sentence);
+  assert.equal((await requestApi(web, "POST", "/api/v1/sources/pupils/preview")).json.unreadSheets, sentence);
+  await school.send(["Nom;Prénom", "ALPHA;Léa"]);
+  assert.equal(await readSentence(), undefined);
 });

@@ -1,0 +1,37 @@
+// Words the note that tells the slips of namesakes in one class apart. Pure.
+import type { User } from "../../../domain/user.ts";
+import { type Language, say } from "../../../words/index.ts";
+
+type Person = Pick<User, "login" | "name" | "department" | "email" | "groups">;
+
+const toClassAndName = ({ department = "", name }: Person): string =>
+  [department, ...name.normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase().split(/\s+/).sort()].join(
+    "\n",
+  );
+
+const listFacts = ({ email, groups = [] }: Person): readonly string[] => [
+  ...(email ? [email] : []),
+  ...groups,
+];
+
+/**
+ * Returns the notes by login. Namesakes are numbered by their logins, which an import makes in the order of its list.
+ * A note adds a mail address or a group that only this namesake has.
+ */
+export function describeNamesakes(
+  people: readonly Person[],
+  language: Language,
+): ReadonlyMap<string, string> {
+  const { compare } = new Intl.Collator(language, { numeric: true });
+  const notes = new Map<string, string>();
+  for (const namesakes of Map.groupBy(people, toClassAndName).values()) {
+    if (namesakes.length < 2) continue;
+    const holders = Map.groupBy(namesakes.flatMap(listFacts), (fact) => fact);
+    for (const [i, person] of namesakes.toSorted((a, b) => compare(a.login, b.login)).entries()) {
+      const place = say(language, "slips.paper.namesake", { place: i + 1, total: namesakes.length });
+      const fact = listFacts(person).find((each) => holders.get(each)?.length === 1);
+      notes.set(person.login, fact === undefined ? place : `${place} (${fact})`);
+    }
+  }
+  return notes;
+}

@@ -1,0 +1,31 @@
+// Tests a SCIM source in a cluster that is not upgraded yet, and the aliases that it gives.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { keys } from "../../../../../daemon/state/keys.ts";
+import { runQuoinInProcess } from "../../../cli/quoin.ts";
+import { ask, startWithTwoAdministrators } from "../../../http/safeguards-fixture.ts";
+import { startScim } from "./scim-fixture.ts";
+
+test("a cluster at level 2 takes no SCIM source, and says why", async () => {
+  await using site = await startWithTwoAdministrators();
+  const { world } = site.it.box;
+  world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
+  assert.equal((await ask(site.boss, "PUT /sources/cloud", { scim: {} })).json.code, "upgrade-under-way");
+  assert.equal((await ask(site.boss, "GET /sources/cloud")).status, 404);
+});
+
+test("removing an alias by hand says that the directory keeps it", async () => {
+  await using site = await startScim();
+  await site.addUser("nora");
+  await site.apply();
+  const { stdout } = await runQuoinInProcess([
+    "user",
+    "change",
+    "nora",
+    "--logins",
+    "N.K",
+    "--data",
+    site.it.data,
+  ]);
+  assert.match(stdout, /a directory gives them: nora@school\.example\. Remove them there/);
+});
