@@ -44,7 +44,7 @@ export interface MailResult extends Omit<MailContents, "documents"> {
   readonly user: User | undefined;
   readonly isProven: boolean;
   readonly submitted: readonly SubmittedDocument[];
-  /** The titles of the documents beyond the most that a mail may bring. */
+  /** The titles of the documents that exceed the limit for one mail. */
   readonly surplus: readonly string[];
   /** Set if nothing of the mail could be read. */
   readonly problem?: "unreadable" | "too-large";

@@ -73,7 +73,7 @@ export async function printMail(
   // A group address also passes on mail that is not meant for printing, and which needs no answer.
   if (mail.isFromList && !(user && hasDocuments)) return "done";
   const proof = to === mail.from ? await verifySender() : "named";
-  // Wait for name servers only where the proof changes what becomes of somebody's documents.
+  // If DNS did not answer, try the mail again later, but only if a known user's documents depend on it.
   if (proof === "unknown" && user && hasDocuments && !fetched?.isOverdue) return "later";
   const isProven = proof === "proven";
   return takeOnce(context, mail, async () => {

@@ -46,7 +46,7 @@ function dropOAuth<Section extends Connection>(section: Section, standard: Conne
   return { ...section, server, port, encryption, signIn, user, password };
 }
 
-/** People are no longer shown an address whose mail nothing takes, and the next mailbox inherits no trust. */
+/** Also clears the address and the trusted service, unless the box still receives mail by SMTP. */
 const dropOAuthMailbox = (mailToPrint: Config["mailToPrint"]): Config["mailToPrint"] => ({
   ...dropOAuth(mailToPrint, defaultConfig.mailToPrint),
   ...(mailToPrint.signIn === "oauth" &&

@@ -85,7 +85,7 @@ async function describeAddress(
 ): Promise<Described | Refusal> {
   const signers = (typed.metadataCertificate ?? before?.metadataCertificate) || undefined;
   const issuer = (typed.issuer ?? before?.issuer) || undefined;
-  // Other settings can be saved while the metadata's server is away.
+  // Other settings can be saved while the metadata's server is unreachable.
   if (
     metadataAddress === before?.metadataAddress &&
     signers === before.metadataCertificate &&

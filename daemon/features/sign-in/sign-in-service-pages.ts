@@ -104,7 +104,7 @@ async function redirectToService(
   )
     return redirectBack(reply, purpose, service, refuse("sign-in-over"));
   if (request.query["from"] === "service") {
-    // A service that answers every request as if nobody had asked would send the browser round for ever.
+    // A provider that marks every response as unsolicited would cause an endless redirect loop.
     if (browser.shown("restarted")) return redirectBack(reply, purpose, service, refuse("provider-refused"));
     browser.remember("restarted", "1");
   }
@@ -122,7 +122,7 @@ async function redirectToService(
 const beginAgain = ({ params }: ServiceRequest, reply: FastifyReply): FastifyReply =>
   reply.redirect(`/sign-in/${encodeURIComponent(params.service)}?from=service`, 303);
 
-/** A provider is often given the metadata before its service is added here, so any name has some. */
+/** Metadata is served for any service name, because providers often need it before the service is added. */
 async function sendOwnMetadata(
   context: SignInContext,
   { params }: ServiceRequest,

@@ -66,7 +66,7 @@ export async function setProvider(
   const refused =
     validateProvider(candidate) ??
     (changes.offered && origin === undefined ? refuse("public-name-needed") : undefined) ??
-    // With a copy of the actor, the key is no change of this request, which can thus still wait for an approval.
+    // A copy of the actor keeps the new key from counting as this request's change, so it can still await approval.
     (kind === "saml" ? await ensureSamlKey(context, { ...by }) : undefined);
   if (refused) return refused;
   return context.accounting.execute({

@@ -64,7 +64,7 @@ export interface ImportResult {
   readonly added: number;
   /** The rows of the people who were added. */
   readonly newcomers: readonly PersonRow[];
-  /** The logins of everybody whom the list names and does not end. */
+  /** The logins of all listed people, except those whose account the list ends. */
   readonly logins: string[];
   readonly reading: ListReading;
   readonly changed: number;

@@ -74,7 +74,7 @@ export interface PersonReaderParts {
 const keyLength = 22;
 const maxNameLength = 200;
 const nationalNumberForm = /^\d{9}[\dA-Z][A-Z]$/;
-/** What a web page or a terminal leaves in a copied name. */
+/** Matches markup and control codes in a name that was copied from a web page or a terminal. */
 const markup = /[\p{Cc}<>]|&#?\w{2,8};/u;
 const surnameFirstHead = /^(?:noms?(?:et)?(?:prenoms?)?|nomdeleleve|eleves?|etudiants?)$/;
 const frenchHead = /^(?:noms?|prenom|eleve|classe|division|datede|naissance|sortie|nee?le)/;

@@ -73,7 +73,7 @@ export const maxCandidates = 20;
 
 /** The most accounts of one first name whose birth date is tried for a row. Each try computes a hash. */
 const maxRenamed = 50;
-/** A smaller class says nothing by its absence from a list. */
+/** If a class has fewer people than this, its absence from a list is not evidence that it has left. */
 const minTellingClass = 4;
 
 const keyOf = ({ listKeys = [] }: User, kind: KeyKind): string | undefined =>
@@ -85,7 +85,7 @@ export const differsIn = (kind: KeyKind, { keys }: ListedPerson, user: User): bo
 const sharesWord = (a: string, b: string): boolean =>
   listNameWords(a).some((word) => listNameWords(b).includes(word));
 
-/** A mail address passes to a brother or sister, or to a later pupil of the same name. */
+/** A mail address alone proves little: a sibling or a later pupil of the same name may inherit it. */
 const mayShareAddress = (person: ListedPerson, user: User): boolean =>
   toComparableName(user.name) === toComparableName(person.name)
     ? differsIn("birth", person, user)
@@ -117,7 +117,7 @@ class Matcher {
   readonly matches: Map<number, Match>;
   readonly #parts: MatchParts;
   readonly #taken = new Set<User["id"]>();
-  /** By first name, the accounts that were left when it was first asked for. */
+  /** Caches, for each first name, the accounts that no row had matched at the first lookup. */
   readonly #unlisted = new Map<string, readonly User[]>();
 
   constructor(parts: MatchParts) {

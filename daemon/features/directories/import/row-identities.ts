@@ -32,7 +32,7 @@ export interface IdentityChoices extends Pick<PersonReaderParts, "dates"> {
   /** For rows by their number, the login of the person's account, or an empty text for a new person. */
   readonly same?: ReadonlyMap<number, string> | undefined;
   readonly group?: string | undefined;
-  /** The source that this list is the file of. Its own people are not protected from it. */
+  /** The source that reads this list. The list may change the people who came from that source. */
   readonly source?: string | undefined;
   /** Whether the logins of a list are compared with the accounts, for an operator who can answer. */
   readonly checksLogins?: boolean;

@@ -77,7 +77,7 @@ export function applyOperations(type: ScimType, before: Fields, operations: read
     fields = (normalize(fields, resourceRoots[type], "") ?? {}) as Fields;
     if (Buffer.byteLength(JSON.stringify(fields)) > maxResourceBytes) throw new ScimError("too-large", type);
   }
-  // Nobody is enabled again by a value that was merely lost.
+  // Removing `active` is refused, because a missing value would enable a disabled user.
   if (before["active"] !== undefined && fields["active"] === undefined)
     throw new ScimError("value-missing", "active");
   const name = fields[nameAttributes[type]];
@@ -121,7 +121,7 @@ function mergeInto(target: Fields, { name: outer, attribute }: Step, { verb, val
     apply(target, { verb, path: [{ name, attribute: findSubAttribute(attribute, name) }], value: inner });
 }
 
-/** Changes the items of a list that a step chooses. The operation's path goes on from there. */
+/** Applies the rest of an operation's path to the list items that this step's filter selects. */
 function changeItems(items: readonly unknown[], step: Step, operation: Operation): readonly unknown[] {
   const { filter } = step;
   const { verb, path, value } = operation;
@@ -151,7 +151,7 @@ const identify = (item: unknown): string =>
 const typeOf = (item: unknown): unknown => (isObject(item) ? item["type"] : undefined);
 const isPrimary = (item: unknown): item is Fields => isObject(item) && item["primary"] === true;
 
-/** An item that was just made primary takes that from the others. */
+/** When an item becomes primary, the other items of its list stop being primary. */
 const withOnePrimary = (items: readonly unknown[], changed: readonly unknown[]): readonly unknown[] =>
   changed.some(isPrimary)
     ? items.map((item) => (isPrimary(item) && !changed.includes(item) ? { ...item, primary: false } : item))

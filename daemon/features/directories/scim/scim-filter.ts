@@ -126,7 +126,7 @@ class Parser {
       return { join: "not", parts: [this.#readUpTo(")", parent, depth)] };
     }
     const path = this.readPath(parent, depth);
-    // A user's groups and password are not kept with them, so an empty result would be no true answer.
+    // Groups and passwords are not stored in a user's record, so a filter on them would wrongly find nobody.
     if (path.length === 0 || ["groups", "password"].includes(path[0]?.name ?? "")) throw this.#error();
     if (path.at(-1)?.filter || this.#take("pr")) return { operator: "pr", path };
     const word = this.#next();

@@ -20,7 +20,7 @@ export function markPushes(state: ScimState, { name, version, token }: Source): 
   return [new ScimRecords(state, name).changeCount, version, token?.createdAt, hasRights].join(":");
 }
 
-/** Without a token, nobody answers for what was pushed, so it is applied only on request. */
+/** Without a token, no administrator is responsible for the pushes, so only a manual run applies them. */
 export function hasUnappliedPushes(state: ScimState, source: Source): boolean {
   if (!source.token || new ScimRecords(state, source.name).changeCount === 0) return false;
   return state.accounting.query({ name: "run", source: source.name })?.marker !== markPushes(state, source);
@@ -75,7 +75,7 @@ export async function loadGroups(records: ScimRecords): Promise<(user: string) =
     for (const { id, group } of page)
       if (names.has(group)) (parents.get(id) ?? parents.set(id, []).get(id))?.push(group);
   return (user) => {
-    // A set also visits what is added to it on the way, and each group once, so circles do no harm.
+    // Iterating a Set also visits entries added meanwhile, each once, so cycles of groups do no harm.
     const groups = new Set(parents.get(user));
     for (const group of groups) for (const parent of parents.get(group) ?? []) groups.add(parent);
     return [...groups].flatMap((group) => names.get(group) ?? []);

@@ -107,7 +107,7 @@ export class ScimRecords {
     );
   }
 
-  /** Yields the memberships of one group or of all, those of deleted members included. */
+  /** Yields the memberships of one group or of all groups, including those of deleted members. */
   async *memberships(group?: string): AsyncGenerator<readonly ScimMembership[]> {
     const { source } = this;
     yield* inPages<ScimMembership>((after) =>

@@ -52,7 +52,7 @@ export function addScimServer(
     scope.setErrorHandler((error, request, reply) =>
       send(reply, describeError(context, languageFor(request), error)),
     );
-    // Nobody without the token gets a body read.
+    // The token is checked first, so the box reads no request body from an unknown client.
     scope.addHook("onRequest", async (request) => {
       identifyCaller(context, wrongTokens, request);
       limitBodyTime(context, request);

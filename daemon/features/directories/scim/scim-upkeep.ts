@@ -84,7 +84,7 @@ export class ScimUpkeep {
     }
   }
 
-  /** Whether no run can still add somebody who has been deleted since it read them. */
+  /** Says whether runs have settled, so that none can still add a user who was deleted after it read them. */
   #isAtRest(source: Source): boolean {
     const run = this.#parts.accounting.query({ name: "run", source: source.name });
     return run === undefined || run.endedAt !== undefined;

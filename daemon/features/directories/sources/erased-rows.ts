@@ -44,7 +44,7 @@ export async function findErasedRows(
   return rows;
 }
 
-/** A row in doubt counts as that of a namesake in its class. */
+/** An ambiguous row is taken to belong to a namesake in the same class. */
 async function listRowsWithAccount(
   { accounting, secrets, zone, clock }: RowIdDeps,
   list: ImportedList,

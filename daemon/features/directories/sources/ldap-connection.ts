@@ -329,7 +329,7 @@ async function checkAtServer(
   clock: Clock,
 ): Promise<Entry | SourceProblem> {
   const reader = await connectToDirectory({ ...server, clientKey }, readerPassword, clock);
-  // What is wrong with the reading account must not be taken for the user's own trouble.
+  // A problem with the box's own LDAP account must not be reported as a problem with the user's account.
   if (isSourceProblem(reader))
     return isServerFailure(reader) ? reader : { problem: "account-refused", detail: reader.problem };
   const entry = await findPerson(reader, server, query as PersonQuery);

@@ -1,4 +1,4 @@
-// Finds out how far a directory has come, so that the next read can ask for changes only.
+// Records a directory's position in its history of changes, so that the next read fetches only newer ones.
 import { createHash } from "node:crypto";
 import { type Client, type Filter, GreaterThanEqualsFilter, ResultCodeError } from "ldapts";
 import { ldapValuesOf } from "./ldap-entry-mapping.ts";
@@ -20,7 +20,7 @@ export async function readServerFacts(
   const attributes = ["namingContexts", "dnsHostName", "highestCommittedUSN"];
   const [entry = { dn: "" }] = await client.search("", { scope: "base", attributes }).then(
     ({ searchEntries }) => searchEntries,
-    // Some servers show nobody their root entry.
+    // Some servers do not let any client read their root entry.
     (error: unknown) => (error instanceof ResultCodeError ? [] : Promise.reject(error)),
   );
   const [root = guessRoot(base)] = ldapValuesOf(entry, "namingContexts")

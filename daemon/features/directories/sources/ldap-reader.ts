@@ -69,7 +69,7 @@ export async function* readDirectory(parts: ReadParts): AsyncGenerator<ReadPage,
   for (const server of listServers(parts.options)) {
     const isContinued = given.size > 0;
     const end = yield* readServer(parts, server, filter, given);
-    // No server's position describes a read from two of them, so the next read is a full one.
+    // A change marker is valid for one server only, so after a read from two servers the next read is full.
     if (!isSourceProblem(end)) return isContinued ? { ...end, marker: "" } : end;
     if (!isServerFailure(end)) return end;
     firstFailure ??= end;

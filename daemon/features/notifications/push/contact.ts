@@ -11,7 +11,7 @@ const privateSuffix =
 const isPublicDomain = (domain: string): boolean =>
   /^([a-z\d-]+\.)+[a-z][a-z\d-]+$/i.test(domain) && !privateSuffix.test(domain);
 
-/** Lists the contacts to try, the most telling first. */
+/** Lists the contacts to try, beginning with the one that identifies the site best. */
 export function listPushContacts({ mail, names }: Pick<Config, "mail" | "names">): readonly string[] {
   const sender =
     mail.sender

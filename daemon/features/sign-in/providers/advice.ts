@@ -9,7 +9,7 @@ const maxValueLength = 300;
 /** Providers give times in whole seconds. */
 export const authenticationSlackMs = 2_000;
 
-/** The libraries' messages and codes, which are all that their errors tell. */
+/** Patterns for the libraries' error messages and codes, since their errors give no other details. */
 const failurePatterns: readonly (readonly [RegExp, Advice["code"]])[] = [
   [/^the message is addressed to/, "recipient"],
   [/invalid_client|unauthorized_client|WWW-Authenticate/i, "client-secret"],

@@ -27,7 +27,7 @@ export interface MetadataChoice {
 
 export interface MetadataFailure {
   readonly problem: MetadataProblem;
-  /** Details in the other side's words, or the entity ids of providers that may be meant. */
+  /** The remote server's error text, or the entity ids of providers that the administrator may have meant. */
   readonly told: string;
 }
 
@@ -39,7 +39,7 @@ export interface ReadMetadata {
   readonly isList: boolean;
 }
 
-/** An entity has a few hundred events. Only those of the one that is being read are kept. */
+/** An entity yields a few hundred XML parser events. Only the current entity's events are kept. */
 const maxEntityEvents = 20_000;
 const maxEntityLength = 4 * 1024 * 1024;
 const maxSuggestions = 5;
@@ -91,7 +91,7 @@ class ProviderPicker {
     const outer = depth === 0 ? Number.POSITIVE_INFINITY : this.#open.at(-1)?.validUntil;
     const validUntil = outer === undefined ? undefined : Math.min(outer, readValidUntil(tag));
     this.#open.push({ name, validUntil: name === "EntitiesDescriptor" ? validUntil : undefined });
-    // An entity inside another one, such as in its extensions, was written by that one's owner.
+    // A nested entity is not trusted, because the outer entity's owner wrote it, not the federation.
     if (name === "EntityDescriptor" && validUntil !== undefined) {
       const id = attributeOf(tag, "entityID") ?? "";
       this.#entity = { id, depth, validUntil, events: [], length: 0, isProvider: false, isSimilar: false };

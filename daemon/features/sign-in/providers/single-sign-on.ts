@@ -116,7 +116,7 @@ export class ProviderSignIn {
     const { purpose, token, origin } = options;
     const begun = { id: secrets.tokenHash(token), purpose, at: clock.now() };
     const request = this.#request(provider, origin, encodeSignInState(secrets, name, begun), begun);
-    // A trial asks too, to find out whether the provider heeds that.
+    // A trial also demands a new authentication, to find out whether the provider honours the demand.
     const asksAgain = options.asksAgain || purpose === "trial";
     try {
       return await this.#protocols[provider.kind].begin({ ...request, ...(asksAgain ? { asksAgain } : {}) });
@@ -312,7 +312,7 @@ export class ProviderSignIn {
     const byName = named === "" ? undefined : findUser(this.#parts, provider, named);
     const found = preferCloudAccount(this.#parts, provider, person, byName);
     const isTrial = purpose === "trial";
-    // Where nobody has said that the domain is a fence, people of other domains who have an account go on using it.
+    // Unless `fence` is on, people of other domains who already have an account can still sign in.
     const isOutsider =
       findOutsiderSign(provider, { ...person, named }) !== undefined && (provider.fence === "on" || !found);
     if (isOutsider && !isTrial) return refuse("provider-outsider");

@@ -50,7 +50,7 @@ export interface ListPage {
 
 const maxTries = 7;
 const firstPauseMs = 1_000;
-/** End a list whose pages go round in a circle. */
+/** These limits stop the read of a list whose page links form a loop. */
 const maxPages = 20_000;
 const maxEmptyPagesInRow = 500;
 
@@ -144,7 +144,7 @@ export function toEntries(value: unknown): readonly JsonObject[] {
 /** How many requests are under way at once. Google allows 40 a second. */
 const concurrency = 6;
 
-/** Of more accounts than this, a sample is asked for. A list that was cut short shows in any sample. */
+/** Above this many accounts, only a sample is checked. Any sample reveals a truncated list. */
 const maxSecondLooks = 300;
 
 /** Says whether the cloud answers yes for any of these accounts. */

@@ -13,7 +13,7 @@ export interface CloudAccount {
   readonly properties: JsonObject;
 }
 
-/** Every method throws a `CloudError` or a `ReadFailure` rather than give a part of the truth. */
+/** Every method throws a `CloudError` or a `ReadFailure` instead of returning an incomplete result. */
 export interface CloudDirectory {
   /** Returns a marker of the present moment, or "" if the cloud cannot tell what has changed since. */
   mark(): Promise<string>;
@@ -22,9 +22,9 @@ export interface CloudDirectory {
   readGroups(groups: CloudGroups): Promise<void>;
   /** Yields all accounts, some of them perhaps twice. */
   readAccounts(attributes: readonly string[]): AsyncGenerator<readonly CloudAccount[]>;
-  /** Asks in another way whether the account exists, which the list did not hold. */
+  /** Checks with a separate request whether an account that was missing from the list still exists. */
   hasAccount(id: string): Promise<boolean>;
-  /** Asks in another way whether any of these accounts may be in a chosen group, whose members did not hold it. */
+  /** Checks whether any of these accounts may be in a chosen group, although its member list lacked them. */
   hasLostMember(
     ids: readonly string[],
     chosen: ReadonlySet<CloudGroup>,

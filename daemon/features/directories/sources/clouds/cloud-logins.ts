@@ -68,7 +68,7 @@ export class LoginAssigner {
     const checked = checkPerson({ ...person, login });
     const known = this.#known.get(person.id);
     if (checked.person || !known || known.isGone) return checked;
-    // The address that gave no login is named once, not as an alias too.
+    // An address that is unusable as a login is reported once, and not again as a bad alias.
     const aliases = (person.aliases ?? []).filter(
       (alias) => normalizeLogin(alias) !== normalizeLogin(person.row) || isLogin(normalizeLogin(alias)),
     );
