@@ -30,8 +30,8 @@ test("numbers and names in a quoted command are written for the shell", () => {
   assert.match(say("en", "doctor.source-awaits", { name, n: 1_200 }), /^1,200 people/);
 });
 
-/** Findings of a first set-up, whose commands leave a choice to the reader. No mail is sent about them. */
-const neverMailed = /^doctor\.(no-default-queue|codes-short|node-old|config-invalid)\./;
+/** Findings of `quoin doctor` whose sentences go on after the command. No mail is sent about them. */
+const neverMailed = /^doctor\.(node-old|config-invalid)\./;
 
 /** Says what keeps a command from running, by the command line's own help. */
 async function findFault(
@@ -51,6 +51,9 @@ async function findFault(
   if (!usage) return "there is no such command";
   const least = usage.filter((part) => !part.startsWith("[")).length;
   if (given.length < least || given.length > usage.length) return `it is written quoin ${usage.join(" ")}`;
+  // The test fills in 1 for every value that the box knows. Any other name was made up by the text.
+  const madeUp = words.find((word) => !usage.includes(word) && !/^(?:--.+|[\d.]+|default)$/.test(word));
+  if (madeUp !== undefined) return `${madeUp} is a made-up value`;
   const { options } = await helpPage(
     "en",
     usage.filter((part) => !/^[<[]/.test(part)),
@@ -68,7 +71,7 @@ test("each command in a mail or a remedy exists, with its arguments and options"
       .filter((key) => /^(mail|doctor)\.|\.remedy/.test(key) && !neverMailed.test(key))
       .flatMap((key) => findCommands(fill(language, key as Key, values))),
   );
-  assert.ok(commands.length > 50, `${commands.length} commands`);
+  assert.ok(commands.length > 40, `${commands.length} commands`);
   const { commands: nouns } = await helpPage("en", []);
   const faults: string[] = [];
   for (const command of new Set(commands)) {

@@ -63,7 +63,7 @@ test("no command to the store holds a password; a refusal is told with what can 
   assert.doesNotMatch(JSON.stringify(it.box.proposals), /horse|staple/);
   const { json: findingsBody } = await requestApi(it.socket, "GET", "/api/v1/findings");
   const finding = findingsBody.findings.find(({ code }: { code: string }) => code === "printer-snmp");
-  assert.match(finding.remedy, /--snmp-user/);
+  assert.match(finding.remedy, /SNMP settings/);
 });
 
 test("a printer that was removed by mistake comes back with its user and its calibration, at its own address alone", async () => {
