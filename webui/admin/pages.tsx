@@ -34,7 +34,7 @@ import { privacyPages } from "./privacy/pages.tsx";
 import { reportEntries } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
 import { signInPages } from "./sign-in/pages.tsx";
-import { aboutPages, advancedPages, logPages, settingsPages } from "./system/pages.tsx";
+import { aboutPages, advancedPages, establishmentPages, logPages, settingsPages } from "./system/pages.tsx";
 import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
@@ -86,6 +86,7 @@ const menu: readonly MenuHead[] = [
         ...asOneTab("menu.services", settingsPages, mailPages, signInPages, networkPages, backupPages),
         linksItsPages: true,
       },
+      ...asTabs(establishmentPages),
       asOneTab("menu.boxes", statusPages, clusterPages),
       ...asTabs(privacyPages, approvalPages),
       asOneTab("admin.page.api", apiPages),

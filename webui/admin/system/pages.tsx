@@ -23,6 +23,9 @@ export const settingsPages: readonly ConsolePage[] = [
     fixes: [{ codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" }],
     Page: ServicesPage,
   },
+];
+
+export const establishmentPages: readonly ConsolePage[] = [
   {
     at: "/admin/establishment",
     title: "admin.page.establishment",
