@@ -18,6 +18,7 @@ import type { Log } from "../../../runtime/log.ts";
 import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
 import { closeUser } from "../../people/index.ts";
+import { forEachConcurrently } from "../import/concurrency.ts";
 import { lacksRight, rowProblemOf } from "../import/refused-rows.ts";
 import type { TermsChange } from "../listed-gifts.ts";
 import { hasUnappliedPushes, openPushed } from "../scim/scim-reader.ts";
@@ -82,10 +83,7 @@ interface RunRequest {
   readonly same?: RowAnswers | undefined;
 }
 
-/**
- * How many users are written at once. Concurrent commands are committed in one batch, and a larger batch
- * would delay the release of print jobs.
- */
+/** How many users are written at once, in one batch. A larger batch would delay the release of print jobs. */
 const concurrency = 16;
 const checkIntervalMs = 60_000;
 /** The most problems with individual users that are kept from one synchronisation. */
@@ -342,7 +340,7 @@ export class SourceRuns {
     const context = { by, source: source.name, run: run.run, report, terms };
     // Process leavers first, so that their logins and cards are free for new users.
     if (!needsConfirmation)
-      await forEachConcurrently(
+      await forEachInBatches(
         leaving,
         async (person) => void ((await this.#leave(context, person)) && count("left")),
       );
@@ -351,7 +349,7 @@ export class SourceRuns {
       .entries()
       .flatMap(([id, person]) => (person.isLeaving && !returningIds.has(id) ? [person] : []));
     await this.#closeLeavers(by, [...before, ...leaving]);
-    await forEachConcurrently(changed, async (person) => {
+    await forEachInBatches(changed, async (person) => {
       const change = this.#isStopped ? undefined : await syncPerson(this.#deps, context, person);
       if (change) count(change);
     });
@@ -459,7 +457,7 @@ export class SourceRuns {
    */
   async #closeLeavers(by: Actor, leavers: readonly KnownPerson[]): Promise<void> {
     const { accounting } = this.#deps;
-    await forEachConcurrently(leavers, async ({ user: id }) => {
+    await forEachInBatches(leavers, async ({ user: id }) => {
       const user = accounting.query({ name: "user", id });
       if (this.#isStopped || user?.leavingSince === undefined || user.closed) return;
       await closeUser(accounting, user, by, "left");
@@ -496,13 +494,5 @@ const loadCloudReader = () => import("./clouds/cloud-reader.ts");
 
 const noCounts = { read: 0, added: 0, changed: 0, left: 0, refused: 0 };
 
-async function forEachConcurrently<T>(
-  items: readonly T[],
-  action: (item: T) => Promise<void>,
-): Promise<void> {
-  const waiting = items.values();
-  const worker = async (): Promise<void> => {
-    for (const item of waiting) await action(item);
-  };
-  await Promise.all(Array.from({ length: concurrency }, worker));
-}
+const forEachInBatches = <T>(items: readonly T[], action: (item: T) => Promise<void>): Promise<void> =>
+  forEachConcurrently(items, action, concurrency);
