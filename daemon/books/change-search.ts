@@ -4,12 +4,14 @@ import {
   authorOf,
   type ChangeRow,
   isChangeRow,
+  isAboutUnit,
   listConcerned,
   type NamedPerson,
   thingOf,
 } from "../domain/audit-entry.ts";
 import { type UserId, uuidTimeOf } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
+import type { Unit } from "../domain/organisational-unit.ts";
 import { foldForSearch, splitSearchWords } from "../domain/search-text.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { maxClockSkewMs } from "./personal-data-expiry.ts";
@@ -23,6 +25,8 @@ export interface ChangesQuery {
   readonly by?: string | undefined;
   /** The person whom the change concerns. */
   readonly about?: NamedPerson | undefined;
+  /** The site, group, department or activity that the change concerns. */
+  readonly unit?: Pick<Unit, "kind" | "name"> | undefined;
   readonly thing?: AuditThing | undefined;
   /** Words that must occur in the row's names or reason. */
   readonly search?: string | undefined;
@@ -75,6 +79,7 @@ export function createChangeFilter(query: ChangesQuery): (row: Row) => row is Ch
     (by === undefined || authorOf(row).name === by) &&
     (thing === undefined || thingOf(row) === thing) &&
     (about === undefined || listConcerned(row).some(isAbout)) &&
+    (query.unit === undefined || isAboutUnit(row, query.unit)) &&
     words.every((word) => searchTextOf(row).includes(word)) &&
     isInScope(row);
 }

@@ -3,6 +3,8 @@ import type { Actor } from "./actor.ts";
 import { type AuditActEntry, type AuditThing, auditActs, isAuditAct } from "./audit-acts.ts";
 import type { UserId } from "./ids.ts";
 import { type AuditRow, type JobRow, type MoneyRow, type Row, stopperOf, type TillRow } from "./ledger.ts";
+import type { Unit, UnitKind } from "./organisational-unit.ts";
+import { budgetOwnerOf } from "./purse.ts";
 
 export type ChangeRow = AuditRow | MoneyRow | TillRow | JobRow;
 
@@ -69,4 +71,36 @@ export function listConcerned(row: ChangeRow): readonly NamedPerson[] {
     default:
       return [];
   }
+}
+
+const quotaActs = ["quota set", "quota removed", "quota reset"];
+const budgetActs = [...quotaActs, "budget set", "budget removed"];
+const settingActsOf: Readonly<Record<UnitKind, readonly string[]>> = {
+  site: [],
+  group: [
+    ...quotaActs,
+    "payer set",
+    "payer removed",
+    "right set",
+    "regular grant set",
+    "regular grant removed",
+  ],
+  department: budgetActs,
+  activity: budgetActs,
+};
+
+/**
+ * Says whether a change concerns a unit, its settings or its budget. The row of a setting holds only the owner's
+ * name, so it fits every unit of that name that can have such a setting.
+ */
+export function isAboutUnit(row: ChangeRow, { kind, name }: Pick<Unit, "kind" | "name">): boolean {
+  if (row.kind === "job" || row.kind === "till") return false;
+  if (row.kind !== "audit") {
+    const owner = budgetOwnerOf(row.purse);
+    return owner?.kind === kind && owner.name === name;
+  }
+  if (row.act.startsWith("budget member ")) return settingActsOf[kind] === budgetActs && row.detail === name;
+  return (
+    row.subject === name && [`${kind} changed`, `${kind} removed`, ...settingActsOf[kind]].includes(row.act)
+  );
 }

@@ -260,6 +260,11 @@ export class PeopleIndex {
     this.#sortedBy(column);
   }
 
+  findActive(id: UserId): IndexedPerson | undefined {
+    const person = this.#people.get(id);
+    return person?.closed ? undefined : person;
+  }
+
   /** Users with this mail address, without closed ones. */
   withEmail(address: string): readonly UserId[] {
     const ids = this.#byEmail.get(address) ?? [];

@@ -2,6 +2,7 @@
 // decide for 100,000 people, so this works out once what people with the same units have in common. It leaves out
 // opening hours and print rules, which depend on the moment and the document.
 import { fundsOf } from "../domain/account.ts";
+import { defined } from "../domain/defined.ts";
 import { findGrantPlan } from "../domain/grant-plan.ts";
 import type { Obstacle } from "../domain/group-overview.ts";
 import type { UserId } from "../domain/ids.ts";
@@ -44,6 +45,13 @@ interface Terms {
   readonly getsGrants: boolean;
 }
 
+export interface Standing {
+  readonly obstacle?: Obstacle;
+  readonly isQuotaUsedUp: boolean;
+  /** The limit of pages or sheets that has the least left. Absent if no quota counts pages. */
+  readonly pages?: { readonly left: number; readonly limit: number };
+}
+
 /** Judges people by the state as it is now. Make a new one for each query. */
 export class PrintObstacles {
   readonly #state: StateReader;
@@ -54,9 +62,12 @@ export class PrintObstacles {
   readonly exceptions: ReadonlySet<string>;
   /** Set if a rule makes some prints free, so that nobody needs money. */
   readonly #hasFreeRule: boolean;
+  readonly #readsByKey: boolean;
   #quotaAccounts: Map<string, QuotaAccount> | undefined;
 
-  constructor(state: StateReader, horizon: Horizon = "now") {
+  /** For `many` people all quota accounts are read in one scan. For `few`, each person's accounts are read by key. */
+  constructor(state: StateReader, horizon: Horizon = "now", people: "few" | "many" = "many") {
+    this.#readsByKey = people === "few";
     this.#state = state;
     this.#horizon = horizon;
     const settings = [...state.scan("/q/quota/"), ...state.scan("/q/payer/")];
@@ -96,6 +107,19 @@ export class PrintObstacles {
     return limits.some(
       (limit) => limit.limit > 0 && this.#leftOf(person, limit) < (limit.unit === "amount" ? page : 1),
     );
+  }
+
+  describe(person: IndexedPerson): Standing {
+    const [pages] = this.#termsOf(person)
+      .limits.filter(({ unit }) => unit === "pages")
+      .map((limit) => {
+        const owner =
+          limit.owner.kind === "user" ? ({ kind: "user", name: person.id } as const) : limit.owner;
+        const account = quotaAccountOf(this.#state, this.#state.at, owner, limit);
+        return { left: Math.max(0, account.balance - account.reserved), limit: account.limit };
+      })
+      .sort((a, b) => a.left - b.left);
+    return { isQuotaUsedUp: this.hasUsedUpQuota(person), ...defined({ obstacle: this.find(person), pages }) };
   }
 
   #termsOf({ id, belonging, guest }: IndexedPerson): Terms {
@@ -144,6 +168,7 @@ export class PrintObstacles {
     if (limit.owner.kind !== "user" || this.#horizon === "ever") return limit.left;
     const { unit, quota, first, next } = limit;
     const owner = { kind: "user", name: id } as const;
+    if (this.#readsByKey) return this.#readLeft({ ...limit, owner });
     this.#quotaAccounts ??= readPersonalQuotaAccounts(this.#state);
     const stored = this.#quotaAccounts.get(accountKeyOf(id, unit));
     const terms = termsOf(limit, next, stored);

@@ -9,6 +9,7 @@ import { addPerson, printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { fetchHeldJobs, fetchUser, shareHall, waitForPricedJobs } from "./hall.ts";
 import { moveTo, shareConsole, withPreparation } from "./shared-console.ts";
+import { editFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = withPreparation(shareHall(), ({ box }) =>
@@ -107,24 +108,21 @@ test("several people get credit and a department together, and both are undone; 
 
   const params = { login: "karim" };
   await moveTo(page, "/admin/accounts/karim");
-  await page.getByLabel("Nom", { exact: true }).fill("Karim B.");
+  await editFact(page, "Département");
+  await page.getByRole("combobox", { name: "Département" }).fill("Seconde");
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { department: "Terminale B" } });
-  await page.getByText("karim · Terminale B").waitFor();
+  await page.getByText("Terminale B · karim").waitFor();
   await save(page).click();
   await page.getByText("Quelqu'un d'autre vient de modifier cette fiche").waitFor();
   await picture("acts-conflict");
   await accessible();
   await page.getByRole("button", { name: "Garder le sien" }).click();
-  assert.deepEqual(
-    [
-      await page.getByLabel("Nom", { exact: true }).inputValue(),
-      await page.getByRole("combobox", { name: "Département" }).inputValue(),
-    ],
-    ["Karim Benali", "Terminale B"],
-  );
+  await editFact(page, "Département");
+  assert.equal(await page.getByRole("combobox", { name: "Département" }).inputValue(), "Terminale B");
   await page.getByRole("combobox", { name: "Département" }).fill("");
+  await page.getByRole("heading", { level: 1 }).click();
   await save(page).click();
-  await page.getByText("karim · Terminale B").waitFor({ state: "detached" });
+  await page.getByText("Terminale B · karim").waitFor({ state: "detached" });
 
   await moveTo(page, "/admin/terminals");
   await page.getByRole("link", { name: "hall" }).click();

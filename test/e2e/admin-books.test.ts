@@ -63,6 +63,7 @@ test("a timeline's day is the site's, also in a browser that is a day behind", {
 }, async () => {
   const day = "2026-03-10";
   const { page } = await consoleOn("/admin/accounts/amelie");
+  await page.getByRole("button", { name: "Filtrer", exact: true }).click();
   const [request] = await Promise.all([
     page.waitForRequest(/\/timeline\?.*from=/),
     page.getByLabel("Jour", { exact: true }).fill(day),

@@ -8,6 +8,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole, openConsolePage } from "./console.ts";
 import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
+import { editFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -20,7 +21,8 @@ test("a quota on a person's page, a right in the matrix and a rule in plain word
     page,
     picture,
     assertAccessible: accessible,
-  } = await openConsole(t, box, {}, "/admin/accounts/amelie");
+  } = await openConsole(t, box, {}, "/admin/accounts/amelie?tab=limits");
+  await editFact(page, "Son propre quota");
   const quota = page
     .getByRole("region", { name: "Quota" })
     .or(page.locator("section", { hasText: "Fixer le quota" }));

@@ -55,10 +55,10 @@ test("the list of people is searched by the box, sorted, kept in the address and
     page.getByRole("button", { name: "Télécharger en CSV" }).click(),
   ]);
   const text = await readDownloadText(file);
-  assert.match(text, /^\uFEFFNom;Identifiant;/);
+  assert.match(text, /^\uFEFFNom;État;Pages restantes;Identifiant;/);
   assert.match(
     text,
-    /"'=Zoé;1";zoe;;;5;0;/,
+    /"'=Zoé;1";Peut imprimer;;zoe;;;5;0;/,
     "what a spreadsheet would run is inert, and an amount is a number",
   );
   await page.getByLabel("Filtrer la liste").fill("nobody of that name");
@@ -87,7 +87,7 @@ test("somebody who does not run the service is told so, and shown the way to the
 
 test("a language that is chosen stays", { skip, timeout }, async (t) => {
   const { box } = await shared();
-  const { page } = await openConsole(t, box, { language: "en" }, "/admin/accounts/amelie");
+  const { page } = await openConsole(t, box, { language: "en" }, "/admin/accounts/amelie?tab=statement");
   await page.getByRole("cell", { name: "+€5.00" }).waitFor();
   const choices = [
     ["Français", "Relevé"],
@@ -96,9 +96,9 @@ test("a language that is chosen stays", { skip, timeout }, async (t) => {
   ] as const;
   for (const [language, heading] of isSweep ? choices : choices.slice(0, 1)) {
     await page.getByText(language).first().click();
-    await page.getByRole("heading", { name: heading }).waitFor();
+    await page.getByRole("link", { name: heading, exact: true }).waitFor();
     await page.reload();
-    await page.getByRole("heading", { name: heading }).waitFor();
+    await page.getByRole("link", { name: heading, exact: true }).waitFor();
   }
   // On another device set to English, both the page's text and the messages that come from the box must be in
   // English.

@@ -38,7 +38,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
     await paper.close();
   }
 
-  await moveTo(page, "/admin/accounts/amelie");
+  await moveTo(page, "/admin/accounts/amelie?tab=data");
   const [file] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("link", { name: "Télécharger ses données" }).click(),

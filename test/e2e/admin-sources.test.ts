@@ -84,9 +84,9 @@ test("a directory is connected, read and watched from its page", {
   await page.keyboard.press("Escape");
   await page.getByText("À jour", { exact: true }).waitFor();
   await picture("admin-sources");
-  await page.goto(`${box.ready.http}/admin/accounts/amelie.brunel`);
+  await page.goto(`${box.ready.http}/admin/accounts/amelie.brunel?tab=settings`);
   await page.getByText("synchronisé par Lycée").first().waitFor();
-  assert.ok(await page.getByRole("textbox", { name: "Nom", exact: true }).isDisabled());
+  assert.equal(await page.getByRole("button", { name: /^Modifier\W+Nom\W*$/ }).count(), 0);
   assert.deepEqual((await fetchUser(box, "amelie.brunel")).activities, ["Terminale C"]);
   await picture("person-synced");
   await page.goBack();

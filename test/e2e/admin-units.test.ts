@@ -9,6 +9,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { openConsolePage } from "./console.ts";
 import { fetchUser, releaseWithCard, shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { moveTo, shareConsole } from "./shared-console.ts";
+import { countInputs, editFact, openRecordTab, saveFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = shareHall();
@@ -31,8 +32,14 @@ test("a group that stands on a person has its page: a title, members who come an
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/groups");
   await page.getByRole("link", { name: "staff" }).click();
   await page.getByRole("link", { name: "Affiche du club" }).waitFor();
-  await page.getByLabel("Nom affiché").fill("Personnel");
-  await page.getByRole("button", { name: "Enregistrer" }).click();
+  await page.getByText(/Karim Benali · \d pages?/).waitFor();
+  assert.equal(await countInputs(page), 0);
+  await editFact(page, "Nom affiché");
+  await page.getByRole("textbox", { name: "Nom affiché" }).fill("Personnel");
+  await saveFact(page);
+  await page.getByText(/a enregistré le groupe/).waitFor();
+  await picture("unit-history");
+  await openRecordTab(page, "Membres");
   await page.getByRole("heading", { name: "Personnel", level: 1 }).waitFor();
   await page.getByRole("combobox", { name: "Ajouter quelqu'un" }).fill("amel");
   await page.getByRole("option", { name: /Amélie/ }).click();
@@ -58,9 +65,12 @@ test("a group that stands on a person has its page: a title, members who come an
     await page.getByRole("button", { name: button }).click();
     await page.getByLabel("Nom court").fill("A-7");
     await page.getByRole("dialog").getByRole("button", { name: button }).click();
+    await page.getByRole("heading", { name: "A-7", level: 1 }).waitFor();
+    await openRecordTab(page, "Membres");
     await page.getByText("Personne pour l'instant.").waitFor();
     await picture(`unit-${kind}`);
   }
+  await openRecordTab(page, "Imprimantes");
   await page.getByRole("combobox", { name: "Ajouter une imprimante" }).click();
   await page.getByRole("option", { name: "hall" }).click();
   await page.getByText("hall est maintenant à A-7.").waitFor();
@@ -73,7 +83,7 @@ test("a group that stands on a person has its page: a title, members who come an
   );
 });
 
-test("all fields of a person are on one page, a card is lent, and a guest gets a slip that works", {
+test("a person has no input until one fact is edited, a card is lent, and a guest gets a slip that works", {
   skip,
   timeout,
 }, async () => {
@@ -83,20 +93,37 @@ test("all fields of a person are on one page, a card is lent, and a guest gets a
     body: { title: "Projet 2026" },
   });
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts/amelie");
-  await page.getByLabel("Répertoire personnel").fill("\\\\10.0.0.3\\UserShares\\amelie");
-  await page.getByLabel("Commentaire").fill("Déléguée");
+  await page.getByText(/^Amélie a le droit d'imprimer en noir et en couleur/).waitFor();
+  await page.getByText("Peut imprimer", { exact: true }).waitFor();
+  await page.getByText("+5,00 €").waitFor();
+  assert.equal(await countInputs(page), 0);
+  await openRecordTab(page, "Réglages");
+  await page.getByText("Répertoire personnel").waitFor();
+  assert.equal(await countInputs(page), 0);
+  for (const [label, text] of [
+    ["Répertoire personnel", "\\\\10.0.0.3\\UserShares\\amelie"],
+    ["Commentaire", "Déléguée"],
+  ] as const) {
+    await editFact(page, label);
+    await page.getByRole("textbox", { name: label }).fill(text);
+    assert.equal(await countInputs(page), 1);
+    await saveFact(page);
+  }
+  await editFact(page, "Logins associés");
   await page.getByRole("combobox", { name: "Logins associés" }).fill("a.martin");
   await page.keyboard.press("Enter");
+  await saveFact(page);
+  await editFact(page, "Activités");
   await page.getByRole("combobox", { name: "Activités" }).click();
   await page.getByRole("option", { name: "Projet 2026" }).click();
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Enregistrer", exact: true, disabled: false }).click();
-  await page.getByText("Enregistré.").waitFor();
+  await page.getByRole("heading", { level: 1 }).click();
+  await saveFact(page);
   const { homeFolder, comment, logins, activities } = await fetchUser(box);
   assert.deepEqual(
     [homeFolder, comment, logins, activities],
     ["\\\\10.0.0.3\\UserShares\\amelie", "Déléguée", ["a.martin"], ["P-2026"]],
   );
+  await editFact(page, "Cartes");
   await page.getByLabel("Numéro de carte").fill("C0FFEE99");
   await page.getByLabel("Valable jusqu'au (facultatif)").fill("2099-01-31T18:00");
   await page.getByRole("button", { name: "Ajouter", exact: true }).click();
@@ -153,6 +180,7 @@ test("a class is put into a group that may never print in colour, and people joi
     await page.setViewportSize({ width: 1280, height: 800 });
   };
   await page.getByRole("link", { name: "Sixièmes" }).click();
+  await openRecordTab(page, "Membres");
   await page.getByRole("combobox", { name: "Ajouter un groupe ou une classe" }).fill("6A");
   await page.getByRole("option", { name: "6A (département)" }).click();
   await page.getByRole("option", { name: "6A (département)" }).waitFor({ state: "detached" });
@@ -168,6 +196,7 @@ test("a class is put into a group that may never print in colour, and people joi
 
   await moveTo(page, "/admin/accounts");
   for (const name of ["Lina Roux", "Noé Blanc"]) await page.getByLabel(`Choisir ${name}`).check();
+  await page.getByText("2 personnes : Lina Roux et Noé Blanc").waitFor();
   await page.getByRole("button", { name: "Autres actions" }).click();
   await page.getByRole("menuitem", { name: "Groupes de 2 personnes" }).click();
   await page.getByRole("combobox", { name: "Groupe", exact: true }).fill("Sixièmes");
@@ -182,4 +211,37 @@ test("a class is put into a group that may never print in colour, and people joi
     query: {},
   });
   assert.equal(rights.find((each) => each.function === "print-color")?.never, true);
+});
+
+test("a department's page follows a print, and home leads to who has used up their quota in two clicks", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await addPerson(box, { login: "samir", name: "Samir Ouali", card: "04C3D4" });
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "samir" },
+    body: { department: "2de B" },
+  });
+  await box.client.call("PUT /api/v1/quotas/{kind}/{name}", {
+    params: { kind: "user", name: "samir" },
+    body: { pages: 3, span: "month" } as never,
+  });
+  const { page, picture } = await consoleOn("/admin/departments/2de%20B");
+  await page.getByText("0,00 €").waitFor();
+  await printJob(box.ready.ipp, buildCalibrationPdf("Volcans"), "samir", "Volcans");
+  await waitForPricedJobs(box, 1);
+  await releaseWithCard(box, "04C3D4");
+  await page.getByRole("link", { name: "Volcans" }).waitFor();
+  await page.getByText("0,30 €").nth(1).waitFor();
+  await picture("unit-department");
+
+  await moveTo(page, "/admin");
+  await page.locator('nav a[href="/admin/accounts"]').first().click();
+  await page.getByRole("radiogroup").getByText("Quota épuisé").click();
+  await page.getByRole("link", { name: "Amélie" }).waitFor({ state: "detached" });
+  await page.getByRole("row", { name: /Samir Ouali Bloqué par le quota/ }).waitFor();
+  await picture("people-quota-used-up");
+  const { standing } = await fetchUser(box, "samir");
+  assert.deepEqual(standing, { obstacle: "quota", isQuotaUsedUp: true, pages: { left: 0, limit: 3 } });
 });

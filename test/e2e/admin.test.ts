@@ -11,6 +11,7 @@ import { openConsole, openConsolePage } from "./console.ts";
 import { fetchHeldJobs, fetchUser, shareHall, startHall, waitForPricedJobs } from "./hall.ts";
 import { startHostedBox } from "./hosted-box.ts";
 import { shareConsole } from "./shared-console.ts";
+import { chooseRareAct, editFact, openRecordTab, saveFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = shareHall();
@@ -129,32 +130,37 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByRole("heading", { name: "Karim Benali" }).waitFor();
   assert.match(page.url(), /\/admin\/accounts\/karim$/);
 
+  await openRecordTab(page, "Relevé");
+  await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("5,00");
   await page.getByLabel("Motif", { exact: true }).fill("Espèces à l'accueil");
   await page.getByRole("button", { name: /Encaisser 5,00/ }).click();
   await page.getByText("5,00 € encaissés pour Karim Benali.").waitFor();
   await page.getByRole("cell", { name: "+5,00 €" }).waitFor();
   assert.equal((await fetchUser(box, "karim")).balance, 50_000);
-  await page.getByText("Corriger", { exact: true }).click();
+  await chooseRareAct(page, "Corriger le crédit");
   await page.getByLabel("Montant").first().fill("-0,50");
   await page.getByLabel("Motif", { exact: true }).fill("Erreur de caisse");
   await page.getByRole("button", { name: /Corriger de/ }).click();
   await page.getByRole("cell", { name: "-0,50 €" }).waitFor();
   await page.getByRole("cell", { name: "4,50 €" }).waitFor();
 
+  await editFact(page, "Cartes");
   await page.getByLabel("Numéro de carte").fill("04A1B2C3D4");
   await page.getByRole("button", { name: "Ajouter", exact: true }).click();
   await page.getByText("Carte qui finit par D4").waitFor();
+  await editFact(page, "Code");
   await page.getByLabel("Code à la place de la carte").fill("48291375");
-  await page.getByRole("button", { name: "Définir" }).first().click();
+  await saveFact(page);
   await page.getByText("Enregistré.").waitFor();
   await picture("admin-account");
   if (isSweep) await accessible();
 
   await page.reload();
+  await chooseRareAct(page, "Fermer ce compte");
   await page.getByLabel(/Tapez karim/).fill("karim");
   await page.getByRole("button", { name: "Fermer karim" }).click();
-  await page.getByText("Ce compte est fermé").waitFor();
+  await page.getByText("Compte fermé", { exact: true }).waitFor();
   await picture("admin-account-closed");
   await accessible();
   await openConsolePage(page, "Personnes");
@@ -168,6 +174,7 @@ test("an answer that is lost on the way is asked for again, and the money is pai
 }, async () => {
   const { box } = await shared();
   const { page, picture } = await consoleOn("/admin/accounts/amelie");
+  await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("2,50");
   await page.getByLabel("Motif", { exact: true }).fill("Espèces");
   let lost = 0;

@@ -18,6 +18,7 @@ import {
 } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
+import { countInputs, editFact, saveFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 const letters = "department:Lettres";
@@ -66,13 +67,19 @@ test("a teacher without credit prints for the department, her own money stays, a
 
   const desk = await openConsole(t, box, {}, "/admin/departments/Lettres");
   await desk.page.getByRole("button", { name: "Ouvrir le budget" }).click();
+  await desk.page.getByRole("button", { name: "Allouer" }).click();
   const panel = desk.page.getByRole("dialog");
   await panel.getByLabel("Montant").fill("50");
   await panel.getByLabel("Motif").fill("Dotation");
   await panel.getByRole("button", { name: "Allouer" }).click();
-  await panel.getByRole("region", { name: "Derniers mouvements" }).getByText("50,00 €").waitFor();
-  await panel.getByRole("combobox", { name: "Responsable" }).fill("amel");
+  await desk.page.getByText("+50,00 €").waitFor();
+  await desk.page.getByText(/Motif.*Dotation/).waitFor();
+  await panel.waitFor({ state: "detached" });
+  assert.equal(await countInputs(desk.page), 0);
+  await editFact(desk.page, "Responsable");
+  await desk.page.getByRole("combobox", { name: "Responsable" }).fill("amel");
   await desk.page.getByRole("option", { name: /amelie/ }).click();
+  await saveFact(desk.page);
 
   await send(box);
   const portal = await openPortalAsAmelie(t, box, { size: "phone" });
@@ -111,10 +118,13 @@ test("a teacher without credit prints for the department, her own money stays, a
   await takePictures(portal, "budget-head");
   await portal.assertAccessible();
 
-  await takePictures(desk, "budget-panel");
+  await desk.page.getByText("49,40 €", { exact: true }).waitFor();
+  await desk.page.goto(new URL(`/admin/budgets?open=${letters}`, box.ready.http).href);
+  await desk.page.getByRole("heading", { name: /^Budget «.Lettres.»/, level: 1 }).waitFor();
+  await desk.page.getByText("Colette Roux", { exact: true }).waitFor();
+  await takePictures(desk, "budget-page");
   await desk.assertAccessible();
-  await panel.getByRole("button", { name: "Fermer" }).click();
-  await panel.waitFor({ state: "detached" });
+  await desk.page.getByRole("main").getByRole("link", { name: "Budgets" }).first().click();
   await takePictures(desk, "budgets");
   await desk.page.getByRole("button", { name: "Changer en budget" }).click();
   await desk.page.getByRole("row", { name: /Sciences.*19,70/ }).waitFor();

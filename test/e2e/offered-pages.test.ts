@@ -11,6 +11,7 @@ import { openConsole } from "./console.ts";
 import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
+import { editFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -51,8 +52,9 @@ test("pages offered in the console stand in place of the price in the portal and
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);
-  const admin = await openConsole(t, box, {}, "/admin/accounts/amelie");
-  const form = admin.page.locator("section", { hasText: "Fixer le quota" }).last();
+  const admin = await openConsole(t, box, {}, "/admin/accounts/amelie?tab=limits");
+  await editFact(admin.page, "Son propre quota");
+  const form = admin.page.locator("#quota");
   await form.getByLabel("Pages", { exact: true }).last().fill("5");
   await form.getByLabel("Offert. Au-delà du quota, la personne paie").check();
   await form.getByRole("button", { name: "Fixer le quota" }).click();

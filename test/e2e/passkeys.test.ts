@@ -47,6 +47,7 @@ test("an administrator adds a passkey, signs in with it, and proves a large top-
   await pictures("passkey-sign-in");
   await button("sign-in.passkey").click();
 
+  await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("80");
   await page.getByLabel("Motif", { exact: true }).fill("Espèces");
   const balance = async () =>

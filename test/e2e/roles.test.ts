@@ -8,6 +8,7 @@ import { openBrowser, openWindow, signInDirectly, browserTestMs as timeout, type
 import { password } from "./console.ts";
 import { shareHall } from "./hall.ts";
 import { moveTo } from "./shared-console.ts";
+import { editFact, saveFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = shareHall();
@@ -73,12 +74,11 @@ test("an administrator gives a role on the person's page", { skip, timeout }, as
     { login: "odile", name: "Odile Marchand", roles: ["administrator"] },
     "/admin/accounts/amelie",
   );
+  await editFact(page, words("roles.title"));
   await page.getByRole("checkbox", { name: words("roles.cashier") }).check();
   await page.getByRole("combobox", { name: words("roles.sites") }).fill("lyon");
   await page.keyboard.press("Enter");
-  const form = page.locator("form", { has: page.getByRole("checkbox", { name: words("roles.cashier") }) });
-  await form.getByRole("button", { name: words("page.save") }).click();
-  await form.getByRole("status").waitFor();
+  await saveFact(page);
   const amelie = await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } });
   assert.deepEqual([amelie.roles, amelie.scope], [["cashier"], { sites: ["lyon"] }]);
   await picture("roles-given", true);

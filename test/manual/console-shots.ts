@@ -95,7 +95,7 @@ export const consoleShots: readonly Shot[] = [
     name: "console-group",
     as: "administrator",
     at: "/admin/departments/Terminale%20C",
-    see: ({ page, say }) => page.getByRole("heading", { name: say("unit.members") }).waitFor(),
+    see: ({ page, say }) => page.getByText(say("unit.month.pages")).waitFor(),
   },
   listShot("console-jobs", "/admin/jobs", "admin.page.jobs", /TP chimie/),
   listShot("console-unclaimed", "/admin/jobs/unclaimed", "admin.page.unclaimed", /poste-12/),

@@ -19,7 +19,7 @@ import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
 import { jobPages } from "./jobs/pages.tsx";
-import { budgetPages, groupPages, limitPages } from "./limits/pages.tsx";
+import { budgetPages, budgetRecords, groupPages, limitPages } from "./limits/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
 import type { ConsolePage, FixLink, MenuTab, MenuKey, RecordPage } from "./parts/console-page.ts";
@@ -100,7 +100,7 @@ export const consolePages: readonly ConsolePage[] = menu
   .flatMap((head) => head.tabs)
   .flatMap((tab) => tab.pages);
 
-export const recordPages: readonly RecordPage[] = [...peopleRecords, ...boxRecords];
+export const recordPages: readonly RecordPage[] = [...peopleRecords, ...budgetRecords, ...boxRecords];
 
 type HasPermission = (permission: Permission) => boolean;
 

@@ -20,27 +20,36 @@ interface Props {
   readonly mayChangeMembers: boolean;
 }
 
+export const useBudgetUse = ({ kind, name }: BudgetView, routes: Props["routes"]) =>
+  useQuery({
+    queryKey: ["budget-use", routes, kind, name],
+    queryFn: () => callApi(`GET ${routes}/{kind}/{name}/use`, { params: { kind, name } }),
+  });
+
+export function BudgetSpenders({ use: { since, spenders } }: { readonly use: BudgetUseView }) {
+  const { say, money, language } = useWords();
+  return (
+    <Part title={say("budget.spenders", { day: formatDay(language, Date.parse(since), "UTC") })}>
+      {spenders.length === 0 && <Text size="sm">{say("budget.spenders.none")}</Text>}
+      {spenders.map(({ name = say("budget.somebody"), amount }, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two people may have one name
+        <Line key={index} label={name} value={money(amount)} />
+      ))}
+    </Part>
+  );
+}
+
 export function BudgetUse(props: Props) {
   const { say, money, language } = useWords();
   const zone = useZone();
-  const { kind, name } = props.budget;
-  const { data, error } = useQuery({
-    queryKey: ["budget-use", props.routes, kind, name],
-    queryFn: () => callApi(`GET ${props.routes}/{kind}/{name}/use`, { params: { kind, name } }),
-  });
+  const { data, error } = useBudgetUse(props.budget, props.routes);
   if (!data) return <ProblemNotice error={error} />;
-  const { since, spenders, movements } = data;
+  const { movements } = data;
   const somebody = say("budget.somebody");
   return (
     <>
-      <Part title={say("budget.spenders", { day: formatDay(language, Date.parse(since), "UTC") })}>
-        {spenders.length === 0 && <Text size="sm">{say("budget.spenders.none")}</Text>}
-        {spenders.map(({ name: person = somebody, amount }, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two people may have one name
-          <Line key={index} label={person} value={money(amount)} />
-        ))}
-      </Part>
-      <Members {...props} use={data} />
+      <BudgetSpenders use={data} />
+      <BudgetMembers {...props} use={data} />
       {movements.length > 0 && (
         <Part title={say("budget.movements")}>
           {movements.map(({ id, at, kind: what, name: person = somebody, amount }) => (
@@ -57,9 +66,9 @@ export function BudgetUse(props: Props) {
   );
 }
 
-export const Part = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
+const Part = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
   <Stack component="section" gap={6} aria-label={title}>
-    <Title order={3} size="h5">
+    <Title order={2} size="h5">
       {title}
     </Title>
     {children}
@@ -88,7 +97,12 @@ const Line = ({
   </Group>
 );
 
-function Members({ budget, routes, mayChangeMembers, use }: Props & { readonly use: BudgetUseView }) {
+export function BudgetMembers({
+  budget,
+  routes,
+  mayChangeMembers,
+  use,
+}: Props & { readonly use: BudgetUseView }) {
   const { say } = useWords();
   const showToast = useToast();
   const [typed, setTyped] = useState("");

@@ -66,3 +66,12 @@ export function buildUserView(context: PeopleContext, user: User): UserView {
     overdraft: user.overdraft ?? 0,
   };
 }
+
+/** Builds the views of some users, each with whether they can print now. */
+export function buildViewsWithStanding(context: PeopleContext, users: readonly User[]): UserView[] {
+  const standings = context.accounting.query({ name: "standings", users: users.map(({ id }) => id) });
+  return users.map((user, i) => ({
+    ...buildUserView(context, user),
+    ...defined({ standing: standings[i] }),
+  }));
+}

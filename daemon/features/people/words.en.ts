@@ -2,6 +2,7 @@
 
 import { accounts } from "./words/accounts.en.ts";
 import { personFieldWords } from "./words/person-fields.en.ts";
+import { records } from "./words/records.en.ts";
 import { roles } from "./words/roles.en.ts";
 import { slips } from "./words/slips.en.ts";
 import { units } from "./words/units.en.ts";
@@ -12,6 +13,7 @@ export const words = {
   ...userActs,
   ...accounts,
   ...personFieldWords,
+  ...records,
   ...roles,
   ...slips,
   ...units,

@@ -2,6 +2,7 @@
 
 import { accounts } from "./words/accounts.fr.ts";
 import { personFieldWords } from "./words/person-fields.fr.ts";
+import { records } from "./words/records.fr.ts";
 import { roles } from "./words/roles.fr.ts";
 import { slips } from "./words/slips.fr.ts";
 import { units } from "./words/units.fr.ts";
@@ -12,6 +13,7 @@ export const words = {
   ...userActs,
   ...accounts,
   ...personFieldWords,
+  ...records,
   ...roles,
   ...slips,
   ...units,

@@ -25,6 +25,7 @@ import { type ReportQueries, reportQueries } from "./reports.ts";
 import { type ScanQueries, scanQueries } from "./scans.ts";
 import { type ScimQueries, scimQueries } from "./scim.ts";
 import { type SignInQueries, signInQueries } from "./sign-in.ts";
+import { type StandingQueries, standingQueries } from "./standings.ts";
 import { type TerminalQueries, terminalQueries } from "./terminals.ts";
 import { type TillQueries, tillQueries } from "./tills.ts";
 import { type VoucherQueries, voucherQueries } from "./vouchers.ts";
@@ -41,6 +42,7 @@ export interface AllQueries
     DirectoryQueries,
     ScimQueries,
     LimitQueries,
+    StandingQueries,
     PayingFactsQueries,
     PrintApprovalQueries,
     BudgetQueries,
@@ -72,6 +74,7 @@ export const queries: QueryTable<AllQueries> = {
   ...directoryQueries,
   ...scimQueries,
   ...limitQueries,
+  ...standingQueries,
   ...payingFactsQueries,
   ...printApprovalQueries,
   ...budgetQueries,

@@ -187,11 +187,13 @@ test("a person cannot print exactly if a trial of one black page fails with ever
       const document = { pages: 1, colorPages: 0, size: "a4", sides: "one-sided", copies: 1 } as const;
       const trial = answerQuery({ name: "try-release", user: amelie, printer: hall, document }, reader);
       const prints = !trial?.refusal || trial.ways.some(({ way }) => way === "other-payer");
-      const obstacle = new PrintObstacles(reader).find({
-        id: amelie,
-        belonging: {},
-        funds: fundsOf(accountOf(world)),
-      });
+      const person = { id: amelie, belonging: {}, funds: fundsOf(accountOf(world)) };
+      const obstacle = new PrintObstacles(reader).find(person);
+      assert.deepEqual(
+        new PrintObstacles(reader, "now", "few").describe(person),
+        new PrintObstacles(reader).describe(person),
+        "a row of the list says the same as the list's filters",
+      );
       assert.equal(
         obstacle === undefined,
         prints,

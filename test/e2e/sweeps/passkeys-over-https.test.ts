@@ -53,6 +53,7 @@ test("over HTTPS an administrator adds a passkey, signs in with it, and proves a
   await page.goto(`${origin}/admin/accounts/amelie`);
   await submitSignIn(page, params.login);
   await button("sign-in.passkey").click();
+  await page.getByRole("button", { name: "Encaisser", exact: true }).click();
   await page.getByLabel("Montant").first().fill("80");
   await page.getByLabel("Motif", { exact: true }).fill("Espèces");
   const cookies = await page.context().cookies();

@@ -1,144 +1,118 @@
-// Forms that change a user's credit by hand: top-ups, adjustments and grants. Each needs a reason, which is
+// Drawer that changes a user's credit by hand: a payment, a gift or a correction. Each needs a reason, which is
 // recorded in the ledger.
-import { Alert, Button, Group, SegmentedControl, Stack, Text } from "@mantine/core";
-import { useMediaQuery } from "@mantine/hooks";
-import { IconCircleCheck } from "@tabler/icons-react";
-import { useState } from "react";
+import { Button, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { CreditParts } from "../../shared/credit-parts.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { usePermissions } from "../parts/permissions.tsx";
+import { LastDayInput } from "../parts/credit-origin.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
-import { Section } from "../parts/section.tsx";
-import { GrantForm } from "./grant-form.tsx";
 
-const kinds = ["top-up", "grant", "adjustment"] as const;
-type Kind = (typeof kinds)[number];
-const permissionFor = { "top-up": "money.add", adjustment: "money.correct", grant: "money.correct" } as const;
+export interface CreditAct {
+  readonly kind: "top-up" | "grant" | "adjustment";
+  /** The amount that the form starts with, such as what a refused job lacks. */
+  readonly amount?: number | undefined;
+}
+
 const hintFor = {
   "top-up": "origin.taken.hint",
   grant: "origin.offered.hint",
   adjustment: "admin.credit.adjustment.hint",
 } as const;
 
-export function AccountCredit({ user }: { readonly user: UserView }) {
-  const { say, money } = useWords();
-  const [formKey, setFormKey] = useState(0);
-  const [confirmation, setConfirmation] = useState<string>();
-  const may = usePermissions();
-  const isNarrow = useMediaQuery("(max-width: 480px)");
-  const permittedKinds = kinds.filter((each) => may(permissionFor[each]));
-  // A closed account accepts no top-ups: its balance can only be paid back, as an adjustment.
-  const [kind, setKind] = useState<Kind>(user.closed ? "adjustment" : "top-up");
-  const finish = (sentence: string): void => {
-    setConfirmation(sentence);
-    setFormKey(formKey + 1);
-  };
+interface Props {
+  readonly user: UserView;
+  readonly close: () => void;
+}
+
+export function CreditDrawer({ user, act, close }: Props & { readonly act: CreditAct | undefined }) {
+  const { say } = useWords();
   return (
-    <Section
-      title={say("admin.account.credit")}
-      aside={
-        user.closed || permittedKinds.length < 2 ? undefined : (
-          <SegmentedControl
-            aria-label={say("admin.credit.kind")}
-            value={kind}
-            orientation={isNarrow ? "vertical" : "horizontal"}
-            w={isNarrow ? "100%" : "auto"}
-            onChange={(value) => setKind(kinds.find((each) => each === value) ?? "top-up")}
-            data={permittedKinds.map((value) => ({ value, label: say(`admin.credit.${value}`) }))}
-          />
-        )
-      }
+    <Aside
+      title={act ? `${say(`admin.credit.${act.kind}`)} · ${user.name}` : ""}
+      opened={act !== undefined}
+      close={close}
     >
-      <Group gap="xl" align="baseline">
-        <Text className="figures" fz={32} fw={650} lh={1.2}>
-          {user.limited || user.closed
-            ? money(user.closed ? user.balance : user.spendable)
-            : say("portal.unlimited")}
-        </Text>
-        <Text c="dimmed" className="figures">
-          {[
-            user.limited ? undefined : say("admin.credit.balance", { amount: money(user.balance) }),
-            user.reserved > 0 ? say("portal.reserved", { amount: money(user.reserved) }) : undefined,
-          ]
-            .filter((part) => part !== undefined)
-            .join(" · ")}
-        </Text>
-      </Group>
-      <CreditParts credit={user} />
-      {!user.closed && permittedKinds.includes(kind) && <Text size="sm">{say(hintFor[kind])}</Text>}
-      {kind === "grant" && <GrantForm key={formKey} user={user} done={finish} />}
-      {kind !== "grant" && permittedKinds.includes(kind) && (
-        <CreditForm key={`${kind} ${formKey}`} user={user} kind={kind} done={finish} />
-      )}
-      <div role="status">
-        {confirmation !== undefined && (
-          <Alert color="green" icon={<IconCircleCheck aria-hidden />}>
-            {confirmation}
-          </Alert>
-        )}
-      </div>
-    </Section>
+      {act && <CreditForm user={user} act={act} close={close} />}
+    </Aside>
   );
 }
 
-interface CreditFormProps {
-  readonly user: UserView;
-  readonly kind: Exclude<Kind, "grant">;
-  readonly done: (sentence: string) => void;
-}
-
-function CreditForm({ user, kind, done }: CreditFormProps) {
+function useCreditChange(user: UserView, kind: CreditAct["kind"], done: () => void) {
   const { say, money } = useWords();
-  const [amount, setAmount] = useState<number>();
-  const [reason, setReason] = useState("");
-  const login = user.closed ? user.id : user.login;
-  const { mutate, error, isPending, failureCount } = useIdempotentAction(
-    (body: { amount: number; reason: string }, key) =>
-      kind === "top-up"
-        ? callApi("POST /api/v1/users/{login}/top-ups", { params: { login }, body, key })
-        : callApi("POST /api/v1/users/{login}/adjustments", { params: { login }, body, key }),
-    ({ balance, ...result }, request) => {
-      const message = say(`admin.credit.${kind}.done`, {
-        name: user.name,
-        amount: money(request.amount),
-        balance: money(balance),
-      });
-      done("alone" in result && result.alone ? `${message} ${say("cluster.paid-in-alone")}` : message);
+  const showToast = useToast();
+  const params = { login: user.closed ? user.id : user.login };
+  return useIdempotentAction(
+    ({ until, ...body }: { amount: number; reason: string; until: string }, key) => {
+      if (kind === "top-up") return callApi("POST /api/v1/users/{login}/top-ups", { params, body, key });
+      if (kind === "adjustment")
+        return callApi("POST /api/v1/users/{login}/adjustments", { params, body, key });
+      const gift = { ...body, ...(until === "" ? {} : { until }) };
+      return callApi("POST /api/v1/users/{login}/grants", { params, body: gift, key });
+    },
+    ({ balance, ...result }, { amount }) => {
+      const facts = { name: user.name, amount: money(amount), balance: money(balance) };
+      const sentence = say(`admin.credit.${kind}.done`, facts);
+      const isAlone = "alone" in result && result.alone;
+      showToast({ sentence: isAlone ? `${sentence} ${say("cluster.paid-in-alone")}` : sentence });
+      done();
     },
   );
-  const ready =
-    amount !== undefined && amount !== 0 && (kind === "adjustment" || amount > 0) && reason.trim() !== "";
+}
+
+function CreditForm({ user, act: { kind, amount: first }, close }: Props & { readonly act: CreditAct }) {
+  const { say, money } = useWords();
+  const usualReason = { "top-up": say("people.credit.reason"), grant: say("gift.reason"), adjustment: "" };
+  const form = useForm({ initialValues: { amount: first ?? 0, reason: usualReason[kind], until: "" } });
+  const { amount, reason, until } = form.values;
+  const { mutate, error, isPending, failureCount } = useCreditChange(user, kind, close);
+  const hasAmount = kind === "adjustment" ? amount !== 0 : amount > 0;
+  const isReady = hasAmount && reason.trim() !== "";
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (ready) mutate({ amount, reason });
-      }}
-    >
+    <form onSubmit={form.onSubmit((values) => (isReady ? mutate(values) : undefined))}>
       <Stack gap="sm">
-        <Group align="flex-start" gap="sm" preventGrowOverflow={false}>
-          <MoneyInput
-            id="credit"
-            w={160}
-            label={say("admin.credit.amount")}
-            description={say(`admin.credit.${kind}.amount`)}
-            onAmount={setAmount}
+        {!user.closed && <Text c="dimmed">{say(hintFor[kind])}</Text>}
+        <MoneyInput
+          label={say("admin.credit.amount")}
+          description={say(`admin.credit.${kind}.amount`)}
+          {...omitUndefined({ first })}
+          onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
+          disabled={isPending}
+          data-autofocus
+        />
+        {kind === "grant" && (
+          <LastDayInput
+            value={until}
+            change={(day) => form.setFieldValue("until", day)}
             disabled={isPending}
           />
-          <ReasonInput flex="1 1 200px" value={reason} change={setReason} disabled={isPending} />
-        </Group>
+        )}
+        <ReasonInput
+          value={reason}
+          change={(text) => form.setFieldValue("reason", text)}
+          disabled={isPending}
+        />
+        {hasAmount && (
+          <Text className="figures">
+            {say("person.credit.effect", {
+              before: money(user.balance),
+              after: money(user.balance + amount),
+            })}
+          </Text>
+        )}
         {isPending && failureCount > 0 && (
           <Text role="status">{`${say("page.lost")}. ${say("page.lost.hint")}`}</Text>
         )}
         <ProblemNotice error={error} />
         <Group>
-          <Button type="submit" loading={isPending} disabled={!ready}>
-            {say(ready ? `admin.credit.${kind}.act` : `admin.credit.${kind}`, { amount: money(amount ?? 0) })}
+          <Button type="submit" loading={isPending} disabled={!isReady}>
+            {say(hasAmount ? `admin.credit.${kind}.act` : `admin.credit.${kind}`, { amount: money(amount) })}
           </Button>
         </Group>
       </Stack>

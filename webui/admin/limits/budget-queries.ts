@@ -7,4 +7,4 @@ export const budgetsQuery = queryOptions({
   queryFn: () => callApi("GET /api/v1/budgets"),
 });
 
-export const budgetUrl = (purse: string): string => `/admin/budgets?open=${encodeURIComponent(purse)}`;
+export const budgetUrl = (purse: string): string => `/admin/budgets/${encodeURIComponent(purse)}`;

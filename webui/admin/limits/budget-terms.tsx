@@ -1,14 +1,16 @@
-// The form for a budget's terms: when it pays, its refill, its warning and its accounting code.
-import { Button, Group, NativeSelect, SimpleGrid, Stack, Switch, Text, TextInput } from "@mantine/core";
-import { useState } from "react";
+// The facts of a budget, each edited alone: its head, when it pays, its refill, its warning and its code.
+import { NativeSelect, Switch, Text, TextInput } from "@mantine/core";
 import type { BudgetView } from "../../../daemon/features/limits/routes/budgets.ts";
-import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
-import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { PersonSelect } from "../parts/person-select.tsx";
+import { Section } from "../parts/section.tsx";
+import { saveUnit } from "../parts/unit-kinds.ts";
+import { ValueFact } from "../parts/value-fact.tsx";
 import { quotaSpans } from "./quotas.tsx";
 
 const ways = ["never", "add", "fill-up"] as const;
@@ -25,75 +27,128 @@ const toRefill = ({ way, span, amount = 0, ceiling }: RefillValues) =>
     ? null
     : { way, span, amount, ...(way === "add" && ceiling !== undefined ? { ceiling } : {}) };
 
-export function BudgetTerms({ budget }: { readonly budget: BudgetView }) {
-  const { say } = useWords();
-  const showToast = useToast();
-  const { kind, name, version } = budget;
-  // Only what was touched is sent, so that a warning level which follows the allocations goes on doing so.
-  const [change, setChange] = useState<{
-    pays?: boolean;
-    unlimited?: boolean;
-    code?: string;
-    warnBelow?: number | null;
-  }>({});
-  const [refill, setRefill] = useState<RefillValues>();
-  const { mutate, error, isPending } = useAction(
-    () =>
-      callApi("PATCH /api/v1/budgets/{kind}/{name}", {
-        params: { kind, name },
-        body: { ...change, ...(refill ? { refill: toRefill(refill) } : {}), version },
-      }),
-    () => showToast({ sentence: say("budget.terms.saved") }),
-  );
+interface Props {
+  readonly budget: BudgetView;
+}
+
+/** Returns a function that makes the props of a fact which saves one term of the budget. */
+function useSaving({ kind, name, version }: BudgetView) {
+  const mayChange = usePermissions()("prices.change");
+  return <Value,>(term: string, toBody: (value: Value) => unknown = (value) => value) => ({
+    version,
+    save: mayChange
+      ? (value: Value, seen: number) =>
+          callApi("PATCH /api/v1/budgets/{kind}/{name}", {
+            params: { kind, name },
+            body: { [term]: toBody(value), version: seen },
+          })
+      : undefined,
+  });
+}
+
+export function BudgetTerms({ budget }: Props) {
+  const { say, money } = useWords();
+  const saving = useSaving(budget);
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack gap="sm">
+    <Section title={say("budget.terms")} isBare>
+      <Facts>
+        <HeadFact budget={budget} />
+        <RefillFact budget={budget} />
         {(["pays", "unlimited"] as const).map((term) => (
-          <Switch
+          <ValueFact<boolean>
             key={term}
             label={say(`budget.terms.${term}`)}
-            checked={change[term] ?? budget[term]}
-            onChange={(event) => setChange({ ...change, [term]: event.currentTarget.checked })}
-          />
-        ))}
-        <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="xs">
-          <MoneyInput
-            label={say("budget.terms.warn")}
-            first={budget.warnBelow}
-            onAmount={(amount) => setChange({ ...change, warnBelow: amount ?? null })}
-          />
-          <TextInput
-            label={say("budget.terms.code")}
-            value={change.code ?? budget.code ?? ""}
-            onChange={(event) => setChange({ ...change, code: event.currentTarget.value })}
-            maxLength={64}
-          />
-          <RefillFields
-            values={refill ?? budget.refill ?? { way: "never", span: "month" }}
-            change={setRefill}
-          />
-        </SimpleGrid>
-        {refill && refill.way !== "never" && !budget.refill && (
-          <Text size="sm">{say("budget.refill.first")}</Text>
-        )}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button
-            type="submit"
-            variant="default"
-            loading={isPending}
-            disabled={refill ? refill.way !== "never" && !refill.amount : Object.keys(change).length === 0}
+            value={budget[term]}
+            format={(isOn) => say(isOn ? "fact.yes" : "fact.no")}
+            {...saving<boolean>(term)}
           >
-            {say("budget.terms.save")}
-          </Button>
-        </Group>
-      </Stack>
-    </form>
+            {(isOn, change) => (
+              <Switch label={say(`budget.terms.${term}`)} checked={isOn} onChange={() => change(!isOn)} />
+            )}
+          </ValueFact>
+        ))}
+        <ValueFact<number | null>
+          label={say("budget.terms.warn")}
+          value={budget.warnBelow}
+          format={(amount) => (amount === null ? "" : money(amount))}
+          {...saving<number | null>("warnBelow")}
+        >
+          {(_, change) => (
+            <MoneyInput
+              aria-label={say("budget.terms.warn")}
+              first={budget.warnBelow}
+              onAmount={(amount) => change(amount ?? null)}
+            />
+          )}
+        </ValueFact>
+        <ValueFact<string>
+          label={say("budget.terms.code")}
+          value={budget.code ?? ""}
+          format={String}
+          {...saving<string>("code")}
+        >
+          {(code, change) => (
+            <TextInput
+              aria-label={say("budget.terms.code")}
+              value={code}
+              onChange={(event) => change(event.currentTarget.value)}
+              maxLength={64}
+            />
+          )}
+        </ValueFact>
+      </Facts>
+    </Section>
+  );
+}
+
+function HeadFact({ budget: { kind, name, manager = "", managerName = "", version } }: Props) {
+  const { say } = useWords();
+  const mayChange = usePermissions()("settings.change");
+  return (
+    <ValueFact<string>
+      label={say("budget.manager")}
+      value={manager}
+      format={(login) => (login === manager ? managerName : login)}
+      version={version}
+      save={mayChange ? (login) => saveUnit(kind, name, { manager: login }) : undefined}
+    >
+      {(login, change) => (
+        <>
+          <PersonSelect
+            label={say("budget.manager")}
+            chosen={login || undefined}
+            choose={(chosen = "") => change(chosen)}
+          />
+          <Text size="sm" c="dimmed">
+            {say("budget.manager.hint")}
+          </Text>
+        </>
+      )}
+    </ValueFact>
+  );
+}
+
+function RefillFact({ budget }: Props) {
+  const { say, money } = useWords();
+  const format = ({ way, span, amount = 0 }: RefillValues): string =>
+    way === "never"
+      ? say("budget.refill.never")
+      : say(`budget.refill.says.${way}`, { amount: money(amount), period: say(`budget.each.${span}`) });
+  return (
+    <ValueFact<RefillValues>
+      label={say("budget.refill")}
+      value={budget.refill ?? { way: "never", span: "month" }}
+      format={format}
+      isValid={({ way, amount = 0 }) => way === "never" || amount > 0}
+      {...useSaving(budget)("refill", toRefill)}
+    >
+      {(values, change) => (
+        <>
+          <RefillFields values={values} change={change} />
+          {values.way !== "never" && !budget.refill && <Text size="sm">{say("budget.refill.first")}</Text>}
+        </>
+      )}
+    </ValueFact>
   );
 }
 

@@ -1,9 +1,9 @@
-// The console's list of budgets. One opens beside it, and quotas of money are offered to become budgets.
+// The console's list of budgets. Quotas of money are offered to become budgets.
 import { Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import { Link } from "wouter";
+import { Link, Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/limits/routes/budgets.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
 import { StatusBadge } from "../../shared/states.tsx";
@@ -16,7 +16,6 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { ConvertOffer, OpenBudgetButton } from "./budget-opening.tsx";
-import { BudgetPanel } from "./budget-panel.tsx";
 import { budgetsQuery, budgetUrl } from "./budget-queries.ts";
 
 export function BudgetsPage() {
@@ -26,7 +25,7 @@ export function BudgetsPage() {
   const aside = useAside();
   const columns = useMemo(() => buildColumns(words), [words]);
   if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
-  const open = data?.budgets.find(({ purse }) => purse === aside.open);
+  if (aside.open !== undefined) return <Redirect to={budgetUrl(aside.open)} replace />;
   return (
     <>
       <PageHead title={say("admin.page.budgets")} hint={say("budget.page.hint")}>
@@ -63,13 +62,6 @@ export function BudgetsPage() {
           </Allowed>
         )}
       </Stack>
-      <Aside
-        title={open ? say("budget.title.of", { name: open.title }) : ""}
-        opened={open !== undefined}
-        close={aside.close}
-      >
-        {open && <BudgetPanel key={open.purse} budget={open} close={aside.close} />}
-      </Aside>
       <Aside title={say("budget.open")} opened={aside.adding} close={aside.close}>
         <OwnerChoice budgets={data?.budgets ?? []} />
       </Aside>

@@ -1,7 +1,7 @@
 // Section of a group's page for the free credit that each member receives periodically.
 import { Button, Group, Select, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { GrantPlanView } from "../../../daemon/features/credit/routes/grants.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -10,11 +10,12 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
 import { quotaSpans } from "./quotas.tsx";
 
 export function GrantPlanSection({ group }: { readonly group: string }) {
-  const { say } = useWords();
+  const { say, money } = useWords();
   const { data } = useQuery({ queryKey: ["grants"], queryFn: () => callApi("GET /api/v1/grants") });
   const plan = data?.plans.find((each) => each.group.toLowerCase() === group.toLowerCase());
   return (
@@ -22,36 +23,48 @@ export function GrantPlanSection({ group }: { readonly group: string }) {
       <Text size="sm" c="dimmed">
         {say("grant.hint")}
       </Text>
-      {data ? <PlanForm key={JSON.stringify(plan)} group={group} plan={plan} /> : <Skeleton h={96} />}
+      {!data && <Skeleton h={32} />}
+      {data && (
+        <Facts>
+          <EditableFact
+            name={say("grant.amount")}
+            value={plan ? `${money(plan.amount)} ${say(`budget.each.${plan.span}`)}` : "–"}
+            edit={(close) => <PlanForm group={group} plan={plan} close={close} />}
+          />
+        </Facts>
+      )}
     </Section>
   );
 }
 
-function PlanForm({ group, plan }: { readonly group: string; readonly plan: GrantPlanView | undefined }) {
+interface PlanFormProps {
+  readonly group: string;
+  readonly plan: GrantPlanView | undefined;
+  readonly close: () => void;
+}
+
+function PlanForm({ group, plan, close }: PlanFormProps) {
   const { say, language } = useWords();
-  const [amount, setAmount] = useState(plan?.amount);
-  const [span, setSpan] = useState<GrantPlanView["span"]>(plan?.span ?? "month");
-  const [adds, setAdds] = useState(plan?.adds ?? false);
+  const form = useForm({
+    initialValues: { amount: plan?.amount, span: plan?.span ?? "month", adds: plan?.adds ?? false },
+  });
+  const { amount, span, adds } = form.values;
   const params = { group };
-  const save = useAction(() =>
-    callApi("PUT /api/v1/grants/{group}", { params, body: { amount: amount ?? 0, span, adds } }),
+  const save = useAction(
+    () => callApi("PUT /api/v1/grants/{group}", { params, body: { amount: amount ?? 0, span, adds } }),
+    close,
   );
-  const remove = useAction(() => callApi("DELETE /api/v1/grants/{group}", { params }));
+  const remove = useAction(() => callApi("DELETE /api/v1/grants/{group}", { params }), close);
   const isReady = amount !== undefined && amount > 0;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isReady) save.mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => (isReady ? save.mutate() : undefined))}>
       <Stack gap="sm">
         <Group gap="sm" align="flex-end">
           <MoneyInput
             w={160}
             label={say("grant.amount")}
             {...omitUndefined({ first: amount })}
-            onAmount={setAmount}
+            onAmount={(typed) => form.setValues({ amount: typed })}
           />
           <Select
             w={160}
@@ -59,13 +72,15 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
             value={span}
             allowDeselect={false}
             data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-            onChange={(value) => setSpan(quotaSpans.find((each) => each === value) ?? span)}
+            onChange={(value) =>
+              form.setFieldValue("span", quotaSpans.find((each) => each === value) ?? span)
+            }
           />
         </Group>
         <Switch
           label={say("grant.adds")}
           checked={adds}
-          onChange={(event) => setAdds(event.currentTarget.checked)}
+          onChange={(event) => form.setFieldValue("adds", event.currentTarget.checked)}
         />
         {plan && (
           <Text size="sm">
@@ -76,6 +91,9 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
         <Group>
           <Button type="submit" variant="default" loading={save.isPending} disabled={!isReady}>
             {say("grant.set")}
+          </Button>
+          <Button variant="subtle" onClick={close}>
+            {say("page.cancel")}
           </Button>
           {plan && (
             <Button variant="subtle" color="red" loading={remove.isPending} onClick={() => remove.mutate()}>

@@ -1,6 +1,6 @@
 // Console pages that say who may do what: groups, exceptions, rules, rights, quotas and their changes; and budgets.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
 
 const CardsPage = lazySection(() => import("./cards/page.tsx").then((file) => file.CardsPage));
 const ExceptionsPage = lazySection(() =>
@@ -10,6 +10,7 @@ const LimitChangesPage = lazySection(() =>
   import("../reports/audit.tsx").then((file) => file.LimitChangesPage),
 );
 const QuotasPage = lazySection(() => import("./quota-list.tsx").then((file) => file.QuotasPage));
+const BudgetPage = lazySection(() => import("./budget-page.tsx").then((file) => file.BudgetPage));
 const BudgetsPage = lazySection(() => import("./budgets-page.tsx").then((file) => file.BudgetsPage));
 const RightsPage = lazySection(() => import("./rights.tsx").then((file) => file.RightsPage));
 const RulesPage = lazySection(() => import("./rules.tsx").then((file) => file.RulesPage));
@@ -84,4 +85,8 @@ export const budgetPages: readonly ConsolePage[] = [
     fixes: [],
     Page: BudgetsPage,
   },
+];
+
+export const budgetRecords: readonly RecordPage[] = [
+  { at: "/admin/budgets/:name", permissions: ["reports.see"], help: "budgets#budget", Page: BudgetPage },
 ];

@@ -12,8 +12,8 @@ import {
   Switch,
   Text,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { QuotaLineView, QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -22,20 +22,18 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { EditableFact, Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
+import { type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
+import { describeLimits } from "./quota-words.ts";
 
 export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
 
-export interface QuotaOwnerProps {
-  readonly kind: QuotaView["kind"];
-  /** The user's login, or the name of the group, department or activity. */
-  readonly name: string;
-}
-
 /** Quota section for the page of a user, group, department or activity. */
 export function QuotaSection({ kind, name }: QuotaOwnerProps) {
-  const { say } = useWords();
+  const words = useWords();
+  const { say } = words;
   const mayChange = usePermissions()("prices.change");
   const { data: quotas } = useQuery({
     queryKey: ["quotas"],
@@ -53,7 +51,23 @@ export function QuotaSection({ kind, name }: QuotaOwnerProps) {
         <QuotaUsage kind={kind} name={name} />
       )}
       {mayChange && !quotas && <Skeleton h={120} />}
-      {quotas && <QuotaForm key={ownQuota?.version ?? 0} kind={kind} name={name} quota={ownQuota} />}
+      {quotas && (
+        <Facts>
+          <EditableFact
+            name={say("quota.own")}
+            value={ownQuota ? `${describeLimits(words, ownQuota)} ${say(`may.quota.${ownQuota.span}`)}` : "–"}
+            edit={(close) => (
+              <QuotaForm
+                key={ownQuota?.version ?? 0}
+                kind={kind}
+                name={name}
+                quota={ownQuota}
+                close={close}
+              />
+            )}
+          />
+        </Facts>
+      )}
     </Section>
   );
 }
@@ -62,15 +76,12 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
   const params = { kind, name };
-  const { data } = useQuery({
-    queryKey: ["quota", kind, name],
-    queryFn: () => callApi("GET /api/v1/quotas/{kind}/{name}", { params }),
-  });
+  const lines = useQuotaLines(params);
   const { mutate, error, isPending } = useAction(() =>
     callApi("POST /api/v1/quotas/{kind}/{name}/reset", { params }),
   );
-  if (!data) return <Skeleton h={48} />;
-  if (data.lines.length === 0)
+  if (!lines) return <Skeleton h={48} />;
+  if (lines.length === 0)
     return (
       <Text size="sm" c="dimmed">
         {say("quota.none")}
@@ -78,10 +89,10 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
     );
   return (
     <Stack gap="xs">
-      {data.lines.map((line) => (
+      {lines.map((line) => (
         <QuotaBar key={`${line.kind} ${line.name} ${line.unit}`} line={line} isOwn={line.kind === kind} />
       ))}
-      {mayChange && data.lines.some((line) => line.kind === kind && line.used > 0) && (
+      {mayChange && lines.some((line) => line.kind === kind && line.used > 0) && (
         <Group>
           <Button size="xs" variant="default" loading={isPending} onClick={() => mutate()}>
             {say("quota.reset")}
@@ -123,72 +134,92 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
   );
 }
 
-function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: QuotaView | undefined }) {
+interface QuotaFormProps extends QuotaOwnerProps {
+  readonly quota: QuotaView | undefined;
+  readonly close: () => void;
+}
+
+function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
   const { say } = useWords();
-  const [pages, setPages] = useState(quota?.pages);
-  const [color, setColor] = useState(quota?.color);
-  const [amount, setAmount] = useState(quota?.amount);
-  const [span, setSpan] = useState<QuotaView["span"]>(quota?.span ?? "month");
-  const [sheets, setSheets] = useState(quota?.sheets ?? false);
-  const [pays, setPays] = useState<WhoPays>(quota?.beyond ?? "cap");
-  const [appliesNow, setAppliesNow] = useState(false);
+  const form = useForm({
+    initialValues: {
+      pages: quota?.pages,
+      color: quota?.color,
+      amount: quota?.amount,
+      span: quota?.span ?? "month",
+      sheets: quota?.sheets ?? false,
+      pays: (quota?.beyond ?? "cap") as WhoPays,
+      appliesNow: false,
+    },
+  });
+  const { pages, color, amount, span, sheets, pays, appliesNow } = form.values;
   const params = { kind, name };
-  const { mutate, error, isPending } = useAction(() =>
-    callApi("PUT /api/v1/quotas/{kind}/{name}", {
-      params,
-      body: {
-        ...omitUndefined({ pages, color, amount }),
-        span,
-        sheets,
-        ...(pays === "cap" ? {} : { offered: true, beyond: pays }),
-        now: appliesNow,
-        version: quota?.version ?? 0,
-      },
-    }),
+  const { mutate, error, isPending } = useAction(
+    () =>
+      callApi("PUT /api/v1/quotas/{kind}/{name}", {
+        params,
+        body: {
+          ...omitUndefined({ pages, color, amount }),
+          span,
+          sheets,
+          ...(pays === "cap" ? {} : { offered: true, beyond: pays }),
+          now: appliesNow,
+          version: quota?.version ?? 0,
+        },
+      }),
+    close,
   );
-  const remove = useAction(() => callApi("DELETE /api/v1/quotas/{kind}/{name}", { params }));
+  const remove = useAction(() => callApi("DELETE /api/v1/quotas/{kind}/{name}", { params }), close);
   const isEmpty = pages === undefined && color === undefined && amount === undefined;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (!isEmpty) mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => (isEmpty ? undefined : mutate()))}>
       <Stack gap="sm">
         <SimpleGrid type="container" cols={{ base: 1, "340px": 2 }} spacing="sm">
-          <CountInput label={say("quota.pages")} value={pages} change={setPages} />
-          <CountInput label={say("quota.color")} value={color} change={setColor} />
+          <CountInput
+            label={say("quota.pages")}
+            value={pages}
+            change={(value) => form.setValues({ pages: value })}
+          />
+          <CountInput
+            label={say("quota.color")}
+            value={color}
+            change={(value) => form.setValues({ color: value })}
+          />
           <MoneyInput
             label={say("quota.amount")}
             {...omitUndefined({ first: amount })}
-            onAmount={setAmount}
+            onAmount={(value) => form.setValues({ amount: value })}
           />
           <Select
             label={say("quota.span")}
             value={span}
             allowDeselect={false}
             data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-            onChange={(value) => setSpan(quotaSpans.find((each) => each === value) ?? span)}
+            onChange={(value) =>
+              form.setFieldValue("span", quotaSpans.find((each) => each === value) ?? span)
+            }
           />
         </SimpleGrid>
-        <WhoPaysChoice value={pays} change={setPays} />
+        <WhoPaysChoice value={pays} change={(value) => form.setValues({ pays: value })} />
         <Switch
           label={say("quota.sheets")}
           checked={sheets}
-          onChange={(event) => setSheets(event.currentTarget.checked)}
+          onChange={(event) => form.setFieldValue("sheets", event.currentTarget.checked)}
         />
         {quota && (
           <Switch
             label={say("quota.now")}
             checked={appliesNow}
-            onChange={(event) => setAppliesNow(event.currentTarget.checked)}
+            onChange={(event) => form.setFieldValue("appliesNow", event.currentTarget.checked)}
           />
         )}
         <ProblemNotice error={error ?? remove.error} />
         <Group>
           <Button type="submit" variant="default" loading={isPending} disabled={isEmpty}>
             {say("quota.set")}
+          </Button>
+          <Button variant="subtle" onClick={close}>
+            {say("page.cancel")}
           </Button>
           {quota && (
             <Button variant="subtle" color="red" loading={remove.isPending} onClick={() => remove.mutate()}>

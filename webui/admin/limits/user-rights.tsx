@@ -3,22 +3,54 @@
 import { Anchor, Group, Skeleton, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { markOf, RightMark } from "./right-mark.tsx";
 
-export function UserRights({ login }: { readonly login: string }) {
-  const { say } = useWords();
-  const { data } = useQuery({
+const useRights = (login: string) =>
+  useQuery({
     queryKey: ["rights", login],
     queryFn: () => callApi("GET /api/v1/users/{login}/rights", { params: { login }, query: {} }),
-  });
-  // Hide the section if no group sets any of this user's rights.
-  if (data?.rights.every(({ group }) => group === undefined)) return null;
+  }).data;
+
+/** Says in one sentence where a user's rights let them print, and whether in colour. */
+export function RightsSentence({ user: { login, name } }: { readonly user: UserView }) {
+  const { say } = useWords();
+  const printers = useRights(login)?.printers;
+  if (!printers) return "…";
+  const { all, print, color } = printers;
+  const where = print === all ? say("person.may.all", { n: all }) : say("person.may.some", { n: print, all });
+  const what =
+    all === 0
+      ? "no-printer"
+      : print === 0
+        ? "nothing"
+        : color === 0
+          ? "black"
+          : color === print
+            ? "color"
+            : "some-color";
+  return (
+    <>
+      {say(`person.may.${what}`, { name, where, color })}{" "}
+      <Anchor component={Link} href="?tab=limits" size="sm">
+        {say("person.may.why")}
+      </Anchor>
+    </>
+  );
+}
+
+export function UserRights({ login }: { readonly login: string }) {
+  const { say } = useWords();
+  const data = useRights(login);
   return (
     <Section title={say("right.of")}>
+      {data?.rights.every(({ group }) => group === undefined) && (
+        <Text size="sm">{say("person.may.default")}</Text>
+      )}
       {!data && <Skeleton h={80} />}
       {data?.rights
         .filter(({ group }) => group !== undefined)

@@ -11,11 +11,9 @@ interface Props {
   readonly first?: number | undefined;
   /** Called with the new time, or with undefined when the field is cleared. */
   readonly change: (end: number | undefined) => void;
-  /** Call `change` only when the field loses focus, instead of on every keystroke. */
-  readonly whenLeft?: boolean;
 }
 
-export function ExpiryInput({ first, change, whenLeft = false, ...rest }: Props) {
+export function ExpiryInput({ first, change, ...rest }: Props) {
   const zone = useZone();
   const reportChange = ({ value, validity }: HTMLInputElement): void => {
     if (validity.valid) change(value === "" ? undefined : parseLocalTime(zone, value));
@@ -25,10 +23,7 @@ export function ExpiryInput({ first, change, whenLeft = false, ...rest }: Props)
       {...rest}
       type="datetime-local"
       defaultValue={first === undefined ? "" : formatLocalTime(zone, first)}
-      {...{
-        [whenLeft ? "onBlur" : "onChange"]: (event: { currentTarget: HTMLInputElement }) =>
-          reportChange(event.currentTarget),
-      }}
+      onChange={(event) => reportChange(event.currentTarget)}
     />
   );
 }

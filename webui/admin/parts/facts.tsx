@@ -83,13 +83,15 @@ interface FactFormProps<Values extends Record<string, unknown>> {
   readonly validate?: UseFormInput<Values>["validate"];
   readonly save: (values: Values) => Promise<unknown>;
   readonly close: () => void;
+  /** Replaces the plain notice of a refusal, to offer a choice after an edit conflict for example. */
+  readonly showError?: (error: unknown, values: Values, saveAgain: () => void) => ReactNode;
   /** Returns the fields. Each needs a label or an `aria-label`. */
   readonly children: (form: UseFormReturnType<Values>) => ReactNode;
 }
 
 /** The form of one fact. Enter saves, Escape cancels, and a refusal keeps what was typed. */
 export function FactForm<Values extends Record<string, unknown>>(props: FactFormProps<Values>) {
-  const { initialValues, validate = {}, save, close, children } = props;
+  const { initialValues, validate = {}, save, close, showError, children } = props;
   const { say } = useWords();
   const form = useForm<Values>({ initialValues, validate });
   const { mutate, error, isPending } = useAction(save, close);
@@ -108,7 +110,7 @@ export function FactForm<Values extends Record<string, unknown>>(props: FactForm
       }}
     >
       {children(form)}
-      <ProblemNotice error={error} />
+      {showError ? showError(error, form.values, () => mutate(form.values)) : <ProblemNotice error={error} />}
       <Group gap="xs">
         <Button type="submit" size="xs" loading={isPending}>
           {say("page.save")}

@@ -1,17 +1,17 @@
-// Lists a user's cards by their last characters, with the expiry date of cards on loan.
+// The fact that lists a user's cards by their last characters, with the expiry date of cards on loan.
 import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core";
-import { IconId, IconX } from "@tabler/icons-react";
+import { useForm } from "@mantine/form";
+import { IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
+import { EditableFact } from "../parts/facts.tsx";
 
-export function AccountCards({ user }: { readonly user: UserView }) {
+export function CardsFact({ user }: { readonly user: UserView }) {
   const { say, when } = useWords();
   const params = { login: user.login };
   const { data } = useQuery({
@@ -21,78 +21,71 @@ export function AccountCards({ user }: { readonly user: UserView }) {
   const { mutate: remove, error } = useAction((card: string) =>
     callApi("DELETE /api/v1/users/{login}/cards/{card}", { params: { ...params, card } }),
   );
+  const cards = (data?.cards ?? []).map(({ id, ends, endsAt }) => {
+    const end =
+      endsAt && say(endsAt > Date.now() ? "admin.card.until" : "admin.card.ended", { at: when(endsAt) });
+    const name = ends === undefined ? say("admin.card.unnamed") : say("admin.card.ends", { ends });
+    return { id, ends, text: end ? `${name} · ${end}` : name };
+  });
+  const summary = user.cards === 0 ? say("admin.card.none") : cards.map(({ text }) => text).join(", ");
   return (
-    <Stack gap="xs">
-      {user.cards === 0 && <Text c="dimmed">{say("admin.card.none")}</Text>}
-      {data?.cards.map(({ id, ends, endsAt }) => (
-        <Group key={id} gap="xs" wrap="nowrap">
-          <IconId size={18} aria-hidden />
-          <Text flex={1}>
-            {ends === undefined ? say("admin.card.unnamed") : say("admin.card.ends", { ends })}
-            {endsAt !== undefined && (
-              <Text span c="dimmed">
-                {` · ${say(endsAt > Date.now() ? "admin.card.until" : "admin.card.ended", { at: when(endsAt) })}`}
-              </Text>
-            )}
-          </Text>
-          <ActionIcon
-            variant="subtle"
-            size={44}
-            aria-label={say("admin.card.remove", { ends: ends ?? "" })}
-            onClick={() => remove(id)}
-          >
-            <IconX size={18} aria-hidden />
-          </ActionIcon>
-        </Group>
-      ))}
-      <ProblemNotice error={error} />
-      <AddCardForm user={user} />
-    </Stack>
+    <EditableFact
+      name={say("person.cards")}
+      value={summary}
+      edit={(close) => (
+        <Stack gap="xs">
+          {cards.map(({ id, ends = "", text }) => (
+            <Group key={id} gap="xs" wrap="nowrap">
+              <Text flex={1}>{text}</Text>
+              <ActionIcon
+                variant="subtle"
+                aria-label={say("admin.card.remove", { ends })}
+                onClick={() => remove(id)}
+              >
+                <IconX size={16} aria-hidden />
+              </ActionIcon>
+            </Group>
+          ))}
+          <ProblemNotice error={error} />
+          <AddCardForm login={user.login} close={close} />
+        </Stack>
+      )}
+    />
   );
 }
 
-function AddCardForm({ user }: { readonly user: UserView }) {
+function AddCardForm({ login, close }: { readonly login: string; readonly close: () => void }) {
   const { say } = useWords();
-  const [number, setNumber] = useState("");
-  const [endsAt, setEndsAt] = useState<number>();
-  const [formKey, setFormKey] = useState(0);
+  const form = useForm({ initialValues: { number: "", endsAt: 0 } });
   const { mutate, error, isPending } = useAction(
-    () =>
+    ({ number, endsAt }: typeof form.values) =>
       callApi("POST /api/v1/users/{login}/cards", {
-        params: { login: user.login },
-        body: { number, ...omitUndefined({ endsAt }) },
+        params: { login },
+        body: { number, ...(endsAt === 0 ? {} : { endsAt }) },
       }),
-    () => {
-      setNumber("");
-      setEndsAt(undefined);
-      setFormKey(formKey + 1);
-    },
+    close,
   );
-  const ready = number.trim().length >= 4;
+  const isReady = form.values.number.trim().length >= 4;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (ready) mutate();
-      }}
-    >
-      <Stack gap={4}>
-        <Group align="flex-end" gap="xs">
-          <TextInput
-            flex="1 1 160px"
-            label={say("admin.secrets.card")}
-            value={number}
-            onChange={(event) => setNumber(event.currentTarget.value)}
-            maxLength={64}
-            autoComplete="off"
-            spellCheck={false}
-          />
-          {number !== "" && <ExpiryInput key={formKey} label={say("admin.card.end")} change={setEndsAt} />}
-          <Button type="submit" variant="default" loading={isPending} disabled={!ready}>
+    <form onSubmit={form.onSubmit((values) => (isReady ? mutate(values) : undefined))}>
+      <Stack gap="xs">
+        <TextInput
+          label={say("admin.secrets.card")}
+          {...form.getInputProps("number")}
+          maxLength={64}
+          autoComplete="off"
+          spellCheck={false}
+        />
+        <ExpiryInput label={say("admin.card.end")} change={(end = 0) => form.setFieldValue("endsAt", end)} />
+        <ProblemNotice error={error} />
+        <Group gap="xs">
+          <Button type="submit" size="xs" loading={isPending} disabled={!isReady}>
             {say("admin.secrets.card.give")}
           </Button>
+          <Button variant="subtle" size="xs" onClick={close}>
+            {say("page.close")}
+          </Button>
         </Group>
-        <ProblemNotice error={error} />
       </Stack>
     </form>
   );

@@ -1,10 +1,11 @@
-// Section of a user's page that lists the people who may print that user's documents.
+// The fact that names the people who may print a user's documents.
+import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi } from "../../shared/api.ts";
 import { Delegations } from "../../shared/delegations.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import { EditableFact } from "../parts/facts.tsx";
 
 export function AccountDelegations({ user: { login } }: { readonly user: UserView }) {
   const { say } = useWords();
@@ -12,15 +13,28 @@ export function AccountDelegations({ user: { login } }: { readonly user: UserVie
     queryKey: ["user", login, "delegations"],
     queryFn: () => callApi("GET /api/v1/users/{login}/delegations", { params: { login } }),
   });
+  const names = data?.given.map(({ name }) => name).join(", ");
   return (
-    <Section title={say("delegation.title")}>
-      <Delegations
-        delegations={data}
-        give={(to, until) =>
-          callApi("PUT /api/v1/users/{login}/delegations/{to}", { params: { login, to }, body: { until } })
-        }
-        end={(to) => callApi("DELETE /api/v1/users/{login}/delegations/{to}", { params: { login, to } })}
-      />
-    </Section>
+    <EditableFact
+      name={say("delegation.title")}
+      value={names || "–"}
+      edit={(close) => (
+        <>
+          <Delegations
+            delegations={data}
+            give={(to, until) =>
+              callApi("PUT /api/v1/users/{login}/delegations/{to}", {
+                params: { login, to },
+                body: { until },
+              })
+            }
+            end={(to) => callApi("DELETE /api/v1/users/{login}/delegations/{to}", { params: { login, to } })}
+          />
+          <Button variant="subtle" size="xs" onClick={close}>
+            {say("page.close")}
+          </Button>
+        </>
+      )}
+    />
   );
 }

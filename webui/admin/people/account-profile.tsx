@@ -1,195 +1,235 @@
-// Profile of a user: who they are, what they belong to, and how they print.
-import { Button, Group, Select, Stack, Switch, Text } from "@mantine/core";
-import { useState } from "react";
+// The facts of a user's profile. Each is text until somebody edits it, and is saved alone.
+import { NativeSelect, Switch, TagsInput, Text, Textarea, TextInput } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
+import { freeTextFields, personFields } from "../../../daemon/words/person-fields.ts";
 import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
-import { Facts } from "../parts/facts.tsx";
+import { EditableFact, Facts } from "../parts/facts.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import {
-  formFields,
-  type LockedFields,
-  lockedFieldProps,
-  type Person,
-  PersonFields,
-  personOf,
-} from "./person-fields.tsx";
+import { UnitInput, UnitsInput, useUnitNames } from "../parts/unit-input.tsx";
+import { ValueFact } from "../parts/value-fact.tsx";
+import { AccountDelegations } from "./account-delegations.tsx";
+import { RolesFact } from "./account-roles.tsx";
 
 const releaseModes = ["default", "manual", "automatic"] as const;
+const maxNameLength = 200;
 
-type Change = Partial<
-  Pick<UserView, "limited" | "release" | "titlesHidden" | "moreTime" | "asksActivity" | "endsAt">
->;
+interface Props {
+  readonly user: UserView;
+}
 
-const lockedFieldsOf = ({ sources = [] }: UserView): LockedFields =>
-  Object.fromEntries(
-    sources.flatMap(({ title, fields }) => fields.map((field) => [field, title] as const)).toReversed(),
-  );
-
-export function AccountProfile({ user }: { readonly user: UserView }) {
+/** Returns the props of a fact that saves one field. A field that a directory or a list supplies is locked. */
+function useField(user: UserView, field: keyof UserView) {
   const { say } = useWords();
-  const { mutate, error } = useAction((body: Change) =>
-    callApi("PATCH /api/v1/users/{login}", { params: { login: user.login }, body }),
-  );
-  const locked = lockedFieldsOf(user);
+  const source = user.sources?.find(({ fields }) => fields.includes(field))?.title;
+  const mayChange = usePermissions()("people.change") && source === undefined;
+  const save = (value: unknown, version: number) =>
+    callApi("PATCH /api/v1/users/{login}", {
+      params: { login: user.login },
+      body: { [field]: typeof value === "string" ? value.trim() : value, version },
+    });
+  return <Value,>(value: Value, format: (value: Value) => string, note?: string) => {
+    const notes = [note, source && say("admin.account.synced", { source })].filter(Boolean).join(" · ");
+    const shown = notes && (
+      <span>
+        {format(value) || "–"}
+        <Text component="span" display="block" size="sm" c="dimmed">
+          {notes}
+        </Text>
+      </span>
+    );
+    return {
+      value,
+      format,
+      shown: shown || undefined,
+      version: user.version,
+      save: mayChange ? save : undefined,
+    };
+  };
+}
+
+/** The facts that a help desk needs every day. */
+export function AccountProfile({ user }: Props) {
+  const { say } = useWords();
   const [source] = user.sources ?? [];
   const kind = source
     ? say("admin.account.kind.synced", { source: source.title })
     : say(user.guest ? "admin.account.kind.guest" : "admin.account.kind.local");
   return (
-    <Section title={say("admin.account.profile")}>
-      <Stack>
-        <Facts
-          facts={[
-            [say("sign-in.login"), user.login],
-            [say("admin.account.kind"), kind],
-          ]}
-        />
-        <PersonForm user={user} locked={locked} />
-        <PrintSettings user={user} locked={locked} change={mutate} />
-        <ProblemNotice error={error} />
-      </Stack>
+    <Section title={say("admin.account.profile")} isBare>
+      <Facts>
+        <UnitFact user={user} kind="department" />
+        <UnitsFact user={user} kind="group" />
+        <TextFact user={user} field="email" />
+        <ExpiryFact user={user} />
+        <RolesFact user={user} />
+        <EditableFact name={say("admin.account.kind")} value={kind} />
+      </Facts>
     </Section>
   );
 }
 
-interface PrintSettingsProps {
-  readonly user: UserView;
-  readonly locked: LockedFields;
-  readonly change: (change: Change) => void;
-}
-
-function PrintSettings({ user, locked, change: mutate }: PrintSettingsProps) {
+/** The facts that seldom change, and how the user prints. */
+export function AccountSettings({ user }: Props) {
   const { say } = useWords();
   return (
     <>
-      <Switch
-        label={say("admin.account.limited")}
-        checked={user.limited}
-        onChange={(event) => mutate({ limited: event.currentTarget.checked })}
-        description={say(user.limited ? "admin.account.limited.yes" : "admin.account.limited.no")}
-        {...lockedFieldProps(say, locked, "limited")}
-      />
-      <Switch
-        label={say("admin.account.asksActivity")}
-        checked={user.asksActivity ?? false}
-        onChange={(event) => mutate({ asksActivity: event.currentTarget.checked })}
-        {...lockedFieldProps(say, locked, "asksActivity")}
-      />
-      <Select
-        label={say("admin.account.release")}
-        value={user.release}
-        allowDeselect={false}
-        data={releaseModes.map((value) => ({ value, label: say(`admin.account.release.${value}`) }))}
-        onChange={(value) => {
-          const release = releaseModes.find((each) => each === value);
-          if (release) mutate({ release });
-        }}
-      />
-      <Switch
-        label={say("portal.mine.titles")}
-        checked={user.titlesHidden}
-        onChange={(event) => mutate({ titlesHidden: event.currentTarget.checked })}
-      />
-      <Switch
-        label={say("portal.mine.time")}
-        checked={user.moreTime}
-        onChange={(event) => mutate({ moreTime: event.currentTarget.checked })}
-      />
-      <ExpiryInput
-        key={user.endsAt}
-        label={say("admin.account.endsAt")}
-        first={user.endsAt}
-        whenLeft
-        change={(end = 0) => end !== (user.endsAt ?? 0) && mutate({ endsAt: end })}
-        description={say("admin.account.endsAt.hint")}
-        {...lockedFieldProps(say, locked, "endsAt")}
-      />
+      <Section title={say("person.identity")}>
+        <Facts>
+          <TextFact user={user} field="name" />
+          <LoginsFact user={user} />
+          <UnitFact user={user} kind="site" />
+          <UnitsFact user={user} kind="activity" />
+          {freeTextFields.map((field) => (
+            <TextFact key={field} user={user} field={field} />
+          ))}
+        </Facts>
+      </Section>
+      <Section title={say("person.printing")}>
+        <Facts>
+          <SwitchFact
+            user={user}
+            field="limited"
+            label={say("admin.account.limited")}
+            note={say(user.limited ? "admin.account.limited.yes" : "admin.account.limited.no")}
+          />
+          <SwitchFact user={user} field="asksActivity" label={say("admin.account.asksActivity")} />
+          <ReleaseFact user={user} />
+          <SwitchFact user={user} field="titlesHidden" label={say("portal.mine.titles")} />
+          <SwitchFact user={user} field="moreTime" label={say("portal.mine.time")} />
+          <Allowed to="people.change">
+            <AccountDelegations user={user} />
+          </Allowed>
+        </Facts>
+      </Section>
     </>
   );
 }
 
-const trimPerson = (person: Person): Person =>
-  Object.fromEntries(
-    Object.entries(person).map(([key, value]) => [key, typeof value === "string" ? value.trim() : value]),
-  ) as never;
-
-/**
- * Returns only the profile fields that differ. Unchanged fields must not be sent, because boxes of the
- * cluster that run an older release know only some of the profile fields.
- */
-const findChangedFields = (mine: Person, theirs: Person): Partial<Person> =>
-  Object.fromEntries(
-    Object.entries(mine).filter(([key, value]) => String(value) !== String(theirs[key as keyof Person])),
-  );
-
-function PersonForm({ user, locked }: { readonly user: UserView; readonly locked: LockedFields }) {
-  const { say } = useWords();
-  const [person, setPerson] = useState(personOf(user));
-  // The user record as this form last saw it, for detecting edit conflicts. The record's version number alone
-  // is not enough, because other forms on this page raise it too. A newer version counts as a conflict only
-  // if the fields of this form have changed.
-  const [baseline, setBaseline] = useState(user);
-  const theirs = personOf(user);
-  const isChangedElsewhere = !isSamePerson(theirs, personOf(baseline));
-  const mine = trimPerson(person);
-  const isChanged = !isSamePerson(mine, theirs);
-  const { mutate, error, isPending, isSuccess, reset } = useAction(
-    (version: number) =>
-      callApi("PATCH /api/v1/users/{login}", {
-        params: { login: user.login },
-        body: { ...findChangedFields(mine, theirs), version } as never,
-      }),
-    setBaseline,
-  );
+function TextFact({
+  user,
+  field,
+}: Props & { readonly field: "name" | "email" | (typeof freeTextFields)[number] }) {
+  const label = useWords().say(`admin.account.${field}`);
+  const fact = useField(user, field)<string>(user[field] ?? "", String);
+  const Input = field !== "name" && personFields[field].kind === "paragraph" ? Textarea : TextInput;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isChanged && mine.name !== "") mutate(isChangedElsewhere ? baseline.version : user.version);
-      }}
-    >
-      <Stack gap="sm">
-        <PersonFields
-          person={person}
-          change={setPerson}
-          locked={locked}
-          inherited={user.inheritedGroups}
-          all
+    <ValueFact label={label} {...fact} isValid={(text) => field !== "name" || text.trim() !== ""}>
+      {(text, change) => (
+        <Input
+          aria-label={label}
+          value={text}
+          onChange={(event: { currentTarget: { value: string } }) => change(event.currentTarget.value)}
+          maxLength={field === "name" ? maxNameLength : personFields[field].maxLength}
+          autoComplete="off"
         />
-        <ProblemOrConflict
-          error={error}
-          fields={formFields.map((key) => ({
-            label: say(`admin.account.${key}`),
-            mine: String(mine[key]),
-            theirs: String(theirs[key]),
-          }))}
-          keep={() => mutate(user.version)}
-          take={() => {
-            setPerson(theirs);
-            setBaseline(user);
-            reset();
-          }}
-        />
-        <Group>
-          <Button
-            type="submit"
-            variant="default"
-            loading={isPending}
-            disabled={!isChanged || mine.name === ""}
-          >
-            {say("page.save")}
-          </Button>
-          {isSuccess && !isChanged && <Text role="status">{say("page.saved")}</Text>}
-        </Group>
-      </Stack>
-    </form>
+      )}
+    </ValueFact>
   );
 }
 
-const isSamePerson = (first: Person, second: Person): boolean =>
-  Object.keys(findChangedFields(first, second)).length === 0;
+function UnitFact({ user, kind }: Props & { readonly kind: "department" | "site" }) {
+  const { say } = useWords();
+  const { titleOf } = useUnitNames(kind);
+  return (
+    <ValueFact
+      label={say(`admin.account.${kind}`)}
+      {...useField(user, kind)<string>(user[kind] ?? "", titleOf)}
+    >
+      {(name, change) => <UnitInput kind={kind} value={name} change={change} />}
+    </ValueFact>
+  );
+}
+
+function UnitsFact({ user, kind }: Props & { readonly kind: "group" | "activity" }) {
+  const { say } = useWords();
+  const { titleOf } = useUnitNames(kind);
+  const field = kind === "group" ? "groups" : "activities";
+  const format = (names: readonly string[]): string =>
+    names.map((name) => (name === "*" ? say("unit.every-activity") : titleOf(name))).join(", ");
+  const inherited = kind === "group" ? user.inheritedGroups : undefined;
+  const note = inherited && say("group.inherited.list", { groups: format(inherited) });
+  return (
+    <ValueFact
+      label={say(`admin.account.${field}`)}
+      {...useField(user, field)(user[field] ?? [], format, note)}
+    >
+      {(names, change) => <UnitsInput kind={kind} words={names} change={change} />}
+    </ValueFact>
+  );
+}
+
+function LoginsFact({ user }: Props) {
+  const { say } = useWords();
+  const label = say("admin.account.logins");
+  return (
+    <ValueFact label={label} {...useField(user, "logins")(user.logins ?? [], (logins) => logins.join(", "))}>
+      {(logins, change) => (
+        <TagsInput
+          aria-label={label}
+          description={say("admin.account.logins.hint")}
+          value={logins}
+          onChange={change}
+          maxTags={10}
+          maxLength={64}
+          splitChars={[",", ";", " "]}
+          acceptValueOnBlur
+        />
+      )}
+    </ValueFact>
+  );
+}
+
+function ExpiryFact({ user }: Props) {
+  const { say, when } = useWords();
+  const label = say("admin.account.endsAt");
+  const format = (end: number): string => (end === 0 ? say("person.no-end") : when(end));
+  return (
+    <ValueFact label={label} {...useField(user, "endsAt")(user.endsAt ?? 0, format)}>
+      {(_, change) => (
+        <ExpiryInput
+          label={label}
+          description={say("admin.account.endsAt.hint")}
+          first={user.endsAt}
+          change={(end = 0) => change(end)}
+        />
+      )}
+    </ValueFact>
+  );
+}
+
+function ReleaseFact({ user }: Props) {
+  const { say } = useWords();
+  const label = say("admin.account.release");
+  const format = (mode: UserView["release"]): string => say(`admin.account.release.${mode}`);
+  return (
+    <ValueFact label={label} {...useField(user, "release")(user.release, format)}>
+      {(mode, change) => (
+        <NativeSelect
+          aria-label={label}
+          value={mode}
+          data={releaseModes.map((value) => ({ value, label: format(value) }))}
+          onChange={(event) => change(event.currentTarget.value as typeof mode)}
+        />
+      )}
+    </ValueFact>
+  );
+}
+
+interface SwitchProps extends Props {
+  readonly field: "limited" | "asksActivity" | "titlesHidden" | "moreTime";
+  readonly label: string;
+  readonly note?: string;
+}
+
+function SwitchFact({ user, field, label, note }: SwitchProps) {
+  const { say } = useWords();
+  const format = (isOn: boolean): string => say(isOn ? "fact.yes" : "fact.no");
+  return (
+    <ValueFact label={label} {...useField(user, field)(user[field] ?? false, format, note)}>
+      {(isOn, change) => <Switch label={label} checked={isOn} onChange={() => change(!isOn)} />}
+    </ValueFact>
+  );
+}

@@ -1,14 +1,12 @@
-// Form for a user's roles and for the sites and departments to which the roles apply.
-import { Button, Checkbox, Group, Stack, TagsInput, Text } from "@mantine/core";
-import { useState } from "react";
+// The fact that holds a user's roles, and the sites and departments to which the roles apply.
+import { Checkbox, TagsInput } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import { useUnitNames } from "../parts/unit-input.tsx";
+import { ValueFact } from "../parts/value-fact.tsx";
 
 type Role = UserView["roles"][number];
 const offeredRoles = {
@@ -34,86 +32,79 @@ const roleChoiceOf = ({ roles: userRoles, scope }: UserView): RoleChoice => ({
   departments: scope?.departments ?? [],
 });
 
-export function AccountRoles({ user }: { readonly user: UserView }) {
+/** Leaves out a scope that has not changed, because boxes of an older release do not know the field. */
+function toScopeField({ roles: chosen, sites, departments }: RoleChoice, saved: RoleChoice) {
+  if (chosen.length === 0) return { scope: {} };
+  const isSame = JSON.stringify([sites, departments]) === JSON.stringify([saved.sites, saved.departments]);
+  return isSame ? {} : { scope: { sites: [...sites], departments: [...departments] } };
+}
+
+export function RolesFact({ user }: { readonly user: UserView }) {
   const { say } = useWords();
-  const { login } = useSession();
-  const [choice, setChoice] = useState(roleChoiceOf(user));
-  const isMe = user.login === login;
+  const isMe = user.login === useSession().login;
+  const mayGive = usePermissions()("roles.give");
   const saved = roleChoiceOf(user);
-  const isChanged = JSON.stringify(choice) !== JSON.stringify(saved);
-  const { mutate, error, isPending, isSuccess } = useAction(() =>
+  const format = (choice: RoleChoice): string =>
+    [choice.roles.map((role) => say(`roles.${role}`)), [...choice.sites, ...choice.departments]]
+      .flatMap((names) => names.join(", ") || [])
+      .join(" · ") || say("person.no-role");
+  const save = (choice: RoleChoice, version: number) =>
     callApi("PATCH /api/v1/users/{login}", {
       params: { login: user.login },
-      body: {
-        roles: [...choice.roles],
-        ...(String([choice.sites, choice.departments]) === String([saved.sites, saved.departments]) &&
-        choice.roles.length > 0
-          ? {}
-          : {
-              scope:
-                choice.roles.length === 0
-                  ? {}
-                  : { sites: [...choice.sites], departments: [...choice.departments] },
-            }),
-        version: user.version,
-      },
-    }),
-  );
-  const toggleRole = (role: Role, isOn: boolean): void =>
-    setChoice({
-      ...choice,
-      roles: roles.filter((each) => (each === role ? isOn : choice.roles.includes(each))),
+      body: { roles: [...choice.roles], ...toScopeField(choice, saved), version },
     });
   return (
-    <Section title={say("roles.title")}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (isChanged && !isMe) mutate();
-        }}
-      >
-        <Stack gap="sm">
-          {isMe && <Text c="dimmed">{say("admin.account.administers.me")}</Text>}
-          {roles.map((role) => (
-            <Checkbox
-              key={role}
-              label={say(`roles.${role}`)}
-              description={say(`roles.${role}.hint`)}
-              checked={choice.roles.includes(role)}
-              disabled={isMe}
-              onChange={(event) => toggleRole(role, event.currentTarget.checked)}
-            />
-          ))}
-          {choice.roles.length > 0 && (
-            <>
-              <UnitsInput
-                kind="site"
-                label={say("roles.sites")}
-                units={choice.sites}
-                change={(sites) => setChoice({ ...choice, sites })}
-                disabled={isMe}
-              />
-              <UnitsInput
-                kind="department"
-                label={say("roles.departments")}
-                units={choice.departments}
-                change={(departments) => setChoice({ ...choice, departments })}
-                disabled={isMe}
-              />
-            </>
-          )}
-          <ProblemNotice error={error} />
-          {!isMe && (
-            <Group>
-              <Button type="submit" variant="default" loading={isPending} disabled={!isChanged}>
-                {say("page.save")}
-              </Button>
-              {isSuccess && !isChanged && <Text role="status">{say("page.saved")}</Text>}
-            </Group>
-          )}
-        </Stack>
-      </form>
-    </Section>
+    <ValueFact
+      label={say("roles.title")}
+      value={saved}
+      format={format}
+      shown={isMe && mayGive ? `${format(saved)}. ${say("admin.account.administers.me")}` : undefined}
+      version={user.version}
+      save={mayGive && !isMe ? save : undefined}
+    >
+      {(choice, change) => <RoleFields choice={choice} change={change} />}
+    </ValueFact>
+  );
+}
+
+function RoleFields({
+  choice,
+  change,
+}: {
+  readonly choice: RoleChoice;
+  readonly change: (choice: RoleChoice) => void;
+}) {
+  const { say } = useWords();
+  const toggle = (role: Role): void =>
+    change({ ...choice, roles: roles.filter((each) => choice.roles.includes(each) !== (each === role)) });
+  return (
+    <>
+      {roles.map((role) => (
+        <Checkbox
+          key={role}
+          label={say(`roles.${role}`)}
+          description={say(`roles.${role}.hint`)}
+          checked={choice.roles.includes(role)}
+          onChange={() => toggle(role)}
+        />
+      ))}
+      {choice.roles.length > 0 && (
+        <>
+          <UnitsInput
+            kind="site"
+            label={say("roles.sites")}
+            units={choice.sites}
+            change={(sites) => change({ ...choice, sites })}
+          />
+          <UnitsInput
+            kind="department"
+            label={say("roles.departments")}
+            units={choice.departments}
+            change={(departments) => change({ ...choice, departments })}
+          />
+        </>
+      )}
+    </>
   );
 }
 
@@ -122,10 +113,9 @@ interface UnitsInputProps {
   readonly label: string;
   readonly units: readonly string[];
   readonly change: (units: string[]) => void;
-  readonly disabled: boolean;
 }
 
-function UnitsInput({ kind, label, units, change, disabled }: UnitsInputProps) {
+function UnitsInput({ kind, label, units, change }: UnitsInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, choices } = useUnitNames(kind);
   return (
@@ -137,7 +127,6 @@ function UnitsInput({ kind, label, units, change, disabled }: UnitsInputProps) {
       data={choices}
       maxTags={maxUnits}
       maxLength={200}
-      disabled={disabled}
       clearable
       clearButtonProps={{ "aria-label": say("admin.clear") }}
     />

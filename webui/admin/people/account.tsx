@@ -1,36 +1,36 @@
-// Page of one user: credit and its history, profile, credentials.
-import { Anchor, Grid, Group, Skeleton, Stack, Text } from "@mantine/core";
-import { IconArrowLeft } from "@tabler/icons-react";
+// Page of one user: who they are, what they may do and have left, then their timeline beside their facts.
+import { Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { ReactNode } from "react";
-import { Link, useParams } from "wouter";
+import { type ReactNode, useState } from "react";
+import { useParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi } from "../../shared/api.ts";
-import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { AccountCredit } from "../credit/account-credit.tsx";
+import { type CreditAct, CreditDrawer } from "../credit/account-credit.tsx";
 import { AccountStatement } from "../credit/statement.tsx";
 import { QuotaSection } from "../limits/quotas.tsx";
-import { UserRights } from "../limits/user-rights.tsx";
+import { RightsSentence, UserRights } from "../limits/user-rights.tsx";
 import { EndingKeys } from "../parts/ending-keys.tsx";
 import { LoadError } from "../parts/load-error.tsx";
-import { PageHead } from "../parts/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { Initials } from "../parts/marks.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { RecordColumns, RecordHead } from "../parts/record.tsx";
+import { RecordTabs } from "../parts/tabs.tsx";
 import { Section } from "../parts/section.tsx";
 import { useUnitNames } from "../parts/unit-input.tsx";
+import { unitUrl } from "../parts/unit-kinds.ts";
 import { AccountPrivacy } from "../privacy/account-privacy.tsx";
-import { CloseAccountForm } from "./account-close.tsx";
-import { AccountDelegations } from "./account-delegations.tsx";
-import { AccountProfile } from "./account-profile.tsx";
-import { AccountRoles } from "./account-roles.tsx";
+import { AccountActs } from "./account-acts.tsx";
+import { AccountFigures } from "./account-figures.tsx";
+import { AccountProfile, AccountSettings } from "./account-profile.tsx";
 import { AccountSecrets } from "./account-secrets.tsx";
-import { Timeline } from "./timeline.tsx";
 import { RightsOnHold } from "./rights-on-hold.tsx";
+import { StandingBadge } from "./standing.tsx";
+import { PersonTimeline, useWaitingCount } from "./timeline.tsx";
 
 export function AccountPage() {
   const { say } = useWords();
   const login = decodeURIComponent(useParams<{ login: string }>().login);
-  const { titleOf } = useUnitNames("department");
   const {
     data: user,
     error,
@@ -39,30 +39,11 @@ export function AccountPage() {
     queryKey: ["user", login],
     queryFn: () => callApi("GET /api/v1/users/{login}", { params: { login } }),
   });
-  if (error && !user)
-    return (
-      <>
-        <BackLink />
-        <PageHead title={login} />
-        <LoadError error={error} again={() => void refetch()} />
-      </>
-    );
+  if (user) return <Account key={`${user.id} ${user.closed}`} user={user} />;
   return (
     <>
-      <BackLink />
-      <PageHead
-        title={user?.name ?? login}
-        hint={[user?.login, titleOf(user?.department ?? "")].filter(Boolean).join(" · ")}
-      >
-        {user?.closed && <StatusBadge tone="unknown">{say("admin.account.closed")}</StatusBadge>}
-        {user?.roles.map((role) => (
-          <StatusBadge key={role} tone="ready">
-            {say(`roles.${role}`)}
-          </StatusBadge>
-        ))}
-      </PageHead>
-      {!user && <Skeleton h={320} />}
-      {user && (user.closed ? <ClosedAccount user={user} /> : <OpenAccount user={user} />)}
+      <RecordHead crumbs={[{ label: say("menu.people"), at: "/admin/accounts" }]} title={login} />
+      {error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={320} />}
     </>
   );
 }
@@ -71,104 +52,104 @@ interface Props {
   readonly user: UserView;
 }
 
-/** Page body for a closed account: the credit still to be paid back and the data that remains. */
+function Account({ user }: Props) {
+  const { say } = useWords();
+  const [creditAct, setCreditAct] = useState<CreditAct>();
+  const { titleOf } = useUnitNames("department");
+  const { department, login, roles } = user;
+  return (
+    <>
+      <RecordHead
+        crumbs={[
+          { label: say("menu.people"), at: "/admin/accounts" },
+          ...(department ? [{ label: titleOf(department), at: unitUrl("department", department) }] : []),
+        ]}
+        title={user.name}
+        picture={<Initials name={user.name} isLarge />}
+        lead={user.closed ? say("admin.account.closed.hint") : <RightsSentence user={user} />}
+        state={<StandingBadge user={user} isPill />}
+        subtitle={[...roles.map((role) => say(`roles.${role}`)), department && titleOf(department), login]
+          .filter(Boolean)
+          .join(" · ")}
+      >
+        <AccountActs user={user} changeCredit={setCreditAct} />
+      </RecordHead>
+      <Stack>
+        {roles.includes("administrator") && <EndingKeys logins={[login]} />}
+        <RightsOnHold user={user} />
+        <AccountFigures user={user} />
+        {user.closed ? (
+          <ClosedAccount user={user} />
+        ) : (
+          <AccountTabs user={user} changeCredit={setCreditAct} />
+        )}
+      </Stack>
+      <CreditDrawer user={user} act={creditAct} close={() => setCreditAct(undefined)} />
+    </>
+  );
+}
+
+/** A closed account is addressed by its id, because its login may have been reused. */
 function ClosedAccount({ user }: Props) {
   const { say } = useWords();
   return (
-    <Columns
-      left={
-        <>
-          <AccountCredit key={user.id} user={user} />
-          <LedgerEntries of={user.id} />
-        </>
-      }
-      right={
-        <>
-          <Section title={say("admin.account.closed.title")}>
-            <Text>{say("admin.account.closed.hint")}</Text>
-          </Section>
-          <Allowed to="people.change">
-            <AccountPrivacy user={user} />
-          </Allowed>
-        </>
-      }
-    />
+    <>
+      <Allowed to="money.see">
+        <Section title={say("admin.statement")}>
+          <AccountStatement of={user.id} />
+        </Section>
+      </Allowed>
+      <Allowed to="people.change">
+        <AccountPrivacy user={user} />
+      </Allowed>
+    </>
   );
 }
 
-/**
- * Page body for a user account that has not been closed. What a help desk needs daily is on the left, the
- * user's settings are on the right, and rarely used sections come last.
- */
-function OpenAccount({ user }: Props) {
+function AccountTabs({ user, changeCredit }: Props & { readonly changeCredit: (act: CreditAct) => void }) {
+  const { say } = useWords();
+  const may = usePermissions();
+  const waitingCount = useWaitingCount(user.login);
+  const facts = (
+    <>
+      <AccountProfile user={user} />
+      {may("cards.change") && <AccountSecrets user={user} />}
+    </>
+  );
+  const besideFacts = (panel: ReactNode) => <RecordColumns side={facts}>{panel}</RecordColumns>;
+  const timeline = (isWaitingOnly: boolean) =>
+    besideFacts(<PersonTimeline user={user} isWaitingOnly={isWaitingOnly} changeCredit={changeCredit} />);
+  const limits = (
+    <>
+      <QuotaSection kind="user" name={user.login} />
+      <UserRights login={user.login} />
+    </>
+  );
   return (
-    <Stack>
-      {user.roles.includes("administrator") && <EndingKeys logins={[user.login]} />}
-      <RightsOnHold user={user} />
-      <Columns
-        left={
-          <>
-            <Timeline user={user} />
-            <AccountCredit key={user.id} user={user} />
-            <Allowed to="cards.change">
-              <AccountSecrets user={user} />
-            </Allowed>
-            <Allowed to="roles.give">
-              <AccountRoles key={`${user.id} roles`} user={user} />
-            </Allowed>
-          </>
-        }
-        right={
-          <>
-            <Allowed to="people.change">
-              <AccountProfile key={user.id} user={user} />
-            </Allowed>
-            <QuotaSection kind="user" name={user.login} />
-            <UserRights login={user.login} />
-            <Allowed to="people.change">
-              <AccountDelegations user={user} />
-              <AccountPrivacy user={user} />
-              <CloseAccountForm user={user} />
-            </Allowed>
-          </>
-        }
+    <div>
+      <RecordTabs
+        name={user.name}
+        tabs={[
+          { key: "history", label: say("record.history"), panel: timeline(false) },
+          { key: "waiting", label: say("person.waiting"), count: waitingCount, panel: timeline(true) },
+          may("money.see") && {
+            key: "statement",
+            label: say("admin.statement"),
+            panel: besideFacts(<AccountStatement of={user.login} />),
+          },
+          { key: "limits", label: say("person.limits"), panel: besideFacts(limits) },
+          {
+            key: "settings",
+            label: say("person.settings"),
+            panel: besideFacts(<AccountSettings user={user} />),
+          },
+          may("people.change") && {
+            key: "data",
+            label: say("privacy.person"),
+            panel: besideFacts(<AccountPrivacy user={user} />),
+          },
+        ]}
       />
-      <LedgerEntries of={user.login} />
-    </Stack>
-  );
-}
-
-const Columns = ({ left, right }: { readonly left: ReactNode; readonly right: ReactNode }) => (
-  <Grid gap="md">
-    <Grid.Col span={{ base: 12, lg: 7 }}>
-      <Stack>{left}</Stack>
-    </Grid.Col>
-    <Grid.Col span={{ base: 12, lg: 5 }}>
-      <Stack>{right}</Stack>
-    </Grid.Col>
-  </Grid>
-);
-
-/** A user's ledger entries. `of` is the login, or the user's id if the account is closed. */
-function LedgerEntries({ of }: { readonly of: string }) {
-  const { say } = useWords();
-  return (
-    <Allowed to="money.see">
-      <Section title={say("admin.statement")}>
-        <AccountStatement of={of} />
-      </Section>
-    </Allowed>
-  );
-}
-
-function BackLink() {
-  const { say } = useWords();
-  return (
-    <Anchor component={Link} href="/admin/accounts" size="sm">
-      <Group gap={4} component="span" display="inline-flex">
-        <IconArrowLeft size={16} aria-hidden />
-        {say("admin.account.back")}
-      </Group>
-    </Anchor>
+    </div>
   );
 }

@@ -1,4 +1,5 @@
-// Page that lists all users, including former users who still have a balance.
+// Page that lists all users, including former users who still have a balance. Other pages link to its
+// filters as `/admin/accounts?show=cannot-print` and `?show=quota-used-up`.
 import { Button, SegmentedControl } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconPlus, IconTableImport, IconUserPlus } from "@tabler/icons-react";

@@ -1,5 +1,6 @@
 // Drawer that adds a user with a card, a code and opening credit. Only the login is required.
 import { Button, Group, SimpleGrid, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useRef, useState } from "react";
 import { useLocation } from "wouter";
 import { useAction } from "../../shared/actions.ts";
@@ -44,11 +45,16 @@ const buildUserBody = (login: string, limited: boolean, { name, department, grou
 function AddAccountForm() {
   const { say } = useWords();
   const [, navigate] = useLocation();
-  const [login, setLogin] = useState("");
-  const [person, setPerson] = useState<Person>(emptyPerson);
-  const [limited, setLimited] = useState(true);
-  const [initialSetup, setInitialSetup] = useState<InitialSetup>({ card: "", code: "" });
-  const [origin, setOrigin] = useState<NewCreditOrigin>();
+  const form = useForm({
+    initialValues: {
+      login: "",
+      person: emptyPerson,
+      limited: true,
+      initialSetup: { card: "", code: "" } as InitialSetup,
+      origin: undefined as NewCreditOrigin | undefined,
+    },
+  });
+  const { login, person, limited, initialSetup, origin } = form.values;
   // Set once the user is created, so that a retry after a later step failed (adding the card, say) does not
   // create the user again.
   const [createdLogin, setCreatedLogin] = useState<string>();
@@ -80,7 +86,7 @@ function AddAccountForm() {
           label={say("sign-in.login")}
           description={say("admin.account.login.hint")}
           value={login}
-          onChange={(event) => setLogin(event.currentTarget.value)}
+          onChange={(event) => form.setFieldValue("login", event.currentTarget.value)}
           autoCapitalize="none"
           autoComplete="off"
           spellCheck={false}
@@ -90,16 +96,24 @@ function AddAccountForm() {
           disabled={createdLogin !== undefined}
           data-autofocus
         />
-        <PersonFields person={person} change={setPerson} disabled={createdLogin !== undefined} />
-        <InitialSetupFields {...initialSetup} change={setInitialSetup} />
+        <PersonFields
+          person={person}
+          change={(value) => form.setValues({ person: value })}
+          disabled={createdLogin !== undefined}
+        />
+        <InitialSetupFields {...initialSetup} change={(value) => form.setValues({ initialSetup: value })} />
         {(initialSetup.credit ?? 0) > 0 && (
-          <CreditOriginInput origins={newCreditOrigins} value={origin} change={setOrigin} />
+          <CreditOriginInput
+            origins={newCreditOrigins}
+            value={origin}
+            change={(value) => form.setValues({ origin: value })}
+          />
         )}
         <Switch
           label={say("admin.account.limited")}
           description={say(limited ? "admin.account.limited.yes" : "admin.account.limited.no")}
           checked={limited}
-          onChange={(event) => setLimited(event.currentTarget.checked)}
+          onChange={(event) => form.setFieldValue("limited", event.currentTarget.checked)}
           disabled={createdLogin !== undefined}
         />
         {error && createdLogin !== undefined && (

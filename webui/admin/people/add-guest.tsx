@@ -1,5 +1,6 @@
 // Makes an account for a guest, and shows the slip to hand over: login, code, and how to print.
 import { Alert, Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconPrinter, IconUserPlus } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
 import type { GuestView } from "../../../daemon/features/people/routes/guests.ts";
@@ -37,15 +38,20 @@ export function AddGuestDrawer({ opened, close }: { readonly opened: boolean; re
 function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
   const { say } = useWords();
   const zone = useZone();
-  const [name, setName] = useState("");
-  const [credit, setCredit] = useState<number>();
-  const [creditAs, setCreditAs] = useState<NewCreditOrigin>();
   // By default the account expires tonight, because most guests come for one day. In the last hour of a day
   // it expires tomorrow night.
   const [defaultEnd] = useState(() =>
     parseLocalTime(zone, `${formatLocalTime(zone, Date.now() + shortestVisitMs).slice(0, 10)}T23:59`),
   );
-  const [endsAt, setEndsAt] = useState(defaultEnd);
+  const form = useForm({
+    initialValues: {
+      name: "",
+      credit: undefined as number | undefined,
+      creditAs: undefined as NewCreditOrigin | undefined,
+      endsAt: defaultEnd,
+    },
+  });
+  const { name, credit, creditAs, endsAt } = form.values;
   const { mutate, error, isPending } = useAction(
     (end: number) =>
       callApi("POST /api/v1/guests", {
@@ -68,15 +74,23 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
         <TextInput
           label={say("guest.name")}
           value={name}
-          onChange={(event) => setName(event.currentTarget.value)}
+          onChange={(event) => form.setFieldValue("name", event.currentTarget.value)}
           maxLength={200}
           autoComplete="off"
           data-autofocus
         />
-        <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={setEndsAt} />
-        <MoneyInput label={say("guest.credit")} onAmount={setCredit} />
+        <ExpiryInput
+          label={say("guest.ends")}
+          first={defaultEnd}
+          change={(value) => form.setValues({ endsAt: value })}
+        />
+        <MoneyInput label={say("guest.credit")} onAmount={(value) => form.setValues({ credit: value })} />
         {(credit ?? 0) > 0 && (
-          <CreditOriginInput origins={newCreditOrigins} value={creditAs} change={setCreditAs} />
+          <CreditOriginInput
+            origins={newCreditOrigins}
+            value={creditAs}
+            change={(value) => form.setValues({ creditAs: value })}
+          />
         )}
         <ProblemNotice error={error} />
         <Group>

@@ -1,7 +1,7 @@
 // Drawer that offers the same credit to a selection of users or to a whole unit. It shows the cost first.
 import { Button, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { Gift, GiftResult } from "../../../daemon/features/credit/routes/gifts.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
@@ -40,9 +40,8 @@ export function GiftDrawer({ title, opened, close, to, done }: DrawerProps) {
 function GiftForm({ to, done }: FormProps) {
   const words = useWords();
   const { say, money } = words;
-  const [amount = 0, setAmount] = useState<number>();
-  const [until, setUntil] = useState("");
-  const [reason, setReason] = useState(say("gift.reason"));
+  const form = useForm({ initialValues: { amount: 0, until: "", reason: say("gift.reason") } });
+  const { amount, until, reason } = form.values;
   const gift = { to, amount, ...(until === "" ? {} : { until }) };
   const { data: cost, error: previewError } = useQuery({
     queryKey: ["gift", gift],
@@ -64,12 +63,20 @@ function GiftForm({ to, done }: FormProps) {
         <MoneyInput
           label={say("admin.credit.amount")}
           description={say("acts.users.each")}
-          onAmount={setAmount}
+          onAmount={(value = 0) => form.setValues({ amount: value })}
           disabled={isPending}
           data-autofocus
         />
-        <LastDayInput value={until} change={setUntil} disabled={isPending} />
-        <ReasonInput value={reason} change={setReason} disabled={isPending} />
+        <LastDayInput
+          value={until}
+          change={(value) => form.setValues({ until: value })}
+          disabled={isPending}
+        />
+        <ReasonInput
+          value={reason}
+          change={(value) => form.setValues({ reason: value })}
+          disabled={isPending}
+        />
         <Text role="status" fw={550}>
           {cost && say("gift.cost", { n: cost.people, ...formatSums(words, amount, cost) })}
         </Text>

@@ -1,7 +1,7 @@
 // Sections for the groups inside a group, and for the group that holds a department's people.
 import { ActionIcon, Anchor, Button, Group, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconPlus, IconX } from "@tabler/icons-react";
-import { useState } from "react";
 import { Link, useLocation } from "wouter";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
@@ -34,11 +34,12 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
   const showToast = useToast();
   const mayChange = usePermissions()("settings.change");
   const { titleOf } = useUnitNames("group");
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { typed: "" } });
+  const { typed } = form.values;
   const { mutate, error, isPending } = useAction(
     (move: Move) => moveGroup(unit.name, move),
     (_, { child, isInside }) => {
-      setTyped("");
+      form.reset();
       const names = { name: titleOf(child), unit: unitTitle(unit) };
       showToast({
         sentence: say(isInside ? "group.children.added" : "group.children.removed", names),
@@ -78,7 +79,11 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
           }}
         >
           <Group align="flex-end" gap="xs">
-            <GroupInput label={say("group.children.add")} value={typed} change={setTyped} />
+            <GroupInput
+              label={say("group.children.add")}
+              value={typed}
+              change={(value) => form.setValues({ typed: value })}
+            />
             <Button
               type="submit"
               variant="default"

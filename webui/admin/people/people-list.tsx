@@ -1,4 +1,5 @@
 // Table of users. It stays fast with 100,000 of them because the box does the searching and paging.
+import { Box, Group, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
@@ -10,10 +11,13 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { type Column, DataTable, RowLink, type TableProps } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { QuotaLeftBar } from "../limits/quota-figures.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { slowPollMs } from "../parts/queries.ts";
 import { useUnitNames } from "../parts/unit-input.tsx";
 import { accountUrl } from "../parts/urls.ts";
+import { findState, StandingBadge } from "./standing.tsx";
 import { UserActions } from "./user-actions.tsx";
 
 const pageSize = 50;
@@ -60,7 +64,14 @@ const fetchUserPage = (
 ) =>
   callApi("GET /api/v1/users", {
     ...(signal ? { signal } : {}),
-    query: { limit, ...narrow, sort, ...(search === "" ? {} : { search }), ...omitUndefined({ after }) },
+    query: {
+      limit,
+      standing: true,
+      ...narrow,
+      sort,
+      ...(search === "" ? {} : { search }),
+      ...omitUndefined({ after }),
+    },
   });
 
 /**
@@ -100,8 +111,8 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
   const { filter, sort } = useTableView();
   const mayAct = usePermissions()("money.add") && narrow.closed !== true;
   const [search] = useDebouncedValue(filter.trim().slice(0, 64), debounceMs);
-  // Fall back to sorting by login if the URL names an unknown column.
-  const column = sort && sortKeys.includes(sort.key) ? sort : { key: "login", down: false };
+  // Fall back to sorting by name if the URL names an unknown column.
+  const column = sort && sortKeys.includes(sort.key) ? sort : { key: "name", down: false };
   const userFilter: AccountFilter = {
     search,
     sort: `${column.down ? "-" : ""}${column.key}` as Sort,
@@ -113,6 +124,10 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ next }) => next,
     placeholderData: keepPreviousData,
+    // The box tests every person for these two filters, which is too much work to repeat after every print.
+    ...(narrow.cannotPrint || narrow.quotaUsedUp
+      ? { meta: { isCostly: () => true }, refetchInterval: slowPollMs }
+      : {}),
   });
   const rows = useMemo(() => data?.pages.flatMap(({ users }) => users), [data]);
   const departments = useUnitNames("department");
@@ -151,12 +166,29 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
           })}
       tools={
         <>
-          {mayAct && <UserActions chosen={chosen} done={done} />}
+          {chosen.length > 0 && (
+            <Text fw={600} size="sm" role="status">
+              {describeSelection(words, chosen)}
+            </Text>
+          )}
+          {mayAct && chosen.length > 0 && <UserActions chosen={chosen} done={done} />}
           {tools?.(chosen, done)}
         </>
       }
     />
   );
+}
+
+const maxNamed = 2;
+
+/** Says how many people are selected, and names the first of them. */
+function describeSelection({ say, language }: Words, chosen: readonly UserView[]): string {
+  const names = chosen.slice(0, maxNamed).map(({ name }) => name);
+  const others = chosen.length > maxNamed ? [say("people.others", { n: chosen.length - maxNamed })] : [];
+  return say("people.selected", {
+    n: chosen.length,
+    names: new Intl.ListFormat(language).format([...names, ...others]),
+  });
 }
 
 async function fetchAllUsers(userFilter: AccountFilter): Promise<UserView[]> {
@@ -192,7 +224,30 @@ function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<
       text: ({ name }) => name,
       show: (user) => <RowLink to={userUrl(user)}>{user.name}</RowLink>,
     },
-    { key: "login", head: say("sign-in.login"), text: ({ login }) => login },
+    {
+      key: "state",
+      head: say("timeline.state"),
+      text: (user) => say(`person.state.${findState(user)}`),
+      show: (user) => <StandingBadge user={user} />,
+    },
+    {
+      key: "pages",
+      head: say("people.pages-left"),
+      text: ({ standing }) => (standing?.pages ? count(standing.pages.left) : ""),
+      show: ({ standing }) =>
+        standing?.pages && (
+          <Group gap="sm" wrap="nowrap" justify="flex-end">
+            <Box w={96}>
+              <QuotaLeftBar {...standing.pages} />
+            </Box>
+            <Box component="span" miw={32}>
+              {count(standing.pages.left)}
+            </Box>
+          </Group>
+        ),
+      figures: true,
+    },
+    { key: "login", head: say("sign-in.login"), text: ({ login }) => login, spare: true },
     {
       key: "department",
       head: say("admin.account.department"),
@@ -218,6 +273,7 @@ function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<
       text: ({ reserved }) => (reserved === 0 ? "" : money(reserved)),
       sort: ({ reserved }) => reserved,
       cell: ({ reserved }) => reserved / 10_000,
+      seldom: true,
       figures: true,
     },
     {
@@ -225,7 +281,7 @@ function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<
       head: say("admin.account.ways"),
       text: formatCredentials,
       sort: ({ cards }) => count(cards),
-      spare: true,
+      seldom: true,
     },
     {
       key: "role",

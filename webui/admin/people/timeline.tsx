@@ -1,48 +1,53 @@
 // Timeline of a user's jobs and credit changes, newest first. Each event shows why it happened and how to fix
 // it. The timeline answers "why could she not print?".
 import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { useDisclosure } from "@mantine/hooks";
+import {
+  IconArrowBackUp,
+  IconCashRegister,
+  IconGift,
+  IconHourglass,
+  IconPencil,
+  IconPlayerPause,
+  IconPrinter,
+  IconTrash,
+  IconX,
+} from "@tabler/icons-react";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
-import type { ReactNode } from "react";
 import { Link } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
-import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import type { Tone } from "../../shared/theme.ts";
-import { useToast } from "../../shared/toast.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
+import type { CreditAct } from "../credit/account-credit.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
-import { type Permission, usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
-import { endedJobUrl, jobUrl, printerUrl } from "../parts/urls.ts";
+import { Timeline, TimelineItem } from "../parts/timeline.tsx";
+import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
 
 const pageSize = 12;
 
-const tones: Readonly<Record<TimelineEntry["state"], Tone>> = {
-  waiting: "held",
-  printing: "ready",
-  printed: "ready",
-  "partly-printed": "needs",
-  "not-printed": "needs",
-  deleted: "unknown",
-  expired: "unknown",
-  refused: "needs",
-  stopped: "needs",
-  "top-up": "ready",
-  refund: "ready",
-  adjustment: "waiting",
-};
-const states = Object.keys(tones) as TimelineEntry["state"][];
+const marks = {
+  waiting: { Icon: IconHourglass },
+  printing: { Icon: IconPrinter, tone: "ready" },
+  printed: { Icon: IconPrinter },
+  "partly-printed": { Icon: IconPlayerPause, tone: "waiting" },
+  "not-printed": { Icon: IconX, tone: "needs" },
+  deleted: { Icon: IconTrash },
+  expired: { Icon: IconTrash },
+  refused: { Icon: IconX, tone: "needs" },
+  stopped: { Icon: IconPlayerPause, tone: "waiting" },
+  "top-up": { Icon: IconCashRegister, tone: "ready" },
+  refund: { Icon: IconArrowBackUp, tone: "ready" },
+  adjustment: { Icon: IconPencil },
+} as const satisfies Record<TimelineEntry["state"], object>;
+const states = Object.keys(marks) as TimelineEntry["state"][];
 
-export function Timeline({ user }: { readonly user: UserView }) {
-  const { login } = user;
-  const { say } = useWords();
-  const filters = useFilters(states);
-  const { query } = filters;
-  const { data, fetchNextPage, hasNextPage, isFetchingNextPage, error } = useInfiniteQuery({
+type Query = ReturnType<typeof useFilters<TimelineEntry["state"]>>["query"];
+
+const useTimeline = (login: string, query: Query) =>
+  useInfiniteQuery({
     queryKey: ["timeline", login, query],
     queryFn: ({ pageParam, signal }) =>
       callApi("GET /api/v1/users/{login}/timeline", {
@@ -54,99 +59,116 @@ export function Timeline({ user }: { readonly user: UserView }) {
     getNextPageParam: ({ next }) => next,
     placeholderData: keepPreviousData,
   });
+
+const waitingQuery = { state: "waiting" } as const;
+
+/** Returns how many of a user's documents are waiting, or undefined if none is. */
+export const useWaitingCount = (login: string): number | undefined =>
+  useTimeline(login, waitingQuery).data?.pages[0]?.entries.length || undefined;
+
+interface Props {
+  readonly user: UserView;
+  readonly isWaitingOnly: boolean;
+  readonly changeCredit: (act: CreditAct) => void;
+}
+
+export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
+  const { say } = useWords();
+  const filters = useFilters(states);
+  const isFiltered = !isWaitingOnly && Object.keys(filters.query).length > 0;
+  const [hasFilters, { open: showFilters }] = useDisclosure(isFiltered);
+  const { data, fetchNextPage, hasNextPage, isFetchingNextPage, error } = useTimeline(
+    user.login,
+    isWaitingOnly ? waitingQuery : filters.query,
+  );
   const entries = data?.pages.flatMap((page) => page.entries);
-  const isFiltered = Object.keys(query).length > 0;
+  // A document that was refused several times shows its remedies once, at its newest entry.
+  const isOpen = (entry: TimelineEntry): boolean =>
+    isBlocked(entry) && entries?.find((each) => each.job === entry.job && isBlocked(each)) === entry;
+  const none = isWaitingOnly ? "person.waiting.none" : isFiltered ? "timeline.none.found" : "timeline.none";
   return (
-    <Section title={say("timeline.title")}>
-      <Filters filters={filters} />
+    <Stack gap="xs">
+      {hasFilters && <Filters filters={filters} />}
       {error && !data && <ProblemNotice error={error} />}
       {!entries && !error && <Skeleton h={160} />}
-      {entries?.length === 0 && (
-        <Text c="dimmed">{say(isFiltered ? "timeline.none.found" : "timeline.none")}</Text>
-      )}
-      <Stack component="ol" gap="sm" m={0} p={0} style={{ listStyle: "none" }}>
+      {entries?.length === 0 && <Text c="dimmed">{say(none)}</Text>}
+      <Timeline name={say("timeline.title")}>
         {entries?.map((entry) => (
-          <li key={entry.id}>
-            <TimelineRow entry={entry} />
-          </li>
+          <Entry key={entry.id} entry={entry} isOpen={isOpen(entry)} changeCredit={changeCredit} />
         ))}
-      </Stack>
-      {hasNextPage && (
-        <Group>
+      </Timeline>
+      <Group gap="xs">
+        {hasNextPage && (
           <Button
             variant="subtle"
-            size="compact-md"
+            size="xs"
             loading={isFetchingNextPage}
             onClick={() => void fetchNextPage()}
           >
             {say("timeline.more")}
           </Button>
-        </Group>
-      )}
-    </Section>
+        )}
+        {!hasFilters && !isWaitingOnly && Boolean(entries?.length) && (
+          <Button variant="subtle" size="xs" onClick={showFilters}>
+            {say("timeline.filter")}
+          </Button>
+        )}
+      </Group>
+    </Stack>
   );
 }
 
-const isLive = ({ state, remedy }: TimelineEntry): boolean =>
-  state === "waiting" ||
-  state === "printing" ||
-  remedy === "keep" ||
-  remedy === "stop" ||
-  remedy === "release" ||
-  remedy === "credit";
+/** Says whether a document cannot be printed until somebody acts. */
+const isBlocked = ({ state, remedy }: TimelineEntry): boolean =>
+  (state === "refused" || state === "waiting") && remedy !== undefined && remedy !== "release";
 
-const jobUrlOf = (entry: TimelineEntry): string | undefined =>
-  entry.job === undefined
-    ? undefined
-    : isLive(entry)
-      ? jobUrl(entry.number ?? entry.job)
-      : endedJobUrl(entry.job);
+interface EntryProps extends Pick<Props, "changeCredit"> {
+  readonly entry: TimelineEntry;
+  readonly isOpen: boolean;
+}
 
-function TimelineRow({ entry }: { readonly entry: TimelineEntry }) {
+function Entry({ entry, isOpen, changeCredit }: EntryProps) {
   const words = useWords();
   const { say, printerName } = words;
-  const { at, state, origin, service, title, printer, sentence, by } = entry;
+  const { at, state, origin, service, title, printer, sentence, by, impressions, why } = entry;
   const address = jobUrlOf(entry);
+  const what = say(
+    service ? `copier.made.${service}` : origin ? `money.${origin}` : `timeline.state.${state}`,
+  );
+  const hasDocument = address !== undefined && title !== undefined;
   const details = [
+    hasDocument && (state !== "printed" || service) && what,
+    impressions !== undefined && say("person.pages", { n: impressions }),
     printer && printerName(printer),
     by === undefined ? sentence : sentence?.replace(/\.$/, ""),
-    by === undefined ? undefined : say("timeline.by", { name: by }),
-  ]
-    .filter(Boolean)
-    .join(" · ");
+    by !== undefined && say("timeline.by", { name: by }),
+  ];
+  const remedies = <Remedies entry={entry} changeCredit={changeCredit} />;
+  const isGone = state === "deleted" || state === "expired";
   return (
-    <div>
-      <Group gap="sm" wrap="nowrap">
-        <StatusBadge tone={tones[state]}>
-          {say(service ? `copier.made.${service}` : origin ? `money.${origin}` : `timeline.state.${state}`)}
-        </StatusBadge>
-        {address !== undefined && title !== undefined && (
-          <Anchor component={Link} href={address} lineClamp={2} dir="auto">
-            {title ||
-              say(state === "deleted" || state === "expired" ? "admin.job.title-gone" : "portal.untitled")}
+    <TimelineItem
+      at={at}
+      {...(isOpen ? marks.refused : origin ? { Icon: IconGift } : marks[state])}
+      isOpen={isOpen}
+      title={
+        hasDocument ? (
+          <Anchor component={Link} href={address} inherit c="inherit" dir="auto">
+            {title || say(isGone ? "admin.job.title-gone" : "portal.untitled")}
           </Anchor>
-        )}
-        <Text className="figures" ml="auto" flex="none">
+        ) : (
+          what.charAt(0).toUpperCase() + what.slice(1)
+        )
+      }
+      detail={[details.filter(Boolean).join(" · "), ...(why ?? [])].join(" ")}
+      end={
+        <Group gap="xs" wrap="nowrap">
+          {!isBlocked(entry) && remedies}
           {formatAmounts(words, entry)}
-        </Text>
-      </Group>
-      <Group gap="sm" justify="space-between" wrap="nowrap">
-        <Group gap="xs" flex={1}>
-          <RelativeTime at={at} />
-          {details !== "" && (
-            <Text size="sm" c="dimmed" dir="auto">
-              {details}
-            </Text>
-          )}
         </Group>
-        <Remedy entry={entry} />
-      </Group>
-      {entry.why && (
-        <Text size="sm" dir="auto">
-          {entry.why.join(" ")}
-        </Text>
-      )}
-    </div>
+      }
+    >
+      {isOpen && remedies}
+    </TimelineItem>
   );
 }
 
@@ -159,70 +181,4 @@ function formatAmounts({ money }: Words, { price, amount }: TimelineEntry): stri
   return [price === undefined ? undefined : money(price), creditChange]
     .filter((part) => part !== undefined)
     .join(" · ");
-}
-
-type Remedy = NonNullable<TimelineEntry["remedy"]>;
-
-/**
- * The permission needed for each kind of fix that the timeline offers. Without the permission, the fix's
- * button is hidden.
- */
-const permissionFor: Readonly<Record<Remedy, Permission>> = {
-  credit: "money.add",
-  release: "jobs.release",
-  keep: "jobs.change",
-  stop: "jobs.change",
-  refund: "money.refund",
-  quota: "prices.change",
-  right: "prices.change",
-  rule: "prices.change",
-  hours: "printers.change",
-  queue: "printers.change",
-};
-
-/** Returns the URL of the page whose setting caused a job to be refused. */
-function settingUrlOf({ remedy, printer }: TimelineEntry): string | undefined {
-  if (remedy === "right") return "/admin/rights";
-  if (remedy === "rule") return "/admin/rules";
-  if (remedy === "queue") return "/admin/queues";
-  return remedy === "hours" ? (printer === undefined ? "/admin/printers" : printerUrl(printer)) : undefined;
-}
-
-/**
- * Button that fixes the problem of a timeline event. For missing credit or quota, it scrolls to that section
- * of this page. For a deleted job, it undoes the deletion at once. Otherwise it links to the job or to the
- * setting concerned.
- */
-function Remedy({ entry }: { readonly entry: TimelineEntry }): ReactNode {
-  const { say } = useWords();
-  const showToast = useToast();
-  const { remedy, job = "", title = "" } = entry;
-  const restoreJob = useAction(
-    () => callApi("POST /api/v1/jobs/{job}/keep", { params: { job } }),
-    () => showToast({ sentence: say("timeline.kept", { title }) }),
-  );
-  const may = usePermissions();
-  if (remedy === undefined || !may(permissionFor[remedy])) return null;
-  const buttonProps = { variant: "light", size: "compact-sm", flex: "none" } as const;
-  const label = say(`timeline.remedy.${remedy}`);
-  if (remedy === "keep")
-    return (
-      <>
-        <ProblemNotice error={restoreJob.error} />
-        <Button {...buttonProps} loading={restoreJob.isPending} onClick={() => restoreJob.mutate()}>
-          {label}
-        </Button>
-      </>
-    );
-  if (remedy === "credit" || remedy === "quota")
-    return (
-      <Button {...buttonProps} component="a" href={`#${remedy}`}>
-        {label}
-      </Button>
-    );
-  return (
-    <Button {...buttonProps} component={Link} href={settingUrlOf(entry) ?? jobUrlOf(entry) ?? ""}>
-      {label}
-    </Button>
-  );
 }

@@ -1,42 +1,183 @@
-// Edits the title, comment, manager and time zone of an organisational unit (site, group, department or
-// activity). A unit can be closed, or deleted if it has no members.
-import { Button, Group, MultiSelect, Stack, Switch, Text, Textarea, TextInput } from "@mantine/core";
+// The facts of a site, group, department or activity, each edited alone, and the menu that closes or deletes it.
+import { Menu, MultiSelect, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { useLocation } from "wouter";
-import type { UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
+import type { UnitChange, UnitDetails, UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useAction } from "../../shared/actions.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { clusterQuery } from "../cluster/queries.ts";
-import { ProblemOrConflict, ReloadableForm } from "../parts/conflict.tsx";
+import { EditableFact, Facts } from "../parts/facts.tsx";
+import { MoreMenu } from "../parts/record.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
-import { RemoveButton } from "../parts/remove.tsx";
 import { Section } from "../parts/section.tsx";
-import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
+import { UnitInput, UnitsInput, useUnitNames } from "../parts/unit-input.tsx";
 import { deleteUnit, saveUnit, unitListUrl, unitTitle } from "../parts/unit-kinds.ts";
+import { ValueFact } from "../parts/value-fact.tsx";
 
-export function UnitProfile({ unit }: { readonly unit: UnitDetails }) {
+interface Props {
+  readonly unit: UnitDetails;
+}
+
+/** Returns a function that makes the props of a fact which saves one field of the unit. */
+function useSaving({ kind, name, version }: UnitView) {
+  const mayChange = usePermissions()("settings.change");
+  return (field: keyof UnitChange) => ({
+    version,
+    save: mayChange
+      ? (value: unknown, seen: number) => saveUnit(kind, name, { [field]: value, version: seen })
+      : undefined,
+  });
+}
+
+export function UnitProfile({ unit }: Props) {
   const { say } = useWords();
-  const [, navigate] = useLocation();
-  const { kind, name, version, members } = unit;
+  const saving = useSaving(unit);
+  const { title = "", comment = "", manager, source } = unit;
   return (
-    <Section title={say("admin.account.profile")}>
-      <ReloadableForm>{(reload) => <UnitForm unit={unit} anew={reload} />}</ReloadableForm>
-      {version > 0 && members === 0 && !(kind === "group" && unit.groups) && (
-        <Group>
-          <RemoveButton
-            act={() => deleteUnit(kind, name)}
-            back={() => saveUnit(kind, name, toFormValues(unit))}
-            sentence={say("unit.removed", { name: unitTitle(unit) })}
-            done={() => navigate(unitListUrl(kind))}
-          />
-        </Group>
-      )}
+    <Section title={say("admin.account.profile")} isBare>
+      <Facts>
+        <ValueFact<string>
+          label={say("unit.title")}
+          value={title}
+          format={(text) => text || unit.name}
+          {...saving("title")}
+        >
+          {(text, change) => (
+            <TextInput
+              aria-label={say("unit.title")}
+              value={text}
+              placeholder={unit.name}
+              onChange={(event) => change(event.currentTarget.value)}
+              maxLength={200}
+              autoComplete="off"
+            />
+          )}
+        </ValueFact>
+        {unitTitle(unit) !== unit.name && <EditableFact name={say("unit.name")} value={unit.name} />}
+        <ValueFact<string>
+          label={say("unit.manager")}
+          value={manager?.login ?? ""}
+          format={(login) => (login === manager?.login ? manager.name : login)}
+          {...saving("manager")}
+        >
+          {(login, change) => (
+            <PersonSelect
+              label={say("unit.manager")}
+              chosen={login || undefined}
+              choose={(chosen = "") => change(chosen)}
+            />
+          )}
+        </ValueFact>
+        {unit.kind === "site" && <SiteFacts unit={unit} />}
+        {unit.kind === "group" && <GroupFacts unit={unit} />}
+        <ValueFact<string> label={say("unit.comment")} value={comment} format={String} {...saving("comment")}>
+          {(text, change) => (
+            <Textarea
+              aria-label={say("unit.comment")}
+              value={text}
+              onChange={(event) => change(event.currentTarget.value)}
+              maxLength={1000}
+              autosize
+              minRows={2}
+            />
+          )}
+        </ValueFact>
+        {source !== undefined && <EditableFact name={say("unit.source")} value={source} />}
+      </Facts>
     </Section>
   );
 }
 
-const toFormValues = ({
+function GroupFacts({ unit }: Props) {
+  const { say } = useWords();
+  const saving = useSaving(unit);
+  const groups = useUnitNames("group");
+  const departments = useUnitNames("department");
+  return (
+    <>
+      <ValueFact
+        label={say("group.parents")}
+        value={unit.parents ?? []}
+        format={(names) => names.map(groups.titleOf).join(", ")}
+        {...saving("parents")}
+      >
+        {(names, change) => (
+          <UnitsInput
+            kind="group"
+            label={say("group.parents")}
+            description={say("group.parents.hint")}
+            words={names}
+            change={change}
+          />
+        )}
+      </ValueFact>
+      <ValueFact<string>
+        label={say("group.department")}
+        value={unit.department ?? ""}
+        format={departments.titleOf}
+        {...saving("department")}
+      >
+        {(name, change) => (
+          <UnitInput
+            kind="department"
+            label={say("group.department")}
+            description={say("group.department.hint")}
+            value={name}
+            change={change}
+          />
+        )}
+      </ValueFact>
+    </>
+  );
+}
+
+function SiteFacts({ unit }: Props) {
+  const { say, language } = useWords();
+  const saving = useSaving(unit);
+  const mayChange = usePermissions()("settings.change");
+  const { data } = useQuery({ ...clusterQuery(language), enabled: mayChange });
+  const names = new Map(data?.boxes.map(({ id, name }) => [id, name]));
+  const nameOf = (id: string): string => names.get(id) ?? id;
+  return (
+    <>
+      <ValueFact<string> label={say("unit.zone")} value={unit.zone ?? ""} format={String} {...saving("zone")}>
+        {(zone, change) => (
+          <TextInput
+            aria-label={say("unit.zone")}
+            description={say("unit.zone.hint")}
+            value={zone}
+            onChange={(event) => change(event.currentTarget.value)}
+            maxLength={64}
+            autoComplete="off"
+          />
+        )}
+      </ValueFact>
+      {mayChange && (
+        <ValueFact
+          label={say("unit.boxes")}
+          value={unit.boxes ?? []}
+          format={(ids) => ids.map(nameOf).join(", ")}
+          {...saving("boxes")}
+        >
+          {(ids, change) => (
+            <MultiSelect
+              aria-label={say("unit.boxes")}
+              value={ids}
+              onChange={change}
+              data={[...new Set([...names.keys(), ...ids])].map((id) => ({ value: id, label: nameOf(id) }))}
+            />
+          )}
+        </ValueFact>
+      )}
+    </>
+  );
+}
+
+/** Returns what has to be saved to bring a deleted unit back. */
+const toChange = ({
   kind,
   title = "",
   comment = "",
@@ -55,149 +196,34 @@ const toFormValues = ({
   ...(kind === "group" ? { parents, department } : {}),
 });
 
-const comparedFields = ["title", "manager", "comment"] as const;
-
-function UnitForm({ unit, anew }: { readonly unit: UnitDetails; readonly anew: () => void }) {
+export function UnitMenu({ unit }: Props) {
   const { say } = useWords();
-  const [baseline, setBaseline] = useState(unit);
-  const [draft, setDraft] = useState(toFormValues(unit));
-  const updateDraft = (part: Partial<typeof draft>): void => setDraft({ ...draft, ...part });
-  const isChanged = JSON.stringify(draft) !== JSON.stringify(toFormValues(baseline));
-  const { mutate, error, isPending, isSuccess } = useAction(
-    (version: number) => saveUnit(unit.kind, unit.name, { ...draft, version }),
-    (saved) => {
-      setBaseline(saved);
-      setDraft(toFormValues(saved));
+  const showToast = useToast();
+  const [, navigate] = useLocation();
+  const { kind, name, version, members, closed } = unit;
+  const toggle = useAction(() => saveUnit(kind, name, { closed: !closed, version }));
+  const remove = useAction(
+    () => deleteUnit(kind, name),
+    () => {
+      navigate(unitListUrl(kind));
+      showToast({
+        sentence: say("unit.removed", { name: unitTitle(unit) }),
+        undo: () => saveUnit(kind, name, toChange(unit)),
+      });
     },
   );
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(baseline.version);
-      }}
-    >
-      <Stack gap="sm">
-        <TextInput
-          label={say("unit.title")}
-          {...(unitTitle(unit) === unit.name ? {} : { description: unit.name })}
-          value={draft.title}
-          placeholder={unit.name}
-          onChange={(event) => updateDraft({ title: event.currentTarget.value })}
-          maxLength={200}
-          autoComplete="off"
-        />
-        <PersonSelect
-          label={say("unit.manager")}
-          chosen={draft.manager === "" ? undefined : draft.manager}
-          choose={(manager = "") => updateDraft({ manager })}
-        />
-        <Textarea
-          label={say("unit.comment")}
-          value={draft.comment}
-          onChange={(event) => updateDraft({ comment: event.currentTarget.value })}
-          maxLength={1000}
-          autosize
-          minRows={2}
-        />
-        {unit.kind === "site" && (
-          <SiteFields zone={draft.zone ?? ""} boxes={draft.boxes ?? []} change={updateDraft} />
-        )}
-        {unit.kind === "group" && (
-          <GroupFields
-            parents={draft.parents ?? []}
-            department={draft.department ?? ""}
-            change={updateDraft}
-          />
-        )}
-        <Switch
-          label={say("unit.closed")}
-          description={say("unit.closed.hint")}
-          checked={draft.closed}
-          onChange={(event) => updateDraft({ closed: event.currentTarget.checked })}
-        />
-        <ProblemOrConflict
-          error={error}
-          fields={comparedFields.map((key) => ({
-            label: say(`unit.${key}`),
-            mine: draft[key],
-            theirs: toFormValues(unit)[key],
-          }))}
-          keep={() => mutate(unit.version)}
-          take={anew}
-        />
-        <Group>
-          <Button type="submit" variant="default" loading={isPending} disabled={!isChanged}>
-            {say("page.save")}
-          </Button>
-          {isSuccess && !isChanged && <Text role="status">{say("page.saved")}</Text>}
-        </Group>
-      </Stack>
-    </form>
-  );
-}
-
-interface GroupProps {
-  readonly parents: readonly string[];
-  readonly department: string;
-  readonly change: (part: { readonly parents?: string[]; readonly department?: string }) => void;
-}
-
-function GroupFields({ parents, department, change }: GroupProps) {
-  const { say } = useWords();
+  if (!usePermissions()("settings.change")) return null;
   return (
     <>
-      <UnitsInput
-        kind="group"
-        label={say("group.parents")}
-        description={say("group.parents.hint")}
-        words={parents}
-        change={(chosen) => change({ parents: chosen })}
-      />
-      <UnitInput
-        kind="department"
-        label={say("group.department")}
-        description={say("group.department.hint")}
-        value={department}
-        change={(chosen) => change({ department: chosen })}
-      />
-    </>
-  );
-}
-
-interface SiteProps {
-  readonly zone: string;
-  readonly boxes: readonly string[];
-  readonly change: (part: { readonly zone?: string; readonly boxes?: string[] }) => void;
-}
-
-function SiteFields({ zone, boxes, change }: SiteProps) {
-  const { say, language } = useWords();
-  const { data } = useQuery(clusterQuery(language));
-  const boxOptions = data?.boxes.map(({ id, name }) => ({ value: id, label: name })) ?? [];
-  return (
-    <>
-      <TextInput
-        label={say("unit.zone")}
-        description={say("unit.zone.hint")}
-        value={zone}
-        onChange={(event) => change({ zone: event.currentTarget.value })}
-        maxLength={64}
-        autoComplete="off"
-      />
-      <MultiSelect
-        label={say("unit.boxes")}
-        value={[...boxes]}
-        onChange={(chosen) => change({ boxes: chosen })}
-        data={[
-          ...boxOptions,
-          ...boxes.flatMap((id) =>
-            boxOptions.some(({ value }) => value === id) ? [] : [{ value: id, label: id }],
-          ),
-        ]}
-        clearable
-        clearButtonProps={{ "aria-label": say("admin.clear") }}
-      />
+      <MoreMenu>
+        <Menu.Item onClick={() => toggle.mutate()}>{say(closed ? "unit.reopen" : "unit.close")}</Menu.Item>
+        {version > 0 && members === 0 && !(kind === "group" && unit.groups) && (
+          <Menu.Item c="var(--quoin-danger)" onClick={() => remove.mutate()}>
+            {say("admin.remove")}
+          </Menu.Item>
+        )}
+      </MoreMenu>
+      <ProblemNotice error={toggle.error ?? remove.error} />
     </>
   );
 }

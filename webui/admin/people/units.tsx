@@ -1,5 +1,6 @@
 // Lists of groups, departments, activities and sites, each with its number of members.
 import { Button, Group, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
@@ -111,8 +112,8 @@ function buildColumns({ say, count }: Words, groups: readonly UnitView[] | undef
 function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
   const { say } = useWords();
   const [, navigate] = useLocation();
-  const [name, setName] = useState("");
-  const [title, setTitle] = useState("");
+  const form = useForm({ initialValues: { name: "", title: "" } });
+  const { name, title } = form.values;
   const { mutate, error, isPending } = useAction(
     () => saveUnit(kind, name.trim(), { title, version: 0 }),
     (created) => navigate(unitUrl(kind, created.name)),
@@ -129,7 +130,7 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
           label={say("unit.name")}
           description={say("unit.name.hint")}
           value={name}
-          onChange={(event) => setName(event.currentTarget.value)}
+          onChange={(event) => form.setFieldValue("name", event.currentTarget.value)}
           {...(kind === "group" || kind === "activity"
             ? { pattern: "[^,=]+", title: say("admin.price.group.pattern"), maxLength: 64 }
             : {})}
@@ -142,7 +143,7 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
         <TextInput
           label={say("unit.title")}
           value={title}
-          onChange={(event) => setTitle(event.currentTarget.value)}
+          onChange={(event) => form.setFieldValue("title", event.currentTarget.value)}
           maxLength={200}
           autoComplete="off"
         />

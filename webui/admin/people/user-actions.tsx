@@ -1,5 +1,6 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
 import { Button, Menu, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconChevronDown, IconCoins } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UserAct } from "../../../daemon/features/people/routes/user-acts.ts";
@@ -196,11 +197,16 @@ interface ActionFormProps {
 
 function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
   const { say, money } = useWords();
-  const [amount, setAmount] = useState<number>();
-  const [text, setText] = useState(form === "top-up" ? say("people.credit.reason") : "");
-  const [typed, setTyped] = useState("");
-  const [limited, setLimited] = useState(true);
-  const [move, setMove] = useState<"join" | "leave">("join");
+  const fields = useForm({
+    initialValues: {
+      amount: undefined as number | undefined,
+      text: form === "top-up" ? say("people.credit.reason") : "",
+      typed: "",
+      limited: true,
+      move: "join" as "join" | "leave",
+    },
+  });
+  const { amount, text, typed, limited, move } = fields.values;
   const n = chosen.length;
   const action = buildAction(form, {
     amount,
@@ -224,7 +230,7 @@ function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
           <MoneyInput
             label={say("admin.credit.amount")}
             description={`${say(`admin.credit.${form === "top-up" ? "top-up" : "adjustment"}.amount`)}, ${say("acts.users.each")}`}
-            onAmount={setAmount}
+            onAmount={(value) => fields.setValues({ amount: value })}
             data-autofocus
           />
         )}
@@ -233,25 +239,32 @@ function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
         )}
         {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
         {form === "groups" ? (
-          <GroupMoveFields move={move} setMove={setMove} group={text} setGroup={setText} />
+          <GroupMoveFields
+            move={move}
+            setMove={(value) => fields.setValues({ move: value })}
+            group={text}
+            setGroup={(value) => fields.setValues({ text: value })}
+          />
         ) : form === "department" ? (
           <UnitInput
             kind="department"
             value={text}
-            change={setText}
+            change={(value) => fields.setValues({ text: value })}
             description={say("acts.users.department.hint")}
           />
         ) : form === "limit" ? (
-          <LimitSwitch limited={limited} change={setLimited} />
+          <LimitSwitch limited={limited} change={(value) => fields.setValues({ limited: value })} />
         ) : (
           <TextInput
             label={say(form === "close" ? "admin.close.reason" : "admin.credit.reason")}
             value={text}
-            onChange={(event) => setText(event.currentTarget.value)}
+            onChange={(event) => fields.setFieldValue("text", event.currentTarget.value)}
             maxLength={200}
           />
         )}
-        {form === "close" && <CountConfirmation n={n} typed={typed} change={setTyped} />}
+        {form === "close" && (
+          <CountConfirmation n={n} typed={typed} change={(value) => fields.setValues({ typed: value })} />
+        )}
         <ActPreviewList {...preview} />
         <ProblemNotice error={error} />
         <Button

@@ -1,5 +1,6 @@
 // Privacy section of a user's page: exports all of the person's data as a file, or erases it for good.
 import { Alert, Button, Group, List, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -45,7 +46,8 @@ export function AccountPrivacy({ user }: { readonly user: UserView }) {
 function ErasureForm({ user }: { readonly user: UserView }) {
   const { say, money, language } = useWords();
   const formatDate = (at: number): string => formatDay(language, at);
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { typed: "" } });
+  const { typed } = form.values;
   const [now] = useState(() => Date.now());
   const { data: retention } = useQuery(privacyQuery);
   const { mutate, data, error, isPending } = useAction(() =>
@@ -82,7 +84,7 @@ function ErasureForm({ user }: { readonly user: UserView }) {
       <LoginConfirmation
         label={say("privacy.erase.typed", { login: user.login })}
         typed={typed}
-        type={setTyped}
+        type={(text) => form.setFieldValue("typed", text)}
       />
       <ProblemNotice error={error} />
       <Group>

@@ -21,7 +21,13 @@ export const rightHandlers: Handlers<typeof rightRoutes> = {
       const rights = core.accounting.query({ name: "rights" });
       const printer = query.printer && core.accounting.query({ name: "printer", printer: query.printer });
       const verdict = (name: PrinterFunction) => judgeRight(rights, groups, name, printer);
-      return { rights: printerFunctions.map((name) => ({ function: name, ...verdict(name) })) };
+      const all = core.accounting.query({ name: "printers" });
+      const open = all.filter((each) => judgeRight(rights, groups, "print", each).allowed);
+      const inColor = open.filter((each) => judgeRight(rights, groups, "print-color", each).allowed);
+      return {
+        rights: printerFunctions.map((name) => ({ function: name, ...verdict(name) })),
+        printers: { all: all.length, print: open.length, color: inColor.length },
+      };
     }),
 
   "PUT /api/v1/rights/{group}": async (core, { params, body, by }) => {

@@ -65,6 +65,8 @@ export const rightRoutes = defineRoutes({
           never: z.literal(true).exactOptional(),
         }),
       ),
+      /** How many printers there are, and at how many the person may print, and print in colour. */
+      printers: z.object({ all: z.int(), print: z.int(), color: z.int() }),
     }),
   },
   "PUT /api/v1/rights/{group}": {

@@ -106,8 +106,6 @@ export const budgets = {
   "budget.allocate": "Allocate",
   "budget.take-back": "Take back",
   "budget.terms": "Terms",
-  "budget.terms.save": "Save the terms",
-  "budget.terms.saved": "Terms saved.",
   "budget.terms.pays": "Pays for its members by default",
   "budget.terms.unlimited": "Keeps paying when empty",
   "budget.terms.code": "Accounting code",

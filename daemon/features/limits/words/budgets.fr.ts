@@ -110,8 +110,6 @@ export const budgets: Translation<typeof english> = {
   "budget.allocate": "Allouer",
   "budget.take-back": "Reprendre",
   "budget.terms": "Réglages",
-  "budget.terms.save": "Enregistrer les réglages",
-  "budget.terms.saved": "Réglages enregistrés.",
   "budget.terms.pays": "Paie pour ses membres par défaut",
   "budget.terms.unlimited": "Continue de payer une fois vide",
   "budget.terms.code": "Code comptable",

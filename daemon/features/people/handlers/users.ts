@@ -13,7 +13,7 @@ import { addQueueToken, removeQueueToken, setCode, setPassword, setPin } from ".
 import { addUser } from "../new-user.ts";
 import type { UserView, userRoutes } from "../routes/users.ts";
 import type { PeopleContext } from "../service.ts";
-import { buildUserView } from "../user-view.ts";
+import { buildUserView, buildViewsWithStanding } from "../user-view.ts";
 import { confirmCredentials } from "../credential-confirmation.ts";
 
 export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
@@ -35,14 +35,20 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
       quotaUsedUp: query.quotaUsedUp,
     });
     return {
-      users: users.map((user) => buildUserView(context, user)),
+      users: query.standing
+        ? buildViewsWithStanding(context, users)
+        : users.map((user) => buildUserView(context, user)),
       total,
       ...(next ? { next: encodeCursor(query.sort, next) } : {}),
     };
   },
 
   "GET /api/v1/users/{login}": (context, { params }) =>
-    withActiveOrClosedUser(context, params.login, (user) => buildUserView(context, user)),
+    withActiveOrClosedUser(
+      context,
+      params.login,
+      (user) => buildViewsWithStanding(context, [user])[0] as UserView,
+    ),
 
   "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {

@@ -1,5 +1,6 @@
 // Users and their credentials.
 import { z } from "zod";
+import { obstacles } from "../../../domain/group-overview.ts";
 import { personFieldNames } from "../../../domain/person-fields.ts";
 import { roles as roleNames, credentialKinds } from "../../../domain/user.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -86,6 +87,16 @@ export const userView = z
     ...creditParts,
     /** How far the user's balance may go below zero. */
     overdraft: moneyOut,
+    /** Whether the user can print now. One user has it, and a list that asks for it. Closed users lack it. */
+    standing: z
+      .object({
+        /** What keeps the user from printing one black page. */
+        obstacle: z.enum(obstacles).exactOptional(),
+        isQuotaUsedUp: z.boolean(),
+        /** The limit of pages or sheets that has the least left. */
+        pages: z.object({ left: z.int(), limit: z.int() }).exactOptional(),
+      })
+      .exactOptional(),
   })
   .meta({ id: "User" });
 export type UserView = z.output<typeof userView>;
@@ -137,6 +148,8 @@ export const userRoutes = defineRoutes({
       cannotPrint: queryBoolean.default(false),
       /** Only people with a quota, of their own or shared, that is used up. */
       quotaUsedUp: queryBoolean.default(false),
+      /** Adds each person's `standing`. */
+      standing: queryBoolean.exactOptional(),
       /** Only the members of one site, group, department or activity. At most one of these may be given. */
       ...unitFilter,
     }),

@@ -12,7 +12,6 @@ export const accounts = {
   "admin.accounts.none.hint": "Add someone, or import a list.",
   "admin.accounts.none-left": "No credit to pay back.",
   "admin.accounts.none-left.hint": "People who left with credit will appear here.",
-  "admin.account.back": "All users",
   "admin.account.name": "Name",
   "admin.account.login.hint": "Their computer user name. It can't be changed later.",
   "admin.account.groups.hint": "May change what they pay per page",
@@ -41,11 +40,8 @@ export const accounts = {
   "admin.account.release.manual": "show their list",
   "admin.account.release.automatic": "print everything",
   "admin.account.administers.me": "Only another administrator can change your roles.",
-  "admin.account.closed": "account closed",
-  "admin.account.closed.title": "This account is closed",
   "admin.account.closed.hint": "Pay back the remaining credit, then record it here.",
 
-  "admin.credit.kind": "Type of movement",
   "admin.credit.balance": "balance {amount}",
   "admin.credit.top-up": "Take payment",
   "admin.credit.adjustment": "Correct",
@@ -69,7 +65,7 @@ export const accounts = {
   "admin.statement.amount": "Amount",
   "admin.statement.balance": "Balance",
 
-  "admin.secrets": "Card, code and password",
+  "admin.secrets": "Sign-in",
   "admin.secrets.card": "Card number",
   "admin.secrets.cards": {
     one: "{n} card. Its number stays hidden.",
@@ -78,9 +74,6 @@ export const accounts = {
   "admin.secrets.card.give": "Add",
   "admin.secrets.code": "Code instead of the card",
   "admin.secrets.pin": "PIN asked after the card or code",
-  "admin.secrets.there": "Already set. A new one replaces it.",
-  "admin.secrets.none": "None yet.",
-  "admin.secrets.replace": "Replace",
   "admin.secrets.look": "Show",
 
   "admin.close": "Close this account",

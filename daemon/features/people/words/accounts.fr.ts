@@ -15,7 +15,6 @@ export const accounts: Translation<typeof english> = {
   "admin.accounts.none.hint": "Ajoutez une personne, ou importez une liste.",
   "admin.accounts.none-left": "Aucun crédit à rembourser.",
   "admin.accounts.none-left.hint": "Les personnes parties avec du crédit s'afficheront ici.",
-  "admin.account.back": "Tous les utilisateurs",
   "admin.account.name": "Nom",
   "admin.account.login.hint": "Le nom de session de son ordinateur. Définitif.",
   "admin.account.groups.hint": "Peut changer le prix des pages",
@@ -44,11 +43,8 @@ export const accounts: Translation<typeof english> = {
   "admin.account.release.manual": "afficher sa liste",
   "admin.account.release.automatic": "tout imprimer",
   "admin.account.administers.me": "Seul un autre administrateur peut changer vos rôles.",
-  "admin.account.closed": "compte fermé",
-  "admin.account.closed.title": "Ce compte est fermé",
   "admin.account.closed.hint": "Remboursez le crédit restant, puis notez-le ici.",
 
-  "admin.credit.kind": "Type de mouvement",
   "admin.credit.balance": "solde {amount}",
   "admin.credit.top-up": "Encaisser",
   "admin.credit.adjustment": "Corriger",
@@ -72,7 +68,7 @@ export const accounts: Translation<typeof english> = {
   "admin.statement.amount": "Montant",
   "admin.statement.balance": "Solde",
 
-  "admin.secrets": "Carte, code et mot de passe",
+  "admin.secrets": "Connexion",
   "admin.secrets.card": "Numéro de carte",
   "admin.secrets.cards": {
     one: "{n} carte. Son numéro reste masqué.",
@@ -81,9 +77,6 @@ export const accounts: Translation<typeof english> = {
   "admin.secrets.card.give": "Ajouter",
   "admin.secrets.code": "Code à la place de la carte",
   "admin.secrets.pin": "PIN demandé après la carte ou le code",
-  "admin.secrets.there": "Déjà défini. Le nouveau le remplacera.",
-  "admin.secrets.none": "Pas encore.",
-  "admin.secrets.replace": "Remplacer",
   "admin.secrets.look": "Afficher",
 
   "admin.close": "Fermer ce compte",

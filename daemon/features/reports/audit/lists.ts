@@ -1,6 +1,7 @@
 // Reads the two lists of the auditor's page: changes from the ledger, and security events from the box's log.
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
+import type { UnitKind } from "../../../domain/organisational-unit.ts";
 import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 import { beginningOf, dayAt } from "../../../runtime/days.ts";
@@ -32,6 +33,11 @@ function findPerson({ accounting }: ReportsContext, typed: string): { login: str
   return user ? { login: user.login, id: user.id } : { login: typed };
 }
 
+function parseUnit(text: string): { kind: UnitKind; name: string } {
+  const colon = text.indexOf(":");
+  return { kind: text.slice(0, colon) as UnitKind, name: text.slice(colon + 1) };
+}
+
 export async function listChanges(
   context: ReportsContext,
   query: ChangeListQuery,
@@ -41,6 +47,7 @@ export async function listChanges(
     ...query,
     ...toPeriod(query, context.zone),
     by: query.by && findPerson(context, query.by).login,
+    unit: query.unit === undefined ? undefined : parseUnit(query.unit),
     about: query.about === undefined ? undefined : findPerson(context, query.about),
   });
   return { entries: changes.map(({ row }) => describeChange(context, row, language)), ...defined({ next }) };

@@ -26,6 +26,16 @@ const changeFilter = {
     .exactOptional()
     .meta(note("Login of the person concerned", "Identifiant de la personne concernée")),
   thing: z.enum(auditThings).exactOptional(),
+  unit: z
+    .string()
+    .regex(/^(site|group|department|activity):.{1,200}$/)
+    .exactOptional()
+    .meta(
+      note(
+        "The unit concerned, such as `department:Physics`",
+        "L'unité concernée, comme `department:Physique`",
+      ),
+    ),
 };
 const signInFilter = { ...filter, outcome: z.enum(["succeeded", "failed"]).exactOptional() };
 const paging = {

@@ -1,0 +1,56 @@
+// Figures of what is left of the quotas of a user, a department or an activity.
+import { useQuery } from "@tanstack/react-query";
+import type { QuotaLineView } from "../../../daemon/features/limits/routes/quotas.ts";
+import { callApi } from "../../shared/api.ts";
+import { StatusBadge } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Bar } from "../parts/marks.tsx";
+import { Figure } from "../parts/record.tsx";
+
+export interface QuotaOwnerProps {
+  readonly kind: QuotaLineView["kind"];
+  /** The user's login, or the name of the group, department or activity. */
+  readonly name: string;
+}
+
+export const useQuotaLines = ({ kind, name }: QuotaOwnerProps): readonly QuotaLineView[] | undefined =>
+  useQuery({
+    queryKey: ["quota", kind, name],
+    queryFn: () => callApi("GET /api/v1/quotas/{kind}/{name}", { params: { kind, name } }),
+  }).data?.lines;
+
+type Rest = Pick<QuotaLineView, "left" | "limit">;
+
+const isRunningOut = ({ left, limit }: Rest): boolean => limit > 0 && left <= 0.15 * limit;
+
+export const QuotaLeftBar = (rest: Rest) => (
+  <Bar value={rest.left} of={rest.limit} isRunningOut={isRunningOut(rest)} />
+);
+
+/** Where several quotas count the same unit, the one with the least left is shown. */
+export function QuotaFigures(owner: QuotaOwnerProps) {
+  const { say, money, count } = useWords();
+  const byUnit = Map.groupBy(useQuotaLines(owner) ?? [], ({ unit }) => unit);
+  const tightest = [...byUnit.values()].flatMap((lines) =>
+    lines.toSorted((a, b) => a.left - b.left).slice(0, 1),
+  );
+  return tightest.map(({ unit, beyond, left, limit }) => {
+    const format = unit === "amount" ? money : count;
+    const label = say(beyond ? `quota.offered.${unit}` : `quota.unit.${unit}`);
+    return (
+      <Figure
+        key={unit}
+        name={label}
+        value={format(left)}
+        state={
+          isRunningOut({ left, limit }) && (
+            <StatusBadge tone="waiting">{say(left > 0 ? "budget.low" : "budget.empty")}</StatusBadge>
+          )
+        }
+        unit={say("person.quota.of", { limit: format(limit) })}
+      >
+        <QuotaLeftBar left={left} limit={limit} />
+      </Figure>
+    );
+  });
+}

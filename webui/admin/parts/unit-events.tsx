@@ -1,0 +1,53 @@
+// The recent events of a unit or a budget: the changes that people made to it, merged with other events.
+import { Text } from "@mantine/core";
+import { IconPencil } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import type { ComponentProps } from "react";
+import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
+import { callApi } from "../../shared/api.ts";
+import { useWords } from "../../shared/words.tsx";
+import { usePermissions } from "./permissions.tsx";
+import { slowPollMs } from "./queries.ts";
+import { Timeline, TimelineItem } from "./timeline.tsx";
+
+type UnitEvent = ComponentProps<typeof TimelineItem> & { readonly id: string; readonly at: number };
+
+/** How many events of one kind are fetched. */
+export const maxEvents = 20;
+
+/** Returns the last changes of a unit and its budget, or none to a reader who may not see who changed what. */
+export function useUnitChanges({ kind, name }: Pick<UnitView, "kind" | "name">): UnitEvent[] {
+  const { language } = useWords();
+  const { data } = useQuery({
+    queryKey: ["changes", kind, name, language],
+    queryFn: () =>
+      callApi("GET /api/v1/audit/changes", { query: { unit: `${kind}:${name}`, limit: maxEvents } }),
+    enabled: usePermissions()("audit.see"),
+    // The box searches all changes for these, which is too much work to repeat after every print.
+    meta: { isCostly: () => true },
+    refetchInterval: slowPollMs,
+  });
+  return (data?.entries ?? []).map(({ id, at, sentence, details }) => ({
+    id,
+    at,
+    Icon: IconPencil,
+    title: sentence,
+    detail: details.join(" · "),
+  }));
+}
+
+/** Shows events newest first. Of two with the same id, the later one in the list is shown. */
+export function RecentEvents({ events }: { readonly events: readonly UnitEvent[] }) {
+  const { say } = useWords();
+  if (events.length === 0) return <Text c="dimmed">{say("timeline.none")}</Text>;
+  const unique = [...new Map(events.map((event) => [event.id, event])).values()];
+  return (
+    <Timeline name={say("record.history")}>
+      {unique
+        .sort((a, b) => b.at - a.at)
+        .map(({ id, ...event }) => (
+          <TimelineItem key={id} {...event} />
+        ))}
+    </Timeline>
+  );
+}

@@ -1,0 +1,68 @@
+// A fact that holds one value of a record, with the form that saves this value alone.
+import { Input } from "@mantine/core";
+import { type ReactNode, useRef, useState } from "react";
+import { useWords } from "../../shared/words.tsx";
+import { ProblemOrConflict } from "./conflict.tsx";
+import { EditableFact, FactForm } from "./facts.tsx";
+
+interface Props<Value> {
+  readonly label: string;
+  readonly value: Value;
+  readonly format: (value: Value) => string;
+  /** Replaces the formatted value on the page, with a link for example. */
+  readonly shown?: ReactNode;
+  /** The version of the record that holds the value. */
+  readonly version: number;
+  /** Undefined if the reader may not change the value. */
+  readonly save: ((value: Value, version: number) => Promise<unknown>) | undefined;
+  readonly isValid?: (value: Value) => boolean;
+  readonly children: (value: Value, change: (value: Value) => void) => ReactNode;
+}
+
+export function ValueFact<Value>(props: Props<Value>) {
+  const { label, value, format, shown, save } = props;
+  return (
+    <EditableFact
+      name={label}
+      value={shown ?? (format(value) || "–")}
+      edit={save && ((close) => <ValueForm {...props} close={close} />)}
+    />
+  );
+}
+
+function ValueForm<Value>(props: Props<Value> & { readonly close: () => void }) {
+  const { label, value, format, version, save, isValid, close, children } = props;
+  const { say } = useWords();
+  const [opened] = useState({ value, version });
+  const overwrites = useRef(false);
+  // A change of another fact raises the record's version too, so only a change of this value is a conflict.
+  const isUnchanged = (other: unknown): boolean => JSON.stringify(other) === JSON.stringify(opened.value);
+  const saveChange = async (typed: Value): Promise<unknown> =>
+    isUnchanged(typed) || save?.(typed, overwrites.current || isUnchanged(value) ? version : opened.version);
+  return (
+    <FactForm<{ value: unknown }>
+      initialValues={{ value }}
+      validate={{ value: (typed) => (isValid?.(typed as Value) === false ? say("fact.incomplete") : null) }}
+      save={(values) => saveChange(values.value as Value)}
+      close={close}
+      showError={(error, values, saveAgain) => (
+        <ProblemOrConflict
+          error={error}
+          fields={[{ label, mine: format(values.value as Value), theirs: format(value) }]}
+          keep={() => {
+            overwrites.current = true;
+            saveAgain();
+          }}
+          take={close}
+        />
+      )}
+    >
+      {(form) => (
+        <>
+          {children(form.values.value as Value, (next) => form.setValues({ value: next }))}
+          {form.errors["value"] && <Input.Error role="alert">{form.errors["value"]}</Input.Error>}
+        </>
+      )}
+    </FactForm>
+  );
+}

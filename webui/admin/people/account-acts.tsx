@@ -1,0 +1,113 @@
+// The buttons in the head of a user's page, and the menu of rare or destructive acts.
+import { Button, Menu } from "@mantine/core";
+import { useDisclosure } from "@mantine/hooks";
+import { IconCashRegister, IconGift } from "@tabler/icons-react";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { useSession } from "../../shared/session.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import type { CreditAct } from "../credit/account-credit.tsx";
+import { Aside } from "../parts/drawer.tsx";
+import { MoreMenu } from "../parts/record.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { CloseAccountForm } from "./account-close.tsx";
+
+interface Props {
+  readonly user: UserView;
+  readonly changeCredit: (act: CreditAct) => void;
+}
+
+export function AccountActs({ user, changeCredit }: Props) {
+  const { say } = useWords();
+  // A closed account accepts no payment or gift: its balance can only be paid back, as a correction.
+  if (user.closed)
+    return (
+      <Allowed to="money.correct">
+        <Button onClick={() => changeCredit({ kind: "adjustment" })}>{say("admin.credit.adjustment")}</Button>
+      </Allowed>
+    );
+  return (
+    <>
+      <Allowed to="money.correct">
+        <Button
+          variant="default"
+          leftSection={<IconGift size={16} aria-hidden />}
+          onClick={() => changeCredit({ kind: "grant" })}
+        >
+          {say("admin.credit.grant")}
+        </Button>
+      </Allowed>
+      <Allowed to="money.add">
+        <Button
+          leftSection={<IconCashRegister size={16} aria-hidden />}
+          onClick={() => changeCredit({ kind: "top-up" })}
+        >
+          {say("admin.credit.top-up")}
+        </Button>
+      </Allowed>
+      <RareActs user={user} changeCredit={changeCredit} />
+    </>
+  );
+}
+
+function RareActs({ user, changeCredit }: Props) {
+  const { say } = useWords();
+  const may = usePermissions();
+  const session = useSession();
+  const showToast = useToast();
+  const [isClosing, closing] = useDisclosure(false);
+  const { login } = user;
+  const { mutate, error } = useAction(
+    ({ what }: { what: "browsers" | "second-factor" | "sign-in-services"; sentence: string }) =>
+      callApi(`DELETE /api/v1/users/{login}/${what}`, { params: { login } }),
+    (_, { sentence }) => showToast({ sentence }),
+  );
+  const mayChange = may("people.change");
+  if (!mayChange && !may("money.correct")) return null;
+  return (
+    <>
+      <MoreMenu>
+        {may("money.correct") && (
+          <Menu.Item onClick={() => changeCredit({ kind: "adjustment" })}>{say("person.correct")}</Menu.Item>
+        )}
+        {mayChange && (
+          <Menu.Item onClick={() => mutate({ what: "browsers", sentence: say("sessions.ended", { login }) })}>
+            {say("sessions.end")}
+          </Menu.Item>
+        )}
+        {may("roles.give") && user.signInServices && (
+          <Menu.Item
+            onClick={() =>
+              mutate({ what: "sign-in-services", sentence: say("services.unlinked", { login }) })
+            }
+          >
+            {say("services.unlink")}
+          </Menu.Item>
+        )}
+        {mayChange && user.secondFactor && (
+          <Menu.Item
+            c="var(--quoin-danger)"
+            onClick={() =>
+              mutate({ what: "second-factor", sentence: say("person.factor.removed", { name: user.name }) })
+            }
+          >
+            {say("factor.remove")}
+          </Menu.Item>
+        )}
+        {/* Administrators cannot close their own account, because that would shut them out. */}
+        {mayChange && login !== session.login && (
+          <Menu.Item c="var(--quoin-danger)" onClick={closing.open}>
+            {say("admin.close")}
+          </Menu.Item>
+        )}
+      </MoreMenu>
+      <ProblemNotice error={error} />
+      <Aside title={say("admin.close")} opened={isClosing} close={closing.close}>
+        <CloseAccountForm user={user} />
+      </Aside>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+// Says in a word whether a person can print now.
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
+import { StatusBadge } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+
+const tones = {
+  closed: "unknown",
+  ended: "unknown",
+  unknown: "unknown",
+  right: "needs",
+  quota: "needs",
+  budget: "needs",
+  credit: "needs",
+  "quota-used-up": "waiting",
+  "can-print": "ready",
+} as const;
+
+export function findState({ closed, leavingSince, endsAt, standing }: UserView): keyof typeof tones {
+  if (closed) return "closed";
+  if (leavingSince !== undefined || (endsAt !== undefined && endsAt <= Date.now())) return "ended";
+  if (!standing) return "unknown";
+  return standing.obstacle ?? (standing.isQuotaUsedUp ? "quota-used-up" : "can-print");
+}
+
+export function StandingBadge({
+  user,
+  isPill = false,
+}: {
+  readonly user: UserView;
+  readonly isPill?: boolean;
+}) {
+  const state = findState(user);
+  return (
+    <StatusBadge tone={tones[state]} isPill={isPill}>
+      {useWords().say(`person.state.${state}`)}
+    </StatusBadge>
+  );
+}

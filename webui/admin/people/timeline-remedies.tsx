@@ -1,0 +1,108 @@
+// The buttons that fix the problem of an event in a user's timeline.
+import { Button } from "@mantine/core";
+import { Link } from "wouter";
+import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import type { CreditAct } from "../credit/account-credit.tsx";
+import { Allowed, type Permission, usePermissions } from "../parts/permissions.tsx";
+import { endedJobUrl, jobUrl, printerUrl } from "../parts/urls.ts";
+
+const isLive = ({ state, remedy }: TimelineEntry): boolean =>
+  state === "waiting" ||
+  state === "printing" ||
+  remedy === "keep" ||
+  remedy === "stop" ||
+  remedy === "release" ||
+  remedy === "credit";
+
+export const jobUrlOf = (entry: TimelineEntry): string | undefined =>
+  entry.job === undefined
+    ? undefined
+    : isLive(entry)
+      ? jobUrl(entry.number ?? entry.job)
+      : endedJobUrl(entry.job);
+
+/** The permission that each remedy needs. Without it, the remedy's button is hidden. */
+const permissionFor: Readonly<Record<NonNullable<TimelineEntry["remedy"]>, Permission>> = {
+  credit: "money.add",
+  release: "jobs.release",
+  keep: "jobs.change",
+  stop: "jobs.change",
+  refund: "money.refund",
+  quota: "prices.change",
+  right: "prices.change",
+  rule: "prices.change",
+  hours: "printers.change",
+  queue: "printers.change",
+};
+
+/** Returns the URL of the page whose setting caused a job to be refused. */
+function settingUrlOf({ remedy, printer }: TimelineEntry): string | undefined {
+  if (remedy === "quota") return "?tab=limits";
+  if (remedy === "right") return "/admin/rights";
+  if (remedy === "rule") return "/admin/rules";
+  if (remedy === "queue") return "/admin/queues";
+  return remedy === "hours" ? (printer === undefined ? "/admin/printers" : printerUrl(printer)) : undefined;
+}
+
+interface Props {
+  readonly entry: TimelineEntry;
+  readonly changeCredit: (act: CreditAct) => void;
+}
+
+/**
+ * Missing credit opens a payment or a gift of that amount, and a deletion is undone at once. Every other remedy
+ * links to the job or to the setting concerned.
+ */
+export function Remedies({ entry, changeCredit }: Props) {
+  const { say, money } = useWords();
+  const showToast = useToast();
+  const { remedy, missing = 0, job = "", title = "" } = entry;
+  const restoreJob = useAction(
+    () => callApi("POST /api/v1/jobs/{job}/keep", { params: { job } }),
+    () => showToast({ sentence: say("timeline.kept", { title }) }),
+  );
+  const may = usePermissions();
+  if (remedy === undefined || !may(permissionFor[remedy])) return null;
+  if (remedy === "credit") {
+    // Nobody can pay a fraction of a cent.
+    const amount = Math.ceil(missing / 100) * 100;
+    return (
+      <>
+        <Button variant="default" size="xs" onClick={() => changeCredit({ kind: "top-up", amount })}>
+          {say("admin.credit.top-up.act", { amount: money(amount) })}
+        </Button>
+        <Allowed to="money.correct">
+          <Button variant="default" size="xs" onClick={() => changeCredit({ kind: "grant", amount })}>
+            {say("admin.credit.grant.act", { amount: money(amount) })}
+          </Button>
+        </Allowed>
+      </>
+    );
+  }
+  const label = say(`timeline.remedy.${remedy}`);
+  if (remedy === "keep")
+    return (
+      <>
+        <ProblemNotice error={restoreJob.error} />
+        <Button variant="subtle" size="xs" loading={restoreJob.isPending} onClick={() => restoreJob.mutate()}>
+          {label}
+        </Button>
+      </>
+    );
+  const setting = settingUrlOf(entry);
+  return (
+    <Button
+      variant={setting ? "default" : "subtle"}
+      size={setting ? "xs" : "compact-xs"}
+      component={Link}
+      href={setting ?? jobUrlOf(entry) ?? ""}
+    >
+      {label}
+    </Button>
+  );
+}

@@ -1,0 +1,61 @@
+// Timeline of a site, group, department or activity: what its people printed, and who changed its settings.
+import { Anchor, Skeleton, Stack } from "@mantine/core";
+import { IconPrinter } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { formatJobTitle } from "../jobs/job-words.ts";
+import { usePermissions } from "../parts/permissions.tsx";
+import { maxEvents, RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
+import { endedJobUrl } from "../parts/urls.ts";
+
+export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView }) {
+  const words = useWords();
+  const { say, money, printerName } = words;
+  // The ledger does not record the site of a print.
+  const hasJobs = usePermissions()("jobs.see") && kind !== "site";
+  const { data, error, isLoading } = useQuery({
+    queryKey: ["jobs", "unit", kind, name],
+    queryFn: () =>
+      callApi("GET /api/v1/jobs", { query: { ended: true, printed: true, limit: maxEvents, [kind]: name } }),
+    enabled: hasJobs,
+  });
+  const changes = useUnitChanges({ kind, name });
+  const prints = (data?.jobs ?? []).map((job) => ({
+    id: job.id,
+    at: job.endedAt ?? 0,
+    Icon: IconPrinter,
+    title: (
+      <Anchor component={Link} href={endedJobUrl(job.id)} inherit c="inherit" dir="auto">
+        {formatJobTitle(words, job)}
+      </Anchor>
+    ),
+    detail: [
+      job.name ?? job.login,
+      say("person.pages", { n: job.impressions ?? 0 }),
+      job.printer && printerName(job.printer),
+    ]
+      .filter(Boolean)
+      .join(" · "),
+    end: money(job.charged ?? 0),
+  }));
+  if (isLoading) return <Skeleton h={160} />;
+  return (
+    <Stack gap="xs">
+      <ProblemNotice error={error} />
+      <RecentEvents events={[...prints, ...changes]} />
+      {data?.next !== undefined && (
+        <Anchor
+          component={Link}
+          href={`/admin/jobs/ended?${new URLSearchParams({ [kind]: name })}`}
+          size="sm"
+        >
+          {say("unit.all-prints")}
+        </Anchor>
+      )}
+    </Stack>
+  );
+}
