@@ -19,7 +19,7 @@ export const settingsPages: readonly ConsolePage[] = [
     title: "admin.page.settings",
     label: "admin.page.settings",
     permissions: ["settings.change"],
-    help: "settings#change",
+    help: "settings#services",
     fixes: [{ codes: ["settings-wait", "settings-undone"], label: "admin.fix.settings" }],
     Page: ServicesPage,
   },

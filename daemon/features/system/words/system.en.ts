@@ -60,7 +60,7 @@ export const system = {
     "The reverse proxy {name} doesn't say who is asking. Nobody behind it counts as on site.",
   "doctor.proxy-silent.remedy": "Have it send the header X-Forwarded-For.",
   "doctor.settings-wait": "Restart the box to apply the settings.",
-  "doctor.settings-wait.remedy": "In the console, under System.",
+  "doctor.settings-wait.remedy": "In the console, under Settings.",
   "doctor.settings-undone":
     "The box couldn't start with the latest settings. The previous ones are used. {problem}",
   "doctor.settings-undone.remedy":

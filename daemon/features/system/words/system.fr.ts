@@ -64,7 +64,7 @@ export const system: Translation<typeof english> = {
     "Le proxy inverse {name} ne dit pas d'où viennent les demandes. Aucun de ses clients ne compte comme sur place.",
   "doctor.proxy-silent.remedy": "Faites-lui envoyer l'en-tête X-Forwarded-For.",
   "doctor.settings-wait": "Redémarrez le boîtier pour appliquer les réglages.",
-  "doctor.settings-wait.remedy": "Dans la console, sous Système.",
+  "doctor.settings-wait.remedy": "Dans la console, sous Réglages.",
   "doctor.settings-undone":
     "Les derniers réglages empêchaient le démarrage. Les précédents sont utilisés. {problem}",
   "doctor.settings-undone.remedy":
