@@ -177,7 +177,8 @@ test("begun, let in, joined, let decide, removed, emptied, recovered: each told 
   await expectFromList(first);
   await row(page, "box3").getByRole("link").click();
   await checkScreen(first, "boxes-record");
-  await press(page, "Retirer définitivement");
+  await page.locator('button[aria-haspopup="menu"]').last().click();
+  await page.getByRole("menuitem", { name: "Retirer définitivement" }).click();
   await page.getByLabel("Motif").fill("volé");
   await page.getByLabel("Tapez box3 pour confirmer").fill("box");
   const remove = page.getByRole("button", { name: "Retirer définitivement" });

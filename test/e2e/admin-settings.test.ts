@@ -5,10 +5,10 @@ import { test } from "node:test";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { browserTestMs as timeout } from "./browser.ts";
+import { sizes, browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { shareHall, startHall } from "./hall.ts";
-import { shareConsole } from "./shared-console.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = shareHall();
@@ -134,4 +134,18 @@ test("the old status page leads to the box's record, which survives a new name",
   await page.getByLabel("Nom du boîtier", { exact: true }).fill("annexe");
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
   await page.getByRole("heading", { level: 1, name: "annexe" }).waitFor();
+  await page.setViewportSize(sizes.phone);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await picture("admin-box-phone");
+  await moveTo(page, "/admin/settings");
+  await page.getByRole("article", { name: "Connexion" }).waitFor();
+  await picture("admin-services-phone");
+});
+
+test("a service that is off has no tab, but its address opens it", { skip, timeout }, async () => {
+  const { page } = await consoleOn("/admin/scans");
+  const tab = page.getByRole("link", { name: "Numérisations", exact: true });
+  await tab.waitFor();
+  await page.getByRole("link", { name: "Historique", exact: true }).click();
+  await tab.waitFor({ state: "detached" });
 });

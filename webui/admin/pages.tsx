@@ -87,7 +87,7 @@ const menu: readonly MenuHead[] = [
         linksItsPages: true,
       },
       ...asTabs(establishmentPages),
-      asOneTab("menu.boxes", statusPages, clusterPages),
+      { ...asOneTab("menu.boxes", clusterPages, statusPages), linksItsPages: true },
       ...asTabs(privacyPages, approvalPages),
       asOneTab("admin.page.api", apiPages),
       asOneTab("admin.page.log", logPages, aboutPages),

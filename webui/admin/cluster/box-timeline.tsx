@@ -5,9 +5,10 @@ import type { StatusView } from "../../../daemon/features/system/routes/status.t
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
+import { IconServer2 } from "@tabler/icons-react";
+import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 
 interface Props {
   readonly box: ClusterBoxView | undefined;
@@ -25,7 +26,7 @@ const maxChanges = 20;
 
 export function BoxTimeline({ box, status }: Props) {
   const words = useWords();
-  const { say, language, when } = words;
+  const { say, language } = words;
   // In a cluster, the audit does not say at which box a setting was changed, so only rows that name the box fit.
   const search = box && box.role !== "alone" ? { search: box.name } : {};
   const { data, error } = useQuery({
@@ -40,7 +41,11 @@ export function BoxTimeline({ box, status }: Props) {
   );
   return (
     <Section title={say("box.timeline")}>
-      <Facts facts={events.map(({ at, sentence }) => [when(at), sentence])} />
+      <Timeline name={say("box.timeline")}>
+        {events.map(({ id, at, sentence }) => (
+          <TimelineItem key={id} at={at} Icon={IconServer2} title={sentence} />
+        ))}
+      </Timeline>
       <ProblemNotice error={error} />
     </Section>
   );

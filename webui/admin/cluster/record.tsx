@@ -1,5 +1,5 @@
 // The record of one box: how it is, its figures, what happened to it, and the actions on it.
-import { Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Menu, Skeleton, Stack } from "@mantine/core";
 import {
   IconArrowDown,
   IconArrowUp,
@@ -42,6 +42,8 @@ import { BoxPanel } from "./box-panel.tsx";
 import { BoxTimeline } from "./box-timeline.tsx";
 import { clusterQuery } from "./queries.ts";
 import { useRestartNotice } from "./restart-notice.tsx";
+import { formatBytes } from "../../../daemon/words/format.ts";
+import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
 
 interface Props {
   readonly box: ClusterBoxView;
@@ -81,6 +83,7 @@ export function BoxPage() {
     <>
       <BoxHead box={box} cluster={cluster} status={status} read={chosen.read} />
       {notice}
+      <BoxFigures box={box} status={status} />
       <BoxDetails box={box} status={status} />
       {cluster && <BoxPanel cluster={cluster} box={box} chosen={chosen} restarts={follow} />}
     </>
@@ -103,12 +106,52 @@ function BoxHead({
   const { say } = useWords();
   const state = box && cluster && boxStatusOf(box, cluster);
   return (
-    <PageHead title={status?.name ?? box?.name ?? ""} {...(box && { hint: box.sentence })}>
-      {state && <StatusBadge tone={boxStatusTones[state]}>{say(boxStatusKeyOf(state))}</StatusBadge>}
+    <RecordHead
+      crumbs={[
+        cluster
+          ? { at: "/admin/boxes", label: say("admin.page.boxes") }
+          : { at: "/admin", label: say("menu.home") },
+      ]}
+      title={status?.name ?? box?.name ?? ""}
+      state={
+        state && (
+          <StatusBadge tone={boxStatusTones[state]} isPill>
+            {say(boxStatusKeyOf(state))}
+          </StatusBadge>
+        )
+      }
+      subtitle={box?.place}
+      lead={box && [box.sentence, ...(cluster?.role === "observer" ? [say("boxes.observes")] : [])].join(" ")}
+    >
       {box && cluster && cluster.role !== "alone" && (isMember(box) || box.here) && (
         <BoxActions box={box} cluster={cluster} read={read} />
       )}
-    </PageHead>
+    </RecordHead>
+  );
+}
+
+function BoxFigures({ box, status }: Known) {
+  const words = useWords();
+  const { say, money, count, language } = words;
+  const unknown = say("box.figure.unknown");
+  return (
+    <Figures>
+      <Figure
+        name={say("boxes.version")}
+        value={(box && formatBoxVersion(words, box)) ?? status?.version ?? unknown}
+      />
+      {status && <Figure name={say("box.figure.documents")} value={count(status.spool.jobs)} />}
+      {status && <Figure name={say("box.figure.free")} value={formatBytes(language, status.spool.free)} />}
+      {box && box.role !== "alone" && (
+        <>
+          <Figure name={say("boxes.behind")} value={formatLag(words, box) ?? unknown} />
+          <Figure
+            name={say("boxes.set-aside")}
+            value={box.setAside === undefined ? unknown : money(box.setAside)}
+          />
+        </>
+      )}
+    </Figures>
   );
 }
 
@@ -116,7 +159,35 @@ function BoxDetails({ box, status }: Known) {
   const words = useWords();
   const { say, money } = words;
   return (
-    <SimpleGrid cols={{ base: 1, lg: 2 }} style={{ alignItems: "start" }}>
+    <RecordColumns
+      side={
+        <Stack>
+          {box && box.role !== "alone" && (
+            <Section title={say("menu.cluster")}>
+              <Facts
+                facts={[
+                  [
+                    say("boxes.role"),
+                    say(box.executor ? "cluster.role.executor" : `cluster.role.${box.role}`),
+                  ],
+                  [say("boxes.undrained"), formatUndrained(words, box)],
+                  [say("boxes.open"), box.open === undefined ? undefined : money(box.open)],
+                  [say("boxes.storage"), formatStorageUse(words, box)],
+                  [say("boxes.addresses"), box.addresses.join(" ")],
+                  [say("boxes.seen"), formatLastSeen(words, box)],
+                ]}
+              />
+            </Section>
+          )}
+          {status && (
+            <Section title={say("admin.box")}>
+              <BoxFacts status={status} />
+            </Section>
+          )}
+        </Stack>
+      }
+    >
+      {" "}
       <Stack>
         <BoxTimeline box={box} status={status} />
         {status && <DeviceTable devices={status.devices} />}
@@ -130,32 +201,7 @@ function BoxDetails({ box, status }: Known) {
           </Allowed>
         )}
       </Stack>
-      <Stack>
-        {box && box.role !== "alone" && (
-          <Section title={say("menu.cluster")}>
-            <Facts
-              facts={[
-                [say("boxes.invite.place"), box.place],
-                [say("boxes.role"), say(box.executor ? "cluster.role.executor" : `cluster.role.${box.role}`)],
-                [say("boxes.behind"), formatLag(words, box)],
-                [say("boxes.undrained"), formatUndrained(words, box)],
-                [say("boxes.set-aside"), box.setAside === undefined ? undefined : money(box.setAside)],
-                [say("boxes.open"), box.open === undefined ? undefined : money(box.open)],
-                [say("boxes.storage"), formatStorageUse(words, box)],
-                [say("boxes.version"), formatBoxVersion(words, box)],
-                [say("boxes.addresses"), box.addresses.join(" ")],
-                [say("boxes.seen"), formatLastSeen(words, box)],
-              ]}
-            />
-          </Section>
-        )}
-        {status && (
-          <Section title={say("admin.box")}>
-            <BoxFacts status={status} />
-          </Section>
-        )}
-      </Stack>
-    </SimpleGrid>
+    </RecordColumns>
   );
 }
 
@@ -183,26 +229,35 @@ function listActions(box: ClusterBoxView, cluster: ClusterView): (keyof typeof i
   return [...role, ...passOver, ...free, ...(box.here ? leave : (["replace", "remove"] as const))];
 }
 
+const finalActions: readonly BoxAction[] = ["remove", "leave", "forget", "replace"];
+
 function BoxActions({ box, cluster, read }: Props) {
   const { say } = useWords();
+  const actions = listActions(box, cluster).map((act) => ({ act, Icon: icons[act] }));
+  const rare = actions.filter(({ act }) => isMember(box) && finalActions.includes(act));
   return (
     <>
-      {cluster.role === "observer" && <Text>{say("boxes.observes")}</Text>}
-      {listActions(box, cluster).map((act) => {
-        const Icon = icons[act];
-        return (
+      {actions
+        .filter((action) => !rare.includes(action))
+        .map(({ act, Icon }) => (
           <Button
             key={act}
             variant="default"
-            justify="flex-start"
-            {...(act === "remove" || act === "leave" || act === "forget" ? { c: "var(--quoin-danger)" } : {})}
-            leftSection={<Icon size={18} aria-hidden />}
+            leftSection={<Icon size={16} aria-hidden />}
             onClick={() => read(act)}
           >
             {say(`boxes.${act}`)}
           </Button>
-        );
-      })}
+        ))}
+      {rare.length > 0 && (
+        <MoreMenu label={say("boxes.acts")}>
+          {rare.map(({ act, Icon }) => (
+            <Menu.Item key={act} leftSection={<Icon size={16} aria-hidden />} onClick={() => read(act)}>
+              {say(`boxes.${act}`)}
+            </Menu.Item>
+          ))}
+        </MoreMenu>
+      )}
     </>
   );
 }

@@ -8,6 +8,8 @@ import type { MenuTab } from "../parts/console-page.ts";
 import { Crumbs, HeadSlotContext } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { TabLinks } from "../parts/tabs.tsx";
+import { useQuery } from "@tanstack/react-query";
+import { callApi } from "../../shared/api.ts";
 
 const addressOf = (tab: MenuTab | undefined): string => tab?.pages[0]?.at ?? "/admin";
 
@@ -16,6 +18,15 @@ export function PageTop({ children }: { readonly children: ReactNode }) {
   const [path] = useLocation();
   const [element, setElement] = useState<HTMLElement | null>(null);
   const place = findPlace(path, usePermissions());
+  const { data: unused } = useQuery({
+    queryKey: ["unused-services"],
+    queryFn: () => callApi("GET /api/v1/unused-services"),
+  });
+  const tabs = (place?.head.tabs ?? []).filter(
+    ({ key, pages }) =>
+      key === place?.tab.key ||
+      pages.some(({ service }) => !service || unused?.names.includes(service) === false),
+  );
   // A record draws its own head.
   if (place?.page.at !== path) return children;
   const { head, tab } = place;
@@ -36,7 +47,7 @@ export function PageTop({ children }: { readonly children: ReactNode }) {
       {hasTabs && (
         <TabLinks
           name={say(head.key)}
-          tabs={head.tabs.map((each) => ({ at: addressOf(each), label: say(each.key) }))}
+          tabs={tabs.map((each) => ({ at: addressOf(each), label: say(each.key) }))}
           current={path}
         />
       )}

@@ -3,6 +3,7 @@ import type { ComponentType } from "react";
 import type { Key } from "../../../daemon/words/index.ts";
 import type { HelpAddress } from "../../help/chapters.ts";
 import type { Permission } from "./permissions.tsx";
+import type { ServiceName } from "../../../daemon/features/system/routes/services.ts";
 
 type TitleKey = Extract<Key, `admin.page.${string}`>;
 export type MenuKey = Extract<Key, `menu.${string}`>;
@@ -26,6 +27,8 @@ export interface ConsolePage extends RecordPage {
   readonly label: TitleKey | MenuKey;
   /** The problems that the box reports (findings) that an administrator fixes on this page. */
   readonly fixes: readonly PageFix[];
+  /** The page has no tab while this service is off. Its address still opens it. */
+  readonly service?: ServiceName;
 }
 
 /** A tab of one of the menu's heads. It opens its first page, whose head has buttons for the others. */

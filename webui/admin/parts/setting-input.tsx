@@ -3,6 +3,7 @@ import { NativeSelect, Switch, Textarea, TextInput } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";
 import { useWords } from "../../shared/words.tsx";
+import classes from "./setting-list.module.css";
 
 interface Props {
   readonly setting: SettingView;
@@ -34,6 +35,7 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
     error,
     disabled,
     autoFocus,
+    classNames: { input: classes.input, error: classes.error },
   };
   if (kind === "yes")
     return (

@@ -10,6 +10,7 @@ const PaymentsPage = lazySection(() => import("./payments.tsx").then((file) => f
 export const paymentPages: readonly ConsolePage[] = [
   {
     at: "/admin/payments",
+    service: "payment",
     title: "admin.page.payments",
     label: "admin.page.payments",
     permissions: ["ledger.verify"],
@@ -24,6 +25,7 @@ export const paymentPages: readonly ConsolePage[] = [
   },
   {
     at: "/admin/payments/contracts",
+    service: "payment",
     title: "admin.page.payment-contracts",
     label: "menu.contracts",
     permissions: ["settings.change"],

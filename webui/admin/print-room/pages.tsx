@@ -7,6 +7,7 @@ const OrdersPage = lazySection(() => import("./orders.tsx").then((file) => file.
 export const printRoomPages: readonly ConsolePage[] = [
   {
     at: "/admin/orders",
+    service: "print-room",
     title: "admin.page.orders",
     label: "menu.orders",
     permissions: ["jobs.see"],

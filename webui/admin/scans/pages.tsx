@@ -7,6 +7,7 @@ const ScansPage = lazySection(() => import("./scans.tsx").then((file) => file.Sc
 export const scanPages: readonly ConsolePage[] = [
   {
     at: "/admin/scans",
+    service: "scans",
     title: "admin.page.scans",
     label: "admin.page.scans",
     permissions: ["queues.change"],

@@ -22,6 +22,7 @@ import { useWords, useZone } from "../../shared/words.tsx";
 import { findSettingLink } from "../parts/setting-links.ts";
 import { settingGroupUrl, settingUrl, thisBoxUrl } from "../parts/urls.ts";
 import classes from "./services.module.css";
+import { Glyph } from "../parts/marks.tsx";
 
 interface ServicePlace {
   readonly Icon: typeof IconMail;
@@ -68,9 +69,7 @@ export function ServiceCard({
   return (
     <article className={classes.card} data-state={state} aria-labelledby={`service-${name}`}>
       <div className={classes.head}>
-        <span className={classes.glyph}>
-          <Icon size={16} aria-hidden />
-        </span>
+        <Glyph Icon={Icon} />
         <h2 id={`service-${name}`}>{say(`service.${name}`)}</h2>
         <StatusBadge tone={tones[state]}>{say(`service.state.${state}`)}</StatusBadge>
       </div>

@@ -47,7 +47,7 @@ function Services() {
     <>
       <PageHead
         title={say("admin.page.settings")}
-        {...(data && { hint: n === 0 ? count : say("service.count.troubled", { on: count, n }) })}
+        {...(data && { beside: n === 0 ? count : say("service.count.troubled", { on: count, n }) })}
       >
         {testable.length > 0 && (
           <Button

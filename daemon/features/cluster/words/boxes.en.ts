@@ -55,6 +55,9 @@ export const boxes = {
 
   "boxes.begin": "Start a cluster with this box",
   "boxes.begin.act": "Start it and restart",
+  "box.figure.unknown": "Unknown",
+  "box.figure.documents": "Documents kept",
+  "box.figure.free": "Free on the disk",
   "box.timeline": "History",
   "box.unknown": "No box is called “{name}”",
   "box.event.started": "Started with version {version}.",

@@ -62,6 +62,9 @@ export const boxes: Translation<typeof english> = {
 
   "boxes.begin": "Commencer un ensemble ici",
   "boxes.begin.act": "Commencer et redémarrer",
+  "box.figure.unknown": "Inconnu",
+  "box.figure.documents": "Documents gardés",
+  "box.figure.free": "Libre sur le disque",
   "box.timeline": "Historique",
   "box.unknown": "Aucun boîtier ne s'appelle « {name} »",
   "box.event.started": "Démarré, en version {version}.",
