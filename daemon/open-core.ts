@@ -102,7 +102,7 @@ export async function openCore(parts: CoreParts) {
   const core: Omit<StartupCore, "catchUp"> = {
     ...base,
     ...outgoing,
-    ...openMail({ ...base, ...outgoing, settings, secrets }),
+    ...openMail({ ...base, ...outgoing, accounting, settings, secrets }),
     version,
     startedAt: clock.now(),
     proxyWatch: new ProxyWatch(clock),

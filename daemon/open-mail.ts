@@ -7,12 +7,16 @@ import { WatchedMailbox } from "./runtime/mail/received/watched-mailbox.ts";
 
 type MailParts = Pick<
   StartupCore,
-  "data" | "config" | "settings" | "secrets" | "http" | "clock" | "random" | "log" | "shutdown"
+  "accounting" | "data" | "config" | "settings" | "secrets" | "http" | "clock" | "random" | "log" | "shutdown"
 >;
 
 export function openMail(parts: MailParts): Pick<StartupCore, "mailer" | "mailbox"> {
   const shared = { ...parts, tokens: new CloudTokens(parts), log: parts.log.child("mail") };
-  const mailer = new Mailer({ ...shared, directory: join(parts.data, "mail") });
+  const mailer = new Mailer({
+    ...shared,
+    directory: join(parts.data, "mail"),
+    readLetterhead: () => parts.accounting.query({ name: "letterhead" }),
+  });
   parts.shutdown.add("mail", () => mailer.close());
   // Corrected settings should not wait hours for a mail's next try.
   parts.settings.follow(async (changed) => {

@@ -19,6 +19,7 @@ import { HoldTimes } from "./jobs/held-time-counter.ts";
 import { createIntake, type Intake } from "./jobs/intake.ts";
 import type { Retention } from "./jobs/job-expiry.ts";
 import { Locks, type LocksDeps } from "./jobs/job-pin-and-password.ts";
+import { createPagePictures, type PagePictures } from "./jobs/page-pictures.ts";
 import { Pools } from "./jobs/pool-release.ts";
 import { Releases } from "./jobs/release.ts";
 import { type DocumentsDeps, RemoteDocuments } from "./jobs/remote-documents.ts";
@@ -68,6 +69,7 @@ export interface Printing {
   readonly follow: (changed: () => void) => () => void;
   /** Present only if the settings enable simulated devices. */
   readonly simulated?: SimulatedPrinters;
+  readonly pagePictures: PagePictures;
   /** Holds back document inspection, so that it does not take CPU time from arriving jobs. */
   readonly giveWay: () => () => void;
 }
@@ -129,6 +131,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     unreachableBox: (job) => documents?.away(job),
     follow: followBoth(monitor, parts.others?.neighbours),
     selfTest: () => runDocumentSelfTest(inspection, conversion),
+    pagePictures: createPagePictures(spool, inspection, clock),
     giveWay: () => pauseForUpload(inspection, clock),
   };
 }

@@ -15,7 +15,7 @@ declare module "pdfkit" {
     fillColor(color: string): this;
     widthOfString(text: string, options: TextOptions): number;
     text(text: string, x: number, y: number, options: TextOptions): this;
-    image(png: Buffer, x: number, y: number, options: { readonly width: number }): this;
+    image(png: Buffer | string, x: number, y: number, options: { readonly width: number }): this;
     rect(x: number, y: number, width: number, height: number): this;
     lineWidth(points: number): this;
     dash(length: number): this;

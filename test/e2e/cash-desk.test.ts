@@ -202,7 +202,6 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   });
   await signInDirectly(phone, box, "amelie");
   await phone.page.goto(new URL("/my/account", box.ready.http).href);
-  await phone.page.getByText(words("voucher.use")).click();
   await phone.page.getByLabel(words("voucher.code")).fill(codes[0] ?? "");
   await phone.page.keyboard.press("Enter");
   await phone.page.getByText(/^2,00\s€ ajoutés/).waitFor();

@@ -10,7 +10,7 @@ import { printJob } from "./box-process.ts";
 import { readDownloadText, browserTestMs as timeout } from "./browser.ts";
 import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { countPresses, hasFirstPages, isTypedInto, pressesSoFar, smallTargets } from "./in-page.mjs";
+import { countPresses, hasFirstPages, hasPicturesFrom, pressesSoFar, smallTargets } from "./in-page.mjs";
 import { openKioskScreen, readQrCodeUrl } from "./kiosk-screen.ts";
 import { expandSections, openPortalAsAmelie, tab } from "./portal-person.ts";
 
@@ -51,6 +51,7 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   await picture("clicks-phone");
   await page.evaluate(countPresses);
   await page.getByRole("button", { name: say("fr", "portal.change") }).click();
+  await page.waitForFunction(hasPicturesFrom, ["picture?page=", 3] as const);
   for (const number of [1, 2])
     await page.getByRole("button", { name: say("fr", "portal.pages.one", { page: number }) }).click();
   await page.getByText(say("fr", "portal.in-black"), { exact: true }).click();
@@ -105,6 +106,9 @@ test("at the screen beside the printer: two touches after the card, though anoth
   const row = page.getByRole("button", { name: /Rapport/ });
   await row.getByText(/0,30/).waitFor();
   await page.locator("[data-settling=false]").waitFor();
+  const keySigns = page.locator("kbd:visible");
+  assert.equal(await keySigns.count(), 0, "a touch screen shows no keypad signs");
+  await picture("clicks-kiosk-list");
   await page.evaluate(countPresses);
   await row.click();
   await page.getByRole("button", { name: /Imprimer 1 document.*0,30/ }).click();
@@ -113,9 +117,12 @@ test("at the screen beside the printer: two touches after the card, though anoth
   const [ended] = await waitForEndedJobs(box);
   assert.deepEqual([ended?.printer, ended?.title], ["hall", "Rapport"]);
   assert.equal(printer.paper.length, 3);
+  await page.keyboard.press("*");
+  await card();
+  await keySigns.getByText("*").first().waitFor();
 });
 
-test("a voucher, credit for somebody else, a refund and one's own data: three touches each on a phone, and typing", {
+test("a voucher, credit for somebody else, a refund and one's own data: three acts each on a phone, a filled field included", {
   skip,
   timeout,
 }, async (t) => {
@@ -130,7 +137,7 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box);
   await waitForEndedJobs(box);
-  const { page } = await openPortalAsAmelie(t, box, { size: "phone" });
+  const { page, picture, assertAccessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   await tab(page, "portal.to-print").waitFor();
   await page.evaluate(countPresses);
   const press = (key: Key, values = {}) =>
@@ -140,18 +147,14 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
     await act();
     return (await page.evaluate(pressesSoFar)) - before;
   };
-  /** Types into the field that has the focus. */
-  const type = async (label: Key, ...texts: readonly string[]): Promise<void> => {
-    await page.waitForFunction(isTypedInto, say("fr", label as "pay.give.to"));
-    for (const [i, text] of texts.entries()) {
-      if (i > 0) await page.keyboard.press("Tab");
-      await page.keyboard.type(text);
-    }
+  /** Touches the field before typing, so that filling it counts as an act. */
+  const type = async (label: Key, text: string): Promise<void> => {
+    await page.getByLabel(fill("fr", label, {})).click();
+    await page.keyboard.type(text);
   };
   const all = {
     voucher: await touches(async () => {
       await tab(page, "portal.account").click();
-      await expandSections(page, "voucher.use");
       await type("voucher.code", codes[0] ?? "");
       await press("voucher.redeem");
       await page.getByText(/^2,00\s€ ajoutés/).waitFor();
@@ -159,18 +162,19 @@ test("a voucher, credit for somebody else, a refund and one's own data: three to
     refund: await touches(async () => {
       await tab(page, "portal.history").click();
       await press("pay.refund");
-      await type("pay.refund.why", "trop pâle");
-      await press("pay.refund.send");
+      await picture("clicks-refund", true);
+      await press("pay.refund.why.pale");
       await page.getByText("Remboursement demandé pour 3 pages.").waitFor();
     }),
     transfer: await touches(async () => {
       await tab(page, "portal.account").click();
-      await expandSections(page, "pay.give");
-      await type("pay.give.to", "hugo", "1");
+      await type("pay.give.to", "hugo");
       await press("pay.give.act", { amount: "1,00 €" });
       await page.getByText(/^1,00\s€ donnés? à hugo/).waitFor();
     }),
   };
+  await assertAccessible();
+  await picture("clicks-account", true);
   assert.deepEqual(all, { voucher: 3, refund: 3, transfer: 3 });
   await tab(page, "portal.printers").click();
   const data = await touches(async () => {

@@ -13,7 +13,7 @@ export function hasFirstPages(count: number): boolean;
 export function smallTargets(least: number): string[];
 export function countPresses(): void;
 export function pressesSoFar(): number;
-export function isTypedInto(label: string): boolean;
+export function hasPicturesFrom(wanted: readonly [part: string, count: number]): boolean;
 export function keptPaths(): Promise<string[]>;
 export function drawnIcon(src: string): Promise<{ sizes: string; corner: number; reach: number }>;
 export function headOf(): { viewport: string; touchIcon: string; language: string };

@@ -94,9 +94,10 @@ export const countPresses = () => {
   addEventListener("pointerdown", () => (globalThis.presses += 1), true);
 };
 export const pressesSoFar = () => globalThis.presses;
-/** Tells whether the field with this label has the focus. */
-export const isTypedInto = (label) =>
-  document.activeElement?.labels?.[0]?.textContent?.startsWith(label) ?? false;
+/** Whether at least `count` pictures whose address contains `part` have loaded. */
+export const hasPicturesFrom = ([part, count]) =>
+  [...document.images].filter(({ src, naturalWidth }) => src.includes(part) && naturalWidth > 0).length >=
+  count;
 /** Lists the paths that the browser has cached for offline use. */
 export const keptPaths = async () => {
   const shelves = await Promise.all((await caches.keys()).map((name) => caches.open(name)));

@@ -74,7 +74,7 @@ test("on a phone: ten euros by card at a box that the provider cannot reach; the
   await tab(page, "portal.history").click();
   await page.getByRole("button", { name: say("fr", "pay.refund") }).click();
   await page.getByLabel(say("fr", "pay.refund.pages")).fill("2");
-  await page.getByLabel(say("fr", "pay.refund.why")).fill("deux pages blanches");
+  await page.getByLabel(say("fr", "pay.refund.why.other")).fill("deux pages blanches");
   await picture("pay-ask-refund");
   await accessible();
   await page.getByRole("button", { name: say("fr", "pay.refund.send") }).click();

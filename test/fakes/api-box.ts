@@ -330,6 +330,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     },
     deletions: new PendingJobDeletions(clock),
     pictures: { has: () => false, read: async () => undefined },
+    pagePictures: { canRender: () => false, render: async () => undefined },
     inspect: async () => refuse("document-unreadable"),
     signedInPeople: new SignedInPeople(clock),
     setup: {

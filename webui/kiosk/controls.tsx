@@ -1,8 +1,8 @@
-// Shared buttons and layout of the kiosk screens. Each button stands for a keypad key and shows that key.
+// Shared buttons and layout of the kiosk screens. Each button stands for a keypad key.
 import { UnstyledButton } from "@mantine/core";
 import { type Icon, IconAlertTriangle } from "@tabler/icons-react";
-import { type MouseEvent, type ReactNode, useEffect, useRef } from "react";
-import { usePress } from "./keys.ts";
+import { type MouseEvent, type ReactNode, useContext, useEffect, useRef } from "react";
+import { HasKeypadContext, usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
 import rail from "./rail.module.css";
 
@@ -65,11 +65,15 @@ export function KeyButton({
   );
 }
 
-/** Badge that shows which keypad key does the same as the button. */
+/**
+ * Badge that shows which keypad key does the same as the button. Without a keypad it stays empty, and only
+ * holds its place in the grid of a row.
+ */
 export function KeyBadge({ of }: { readonly of: string }) {
+  const hasKeypad = useContext(HasKeypadContext);
   return (
     <kbd className={rail.key} aria-hidden>
-      {of.length > 2 ? of.at(-1) : of}
+      {hasKeypad && (of.length > 2 ? of.at(-1) : of)}
     </kbd>
   );
 }

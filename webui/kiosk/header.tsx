@@ -4,9 +4,9 @@ import { UnstyledButton } from "@mantine/core";
 import { IconArrowBackUp, IconCoins, IconFlask } from "@tabler/icons-react";
 import { callApi } from "../shared/api.ts";
 import { languageNames } from "../shared/language-names.ts";
-import { Logo } from "../shared/logo.tsx";
 import { languages } from "../shared/words.tsx";
 import { keepFocusProps } from "./controls.tsx";
+import { EstablishmentLogo } from "./establishment.tsx";
 import head from "./head.module.css";
 import { type HelpState, HelpToggle } from "./help.tsx";
 import { PrinterStates } from "./printers.tsx";
@@ -28,9 +28,7 @@ export function KioskHeader({
   const { say } = useWording();
   return (
     <header className={head.head}>
-      <span className={head.mark}>
-        <Logo size={32} />
-      </span>
+      <EstablishmentLogo />
       {"person" in screen && screen.person !== "" ? (
         <UserSummary screen={isCopierShown(screen) ? { ...screen, copied: undefined } : screen} />
       ) : (

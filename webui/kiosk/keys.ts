@@ -1,5 +1,5 @@
 // Sends every touch to the box as a press of a keypad key, in order. The box decides what each key means.
-import { createContext, useContext, useEffect } from "react";
+import { createContext, useContext, useEffect, useState } from "react";
 import { callApi } from "../shared/api.ts";
 import { omitUndefined } from "../shared/omit-undefined.ts";
 
@@ -9,6 +9,9 @@ const PressContext = createContext<Press>(() => undefined);
 export const PressProvider = PressContext.Provider;
 /** Returns the function that sends keypad key presses to the terminal. */
 export const usePress = (): Press => useContext(PressContext);
+
+/** Whether people have a keypad or a keyboard at this screen. */
+export const HasKeypadContext = createContext(false);
 
 /** The API's limit on key presses per request. */
 const maxKeys = 64;
@@ -55,9 +58,10 @@ const keypadKeys: Readonly<Record<string, string>> = {
 
 /**
  * Forwards key presses from a physical keypad or keyboard to the box. They have the same effect as on a print
- * terminal that has a keypad but no screen.
+ * terminal that has a keypad but no screen. Returns true once such a key has been pressed.
  */
-export function useKeyboard(press: Press): void {
+export function useKeyboard(press: Press): boolean {
+  const [wasUsed, setUsed] = useState(false);
   useEffect(() => {
     const handleKey = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.altKey || event.metaKey || event.target instanceof HTMLInputElement) return;
@@ -65,10 +69,12 @@ export function useKeyboard(press: Press): void {
       // Leave Enter alone when a button has the focus, so that it presses that button.
       if (key === undefined || (event.key === "Enter" && event.target instanceof HTMLButtonElement)) return;
       event.preventDefault();
+      setUsed(true);
       // Ignore auto-repeat, except for Backspace.
       if (!event.repeat || event.key === "Backspace") press(key);
     };
     window.addEventListener("keydown", handleKey);
     return () => window.removeEventListener("keydown", handleKey);
   }, [press]);
+  return wasUsed;
 }

@@ -9,7 +9,7 @@ import { Countdown } from "./countdown.tsx";
 import cover from "./cover.module.css";
 import { KioskHeader } from "./header.tsx";
 import { useHelp } from "./help.tsx";
-import { createPress, PressProvider, useKeyboard } from "./keys.ts";
+import { createPress, HasKeypadContext, PressProvider, useKeyboard } from "./keys.ts";
 import css from "./kiosk.module.css";
 import { useLiveScreen } from "./live.ts";
 import { isUnbound, useBinding } from "./pairing.ts";
@@ -36,7 +36,7 @@ function PairedKiosk({ view }: { readonly view: KioskView }) {
   const cardsRef = useRef(cards);
   cardsRef.current = cards;
   const press = useMemo(() => createPress(() => cardsRef.current), []);
-  useKeyboard(press);
+  const wasKeyboardUsed = useKeyboard(press);
   useLanguageReset(screen);
   if (!screen && lost)
     return <ConnectionNotice title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />;
@@ -47,7 +47,9 @@ function PairedKiosk({ view }: { readonly view: KioskView }) {
         <PrinterTitlesContext value={view.printerTitles}>
           <PressProvider value={press}>
             <TerminalPrintersProvider value={printers}>
-              <KioskLayout screen={screen} view={view} lost={lost} />
+              <HasKeypadContext value={view.hasKeypad || wasKeyboardUsed}>
+                <KioskLayout screen={screen} view={view} lost={lost} />
+              </HasKeypadContext>
             </TerminalPrintersProvider>
           </PressProvider>
         </PrinterTitlesContext>

@@ -6,6 +6,7 @@ import { useEffect, useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import phone from "./code.module.css";
 import { KeyButton, keepFocusProps } from "./controls.tsx";
+import { EstablishmentName } from "./establishment.tsx";
 import css from "./kiosk.module.css";
 import { Keypad, MaskedDigits } from "./pad.tsx";
 import { StoppedPrinters } from "./printers.tsx";
@@ -109,6 +110,7 @@ function Invitation({
   return (
     <div className={`${door.said} ${door.invites}`}>
       <IconId aria-hidden className={css.emblem} data-tone="card" stroke={1.5} />
+      <EstablishmentName />
       <h1 className={door.invitation}>
         {say("kiosk.card")} <small>{say("kiosk.card.or")}</small>
       </h1>

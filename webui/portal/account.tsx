@@ -45,7 +45,7 @@ export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
       <AddCreditSection />
       <MyBudgets />
       <MyQuotas />
-      <CollapsibleSection title={say("voucher.use")}>
+      <CollapsibleSection title={say("voucher.use")} open>
         <VoucherForm />
       </CollapsibleSection>
       <MyBudgetStatements />

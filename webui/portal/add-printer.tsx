@@ -19,9 +19,9 @@ import { IconArrowLeft } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { callApi } from "../shared/api.ts";
+import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
-import { Logo } from "../shared/logo.tsx";
 import { UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { type DeviceFiles, DeviceSteps } from "./device-steps.tsx";
@@ -38,12 +38,10 @@ export function AddPrinterPage() {
   return (
     <Center p="md" component="main">
       <Stack w="100%" maw={680} gap="lg">
-        <Group c="teal" gap="sm" wrap="nowrap">
-          <Logo size={36} />
-          <Title order={1} size="h2" c="var(--mantine-color-text)">
-            {say("adding.page")}
-          </Title>
-        </Group>
+        <EstablishmentMark size={32} />
+        <Title order={1} size="h2">
+          {say("adding.page")}
+        </Title>
         <Text>{say("adding.page.what")}</Text>
         <Part title={say("adding.own")} what={say("adding.own.what")}>
           <Group>

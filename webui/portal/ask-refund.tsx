@@ -1,5 +1,6 @@
 // Lets a user request a refund for a printed job, and shows the decision.
-import { Anchor, Button, Group, NumberInput, Stack, Text, TextInput } from "@mantine/core";
+import { Anchor, Button, Group, Input, NumberInput, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction } from "../shared/actions.ts";
@@ -39,51 +40,65 @@ export function RefundRequest({ job, printed }: { readonly job: string; readonly
   );
 }
 
+const usualReasons = ["pale", "blank", "crumpled"] as const;
+
 function RefundRequestForm({ job, printed }: { readonly job: string; readonly printed: number }) {
   const { say } = useWords();
-  const [pages, setPages] = useState<number | string>(printed);
-  const [reason, setReason] = useState("");
-  const { mutate, error, isPending } = useAction(() =>
+  const form = useForm<{ pages: number | string; reason: string }>({
+    initialValues: { pages: printed, reason: "" },
+    validate: { reason: (reason) => (reason.trim() === "" ? say("pay.refund.why.needed") : null) },
+  });
+  const { pages } = form.values;
+  const { mutate, error, isPending } = useAction((reason: string) =>
     callApi("POST /api/v1/me/refund-requests", {
       body: { job, reason, ...(typeof pages === "number" ? { pages } : {}) },
     }),
   );
   return (
-    <Stack
-      component="form"
-      w="100%"
-      gap="xs"
-      mt="xs"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (reason.trim() !== "") mutate();
-      }}
-    >
-      <Group align="flex-end" gap="xs">
+    <form style={{ width: "100%" }} onSubmit={form.onSubmit(({ reason }) => mutate(reason))}>
+      <Stack gap="xs" mt="xs">
         {printed > 1 && (
           <NumberInput
-            w={130}
+            w={180}
             label={say("pay.refund.pages")}
-            value={pages}
-            onChange={setPages}
             min={1}
             max={printed}
             allowDecimal={false}
+            {...form.getInputProps("pages")}
           />
         )}
-        <TextInput
-          flex="1 1 180px"
+        <Input.Wrapper
+          size="md"
           label={say("pay.refund.why")}
-          value={reason}
-          onChange={(event) => setReason(event.currentTarget.value)}
-          maxLength={200}
-          autoFocus
-        />
-        <Button type="submit" variant="default" loading={isPending} disabled={reason.trim() === ""}>
-          {say("pay.refund.send")}
-        </Button>
-      </Group>
-      <ProblemNotice error={error} />
-    </Stack>
+          labelElement="div"
+          description={say("pay.refund.why.hint")}
+        >
+          <Group gap="xs" mt={4}>
+            {usualReasons.map((reason) => (
+              <Button
+                key={reason}
+                variant="default"
+                disabled={isPending}
+                onClick={() => mutate(say(`pay.refund.why.${reason}`))}
+              >
+                {say(`pay.refund.why.${reason}`)}
+              </Button>
+            ))}
+          </Group>
+        </Input.Wrapper>
+        <Group align="flex-end" gap="xs">
+          <TextInput
+            flex="1 1 160px"
+            label={say("pay.refund.why.other")}
+            maxLength={200}
+            {...form.getInputProps("reason")}
+          />
+          <Button type="submit" variant="default" loading={isPending}>
+            {say("pay.refund.send")}
+          </Button>
+        </Group>
+        <ProblemNotice error={error} />
+      </Stack>
+    </form>
   );
 }

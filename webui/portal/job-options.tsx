@@ -1,15 +1,5 @@
 // Print options of a waiting job. Each change is saved and repriced immediately.
-import {
-  Input,
-  NumberInput,
-  SegmentedControl,
-  Select,
-  SimpleGrid,
-  Stack,
-  Switch,
-  TextInput,
-  UnstyledButton,
-} from "@mantine/core";
+import { Input, NumberInput, SegmentedControl, Select, SimpleGrid, Stack, Switch } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
@@ -17,9 +7,8 @@ import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
-import { formatPageRanges, parsePageRanges } from "./page-ranges.ts";
+import { PagePicker } from "./page-picker.tsx";
 import { hasFinishPositions, type OptionValues, PrintOptions } from "./print-options.tsx";
-import classes from "./waiting.module.css";
 
 type JobChange = Partial<Pick<MyJobView, "color" | "sides" | "layout" | "finishing" | "pages">> & {
   copies?: number;
@@ -212,61 +201,5 @@ function PaperSelect({
       offered={job.papers}
       choose={choose}
     />
-  );
-}
-
-/**
- * For a document with more pages than this, the page picker shows only its text field and no tile per page,
- * because nobody searches among hundreds of tiles.
- */
-const maxTiles = 48;
-
-/**
- * Selects the pages to print, by tapping a tile per page or by typing ranges; no selection means all pages.
- * Typed text is saved only on blur or Enter, because a half-typed range is invalid.
- */
-function PagePicker({ job, set }: { readonly job: MyJobView; readonly set: (pages: string) => void }) {
-  const { say } = useWords();
-  const total = job.documentPages ?? 1;
-  const [typed, setTyped] = useState(job.pages);
-  const selectedPages = parsePageRanges(typed, total);
-  const togglePage = (page: number): void => {
-    const next = new Set(selectedPages);
-    if (!next.delete(page)) next.add(page);
-    const pages = formatPageRanges(next, total);
-    setTyped(pages);
-    set(pages);
-  };
-  const saveTyped = (): void => {
-    if (typed.trim() !== job.pages) set(typed);
-  };
-  return (
-    <>
-      {total <= maxTiles && (
-        <fieldset className={classes.pages}>
-          <legend>{say("portal.pages.tap")}</legend>
-          {Array.from({ length: total }, (_, i) => i + 1).map((page) => (
-            <UnstyledButton
-              key={page}
-              className={`${classes.leaf} figures`}
-              aria-label={say("portal.pages.one", { page })}
-              aria-pressed={selectedPages.has(page)}
-              onClick={() => togglePage(page)}
-            >
-              {page}
-            </UnstyledButton>
-          ))}
-        </fieldset>
-      )}
-      <TextInput
-        label={say("portal.which-pages", { n: total })}
-        placeholder={say("ticket.pages.all")}
-        value={typed}
-        maxLength={400}
-        onChange={(event) => setTyped(event.currentTarget.value)}
-        onBlur={saveTyped}
-        onKeyDown={(event) => event.key === "Enter" && saveTyped()}
-      />
-    </>
   );
 }

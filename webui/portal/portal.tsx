@@ -1,13 +1,13 @@
 // Layout of the portal, designed for phones: credit and notifications in the header, four tabs at the bottom.
-import { Box, Indicator, MantineThemeProvider, Text, UnstyledButton } from "@mantine/core";
+import { Box, Indicator, MantineThemeProvider, UnstyledButton } from "@mantine/core";
 import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link, Route, Switch, useLocation } from "wouter";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
+import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { HelpButton } from "../shared/help.tsx";
 import { lazySection } from "../shared/lazy-section.tsx";
-import { Logo } from "../shared/logo.tsx";
 import { useSession } from "../shared/session.tsx";
 import { PageSpinner } from "../shared/states.tsx";
 import { ToastProvider } from "../shared/toast.tsx";
@@ -110,12 +110,9 @@ function PortalHeader({ me, isReading, read }: PortalHeaderProps) {
   const [path] = useLocation();
   return (
     <header className={classes.head}>
-      <span className={classes.mark}>
-        <Logo />
-        <Text fw={650} size="lg" c="var(--mantine-color-text)">
-          Quoin
-        </Text>
-      </span>
+      <div className={classes.mark}>
+        <EstablishmentMark size={32} />
+      </div>
       {me && (
         <UnstyledButton component={Link} href="/my/account" className={classes.credit}>
           <span>{say("portal.credit")}</span>

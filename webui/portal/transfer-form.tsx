@@ -1,5 +1,6 @@
-// Form that transfers credit to another user, if the site allows it.
-import { Button, Text, TextInput } from "@mantine/core";
+// Form that transfers credit to another user, if the site allows it. A usual amount is given with one tap.
+import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useState } from "react";
 import { useIdempotentAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
@@ -9,51 +10,76 @@ import { useWords } from "../shared/words.tsx";
 import { CollapsibleSection } from "./collapsible-section.tsx";
 import { ProofDialog } from "./proof-dialog.ts";
 
+const usualAmounts = [10_000, 20_000, 50_000] as const;
+
 export function TransferForm() {
   const { say, money } = useWords();
-  const [to, setTo] = useState("");
-  const [amount, setAmount] = useState<number>();
-  const [formKey, setFormKey] = useState(0);
-  const [confirmation, setConfirmation] = useState<string>();
+  const form = useForm<{ to: string; amount: number | undefined }>({
+    initialValues: { to: "", amount: undefined },
+    validate: { to: (to) => (to.trim() === "" ? say("pay.give.to.needed") : null) },
+  });
+  // The amount field keeps its own text, so it is mounted anew after each transfer.
+  const [transferCount, setTransferCount] = useState(0);
   const transfer = useIdempotentAction(
     (body: { to: string; amount: number }, key) => callApi("POST /api/v1/me/transfers", { body, key }),
-    (_response, request) => {
-      setConfirmation(say("pay.given", { amount: money(request.amount), login: request.to }));
-      setTo("");
-      setAmount(undefined);
-      setFormKey(formKey + 1);
+    () => {
+      form.reset();
+      setTransferCount(transferCount + 1);
     },
   );
-  const isReady = to.trim() !== "" && amount !== undefined && amount > 0;
+  const { to, amount: typedAmount } = form.values;
+  const give = (amount: number | undefined): void => {
+    if (!form.validate().hasErrors && amount && !transfer.isPending)
+      transfer.mutate({ to: to.trim(), amount });
+  };
   return (
-    <CollapsibleSection title={say("pay.give")}>
-      {isReady && <ProofDialog />}
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (isReady) transfer.mutate({ to: to.trim(), amount });
-        }}
-        style={{ display: "grid", gap: "var(--mantine-spacing-sm)" }}
-      >
-        <Text size="sm" c="dimmed">
-          {say("pay.give.hint")}
-        </Text>
-        <TextInput
-          label={say("pay.give.to")}
-          value={to}
-          onChange={(event) => setTo(event.currentTarget.value)}
-          autoCapitalize="none"
-          autoComplete="off"
-          spellCheck={false}
-          maxLength={64}
-          autoFocus
-        />
-        <MoneyInput key={formKey} label={say("payments.amount")} onAmount={setAmount} />
-        <ProblemNotice error={transfer.error} />
-        {confirmation !== undefined && <Text role="status">{confirmation}</Text>}
-        <Button type="submit" className="figures" disabled={!isReady} loading={transfer.isPending}>
-          {isReady ? say("pay.give.act", { amount: money(amount) }) : say("pay.give")}
-        </Button>
+    <CollapsibleSection title={say("pay.give")} open>
+      {to !== "" && <ProofDialog />}
+      <form onSubmit={form.onSubmit(({ amount }) => give(amount))}>
+        <Stack gap="sm">
+          <TextInput
+            label={say("pay.give.to")}
+            description={say("pay.give.hint")}
+            autoCapitalize="none"
+            autoComplete="off"
+            spellCheck={false}
+            maxLength={64}
+            {...form.getInputProps("to")}
+          />
+          <Group gap="xs" grow>
+            {usualAmounts.map((amount) => (
+              <Button
+                key={amount}
+                variant="default"
+                h="auto"
+                mih={48}
+                px={4}
+                className="figures"
+                styles={{ label: { whiteSpace: "normal", lineHeight: 1.2 } }}
+                disabled={transfer.isPending}
+                onClick={() => give(amount)}
+              >
+                {say("pay.give.act", { amount: money(amount) })}
+              </Button>
+            ))}
+          </Group>
+          <MoneyInput
+            key={transferCount}
+            label={say("pay.give.other")}
+            onAmount={(amount) => form.setFieldValue("amount", amount)}
+          />
+          {typedAmount !== undefined && typedAmount > 0 && (
+            <Button type="submit" className="figures" loading={transfer.isPending}>
+              {say("pay.give.act", { amount: money(typedAmount) })}
+            </Button>
+          )}
+          <ProblemNotice error={transfer.error} />
+          {transfer.isSuccess && (
+            <Text role="status">
+              {say("pay.given", { amount: money(transfer.variables.amount), login: transfer.variables.to })}
+            </Text>
+          )}
+        </Stack>
       </form>
     </CollapsibleSection>
   );

@@ -18,10 +18,10 @@ import { IconArrowLeft, IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { callApi } from "../shared/api.ts";
+import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { Fingerprint } from "../shared/fingerprint.tsx";
 import { HelpLink } from "../shared/help.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
-import { Logo } from "../shared/logo.tsx";
 import { UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { trustHelp } from "./help.ts";
@@ -53,12 +53,10 @@ export function TrustPage() {
   return (
     <Center p="md" component="main">
       <Stack w="100%" maw={680} gap="lg">
-        <Group c="teal" gap="sm" wrap="nowrap">
-          <Logo size={36} />
-          <Title order={1} size="h2" c="var(--mantine-color-text)">
-            {say("trust.title")}
-          </Title>
-        </Group>
+        <EstablishmentMark size={32} />
+        <Title order={1} size="h2">
+          {say("trust.title")}
+        </Title>
         {data ? <TrustSteps trust={data} /> : <Skeleton h={480} />}
         <Group justify="space-between">
           <Anchor href="/">

@@ -5,8 +5,8 @@ import { IconPlus } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { callApi } from "../shared/api.ts";
+import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
-import { Logo } from "../shared/logo.tsx";
 import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { buildAcceptAttribute } from "./upload-button.tsx";
@@ -30,12 +30,10 @@ export function VisitStartPage({ entered }: { readonly entered: (session: Sessio
   return (
     <Center mih="100dvh" p="md" component="main">
       <Stack w="100%" maw={420} gap="lg">
-        <Group c="teal" gap="sm" wrap="nowrap" justify="center">
-          <Logo size={36} />
-          <Title order={1} size="h2" c="var(--mantine-color-text)">
-            {say("visit.title")}
-          </Title>
-        </Group>
+        <EstablishmentMark size={56} isStacked />
+        <Title order={1} size="h2" ta="center">
+          {say("visit.title")}
+        </Title>
         <Card bg="var(--quoin-card)" shadow="sm" p="lg">
           <Stack ta="center">
             <Text>{data?.open === false ? say("visit.off") : say("visit.hint")}</Text>

@@ -7,8 +7,8 @@ import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { formatTime } from "../../daemon/words/format.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { EstablishmentMark } from "../shared/establishment-mark.tsx";
 import { LanguageChoice } from "../shared/language-choice.tsx";
-import { Logo } from "../shared/logo.tsx";
 import { useSession } from "../shared/session.tsx";
 import { PageSpinner, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
@@ -43,12 +43,10 @@ function VisitDocuments() {
   return (
     <Box component="main" maw={480} mx="auto" p="md">
       <Stack gap="md">
-        <Group c="teal" gap="xs" wrap="nowrap">
-          <Logo />
-          <Title order={1} size="h4" c="var(--mantine-color-text)">
-            {say("visit.documents")}
-          </Title>
-        </Group>
+        <EstablishmentMark size={32} />
+        <Title order={1} size="h4">
+          {say("visit.documents")}
+        </Title>
         <UploadCards />
         {!data && <Skeleton h={96} />}
         {waiting.map((job) => (

@@ -16,10 +16,10 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { callApi, Problem } from "./api.ts";
+import { EstablishmentMark } from "./establishment-mark.tsx";
 import { HelpLink } from "./help.tsx";
 import { LanguageChoice } from "./language-choice.tsx";
 import { lazyComponent } from "./lazy-component.tsx";
-import { Logo } from "./logo.tsx";
 import { ProblemNotice } from "./states.tsx";
 import { TrustLink } from "./trust-link.tsx";
 import { useWords } from "./words.tsx";
@@ -52,12 +52,7 @@ export function SignInPage({ entered, why, ended }: Props) {
   return (
     <Center mih="100dvh" p="md" component="main">
       <Stack w="100%" maw={380} gap="lg">
-        <Group c="teal" gap="sm" justify="center">
-          <Logo size={40} />
-          <Title order={1} c="var(--mantine-color-text)">
-            Quoin
-          </Title>
-        </Group>
+        <EstablishmentMark size={56} isStacked as="h1" />
         {why !== undefined && (
           <Alert color="green" icon={<IconCircleCheck aria-hidden />} role="status">
             {why}

@@ -6,13 +6,16 @@ import { unpaidOriginOf } from "../../domain/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import type { Call } from "../../http/handler.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import { foldForSearch, type Language } from "../../words/index.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { EntryView, entryRoutes } from "./routes/entries.ts";
 import { actorName } from "./statement-view.ts";
 
-const searchableTextOf = ({ login, title = "", reason = title, by, purse }: MoneyRow): string =>
-  foldForSearch(`${login} ${reason} ${by.name} ${purse ?? ""}`);
+const searchableTextOf = (
+  { login, title = "", reason = title, by, purse }: MoneyRow,
+  userName = "",
+): string => foldForSearch(`${userName} ${login} ${reason} ${by.name} ${purse ?? ""}`);
 
 function toEntryView(language: Language, { seq, row }: Entry): EntryView {
   const [own] = row.legs;
@@ -52,9 +55,11 @@ export async function searchEntries(
     if (entry === undefined) await core.clock.sleep(0);
     else {
       const moved = Math.abs(entry.row.legs[0]?.amount ?? 0);
-      if (moved < least || moved > most || !searchableTextOf(entry.row).includes(searchText)) continue;
+      if (moved < least || moved > most) continue;
+      const owner = userNameOf(core, entry.row);
+      if (!searchableTextOf(entry.row, owner.userName).includes(searchText)) continue;
       if (found.length === limit) return { entries: found, next: found.at(-1)?.seq ?? 0 };
-      found.push({ ...toEntryView(language, entry), by: actorName(core, entry.row.by.name) });
+      found.push({ ...toEntryView(language, entry), ...owner, by: actorName(core, entry.row.by.name) });
     }
   }
   return { entries: found };

@@ -54,6 +54,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     unreachableBox: printing.unreachableBox,
     locks: printing.locks,
     pictures: printing.spool.pictures,
+    pagePictures: printing.pagePictures,
     deletions: printing.deletions,
     upload: createUploader(printing),
     clouds: new Clouds({

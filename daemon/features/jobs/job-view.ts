@@ -8,6 +8,7 @@ import type { JobField } from "../../domain/job-field.ts";
 import { type JobRow, stopperOf } from "../../domain/ledger.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Savings } from "../../domain/saving.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import type { EndedJob } from "../../state/job-index.ts";
 import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
@@ -152,6 +153,7 @@ const toEndedJobView = (
     expected: row.expected,
     reason: row.reason,
   }),
+  ...userNameOf(core, row),
   ...endedBy({ ...row, ended }),
   ...(row.verified === false ? { unproven: true } : {}),
   ...pendingReviewOf(core, job, row.reservation, row.review),
@@ -188,7 +190,7 @@ function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"> {
     createdAt: job.createdAt,
     address: job.sender.station ?? job.sender.address,
     copies: job.ticket.copies * (document?.facts?.copiesInside ?? 1),
-    ...(owner ? { login: owner.login } : {}),
+    ...(owner ? { login: owner.login, userName: owner.name || owner.login } : {}),
     ...(copyOn ? { copyOn } : {}),
     ...defined({ printer: job.printer, activity: job.activity, fields: job.fields }),
     ...(document ? { format: document.format, bytes: document.bytes } : {}),

@@ -47,6 +47,7 @@ export function buildMyJobView(
     ...(isHeld(job) ? customFieldsOf(context) : {}),
     ...(isHeld(job) && facts ? findOpenQuestions(context, job) : {}),
     ...(isHeld(job) && !lock && context.pictures.has(job.id) ? { picture: true as const } : {}),
+    ...(isHeld(job) && !lock && context.pagePictures.canRender(job) ? { pagePictures: true as const } : {}),
     colored: inks.some(({ color, count }) => color && count > 0),
     pages: formatPageRanges(job.ticket.pageRanges),
     ...(isHeld(job) && isSentTwice(job) ? { sentTwice: true as const } : {}),

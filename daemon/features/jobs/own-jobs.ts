@@ -38,8 +38,13 @@ export async function claimJob(
   return core.accounting.execute({ name: "claim-job", by, job: job.id, sender });
 }
 
-/** Returns the preview of a job's first page. A job that is locked by a password shows none. */
-export const readJobPicture = async (
-  { locks, pictures }: JobsContext,
+/** Returns the picture of one of a job's pages. A job that is locked by a password shows none. */
+export async function readJobPicture(
+  { locks, pictures, pagePictures }: JobsContext,
   job: Job,
-): ReturnType<JobsContext["pictures"]["read"]> => (locks.of(job) ? undefined : pictures.read(job.id));
+  page: number,
+  signal: AbortSignal,
+): Promise<Uint8Array | undefined> {
+  if (locks.of(job)) return undefined;
+  return page === 1 ? pictures.read(job.id) : pagePictures.render(job, page, signal);
+}

@@ -7,6 +7,7 @@ import type { JobId } from "../../domain/ids.ts";
 import type { Job, Lock } from "../../domain/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { ReservationAnswer } from "../../domain/reservation.ts";
+import type { PagePictures } from "../../printing/jobs/page-pictures.ts";
 import type { IdempotentReleaseRequest } from "../../printing/jobs/release.ts";
 import type { Stops } from "../../printing/jobs/stop-printing.ts";
 import type { PendingJobDeletions } from "../../printing/jobs/undoable-deletion.ts";
@@ -49,6 +50,7 @@ export interface JobsService
   readonly locks: JobLocks;
   /** Previews of the first page of the documents in this box's spool. */
   readonly pictures: Pick<Pictures, "has" | "read">;
+  readonly pagePictures: PagePictures;
   /** Deletions that are delayed for a few seconds, so that they can be undone. */
   readonly deletions: Pick<PendingJobDeletions, "begin" | "has" | "canUndo" | "undo">;
   /** Creates a job from an uploaded document. The document is on disk when this resolves. */

@@ -7,6 +7,7 @@ import type { Payment, PaymentContract } from "../../domain/payment.ts";
 import type { PaymentFinding } from "../../domain/payment-finding.ts";
 import { hasPermission } from "../../domain/role-permissions.ts";
 import type { User } from "../../domain/user.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { Language } from "../../words/index.ts";
 import type { ContractField, PaymentProvider } from "./provider-interface.ts";
@@ -109,6 +110,7 @@ export function toFindingView(
   return {
     ...finding,
     ...(login ? { login } : {}),
+    ...userNameOf({ accounting }, { user, login }),
     creditable: finding.kind === "reinstated" ? Boolean(login) : !isCredited,
   };
 }

@@ -1,11 +1,15 @@
 // Finds printers that are not set up yet, and suggests a name for each.
 
+import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reasonSentence } from "../../words/reasons.ts";
 import type { FoundPrinter } from "./routes/discovery.ts";
 import type { PrintersContext } from "./service.ts";
+
+/** A longer title does not fit on a terminal's screen. */
+const maxTitleLength = 40;
 
 /** Looks for printers at an address that a person typed. If there is none, the answer says why. */
 export async function probeAddress(
@@ -56,7 +60,7 @@ export const searchPrinters = (
       : discovery.searchNetwork();
 
 /** A discovered printer, before Quoin has suggested a name to set it up under. */
-type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "added">;
+type DiscoveredPrinter = Omit<FoundPrinter, "suggested" | "suggestedTitle" | "added">;
 
 /**
  * Suggests a name for each discovered printer. Leaves out those whose address is not allowed for a printer,
@@ -68,14 +72,29 @@ export function suggestNames(
 ): FoundPrinter[] {
   const known = context.accounting.query({ name: "printers" });
   const taken = new Set<string>(known.map(({ name }) => name));
+  const titles = new Set(known.map(({ name, title = name }) => title));
   return candidates.flatMap((printer): FoundPrinter[] => {
     if (isRefusal(context.printers.refuses(printer.uri))) return [];
     const existing = known.find(({ uri }) => toDeviceKey(uri) === toDeviceKey(printer.uri));
     if (existing) return [{ ...printer, suggested: existing.name, added: existing.name }];
-    const suggested = suggestUnusedName(printer.place ?? printer.model ?? printer.name, taken);
+    const title = [printer.place, printer.model, printer.name].map((text) => text?.trim()).find(isHumanName);
+    const suggested = suggestUnusedName(title ?? "", taken);
     taken.add(suggested);
-    return [{ ...printer, suggested }];
+    return [{ ...printer, suggested, ...defined({ suggestedTitle: title && numberTitle(title, titles) }) }];
   });
+}
+
+/** A printer that knows neither its place nor its model announces its address instead. */
+const isHumanName = (text: string | undefined): boolean =>
+  text !== undefined && text !== "" && !/:\/|^usb:|\d+(\.\d+){3}|\.local\b/i.test(text);
+
+/** Numbers a title that another printer has already, and adds the result to `taken`. */
+function numberTitle(title: string, taken: Set<string>): string {
+  const base = title.slice(0, maxTitleLength);
+  let numbered = base;
+  for (let n = 2; taken.has(numbered); n++) numbered = `${base} (${n})`;
+  taken.add(numbered);
+  return numbered;
 }
 
 /**

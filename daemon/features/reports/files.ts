@@ -2,6 +2,7 @@
 // responsive.
 
 import type { Readable } from "node:stream";
+import type { Letterhead } from "../../domain/establishment.ts";
 import type { ReportFormat } from "../../domain/report.ts";
 import { makeFileInThread, streamFileFromThread } from "../../runtime/file-threads/runner.ts";
 import type { Language } from "../../words/index.ts";
@@ -20,6 +21,8 @@ export interface ReportFileRequest {
   readonly language: Language;
   /** The site's name, for the PDF's heading. */
   readonly site: string;
+  /** Gives the PDF's heading its logo and its second line. */
+  readonly letterhead?: Letterhead | undefined;
 }
 
 /** The remaining rows of a report, in pages. */

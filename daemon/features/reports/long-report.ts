@@ -84,6 +84,12 @@ export async function prepareReportFile(
   const { table, more } = found;
   if (as === "pdf" && countReportRows(table) > maxPdfRows)
     return refuse("bad-input", { field: "file", detail: "report-too-long", n: maxPdfRows });
-  const order = { table, as, language, site: await getReportSiteName(context) };
+  const order = {
+    table,
+    as,
+    language,
+    site: await getReportSiteName(context),
+    letterhead: context.accounting.query({ name: "letterhead" }),
+  };
   return { name: `${report}-${table.from}-${table.to}.${as}`, order, more };
 }

@@ -1,6 +1,8 @@
-// Renders a report as a PDF: the site's name, a bar chart of the largest lines, and the full table.
+// Renders a report as a PDF: the letterhead, a bar chart of the largest lines, and the full table.
 import type { Content } from "pdfmake";
+import type { Letterhead } from "../../domain/establishment.ts";
 import { dateOf, parseTimestamp } from "../../runtime/clock.ts";
+import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
 import { accent, faint, ink, renderPdf } from "../../runtime/pdf.ts";
 import { formatDay } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
@@ -10,11 +12,11 @@ import type { ReportTable, ReportTableRow } from "./table.ts";
 const maxBars = 12;
 const barWidth = 360;
 
-/** Lays a report out as a PDF, under the name of the site. */
+/** Lays a report out as a PDF, under the establishment's letterhead. */
 export async function renderReportPdf(
   table: ReportTable,
   language: Language,
-  site: string,
+  letterhead: Letterhead,
 ): Promise<Uint8Array> {
   const line = (row: ReportTableRow, bold = false): Content[] =>
     formatReportRow(language, table, row).map((text, i) => ({
@@ -24,7 +26,7 @@ export async function renderReportPdf(
     }));
   const day = (date: string): string => formatDay(language, parseTimestamp(date), "UTC");
   const content: Content[] = [
-    { text: site, color: faint, margin: [0, 0, 0, 4] },
+    renderLetterhead(letterhead),
     { text: table.title, fontSize: 18, bold: true },
     {
       text: say(language, "report.period", { from: day(table.from), to: day(table.to) }),
@@ -55,6 +57,7 @@ export async function renderReportPdf(
     pageMargins: [36, 36, 36, 40],
     defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
     info: { title: table.title, creationDate: dateOf(parseTimestamp(table.to)) },
+    images: listLetterheadImages(letterhead),
     footer: (page: number, pages: number) => ({
       text: `${page} / ${pages}`,
       alignment: "center",

@@ -203,7 +203,10 @@ async function buildMailContent(
   // Fall back to a spreadsheet if the report has too many rows for a PDF.
   const format = as === "pdf" && countReportRows(table) > maxPdfRows ? "xlsx" : as;
   const data = Buffer.from(
-    await generateReportFile({ table, as: format, language, site }, { more }),
+    await generateReportFile(
+      { table, as: format, language, site, letterhead: context.accounting.query({ name: "letterhead" }) },
+      { more },
+    ),
   ).toString("base64");
   const name = `${report}-${period.from}-${period.to}.${format}`;
   return {

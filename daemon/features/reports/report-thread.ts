@@ -18,6 +18,7 @@ async function* readRowBatches({ table }: ReportFileRequest): AsyncGenerator<rea
 
 async function* renderChunks(request: ReportFileRequest): AsyncGenerator<Uint8Array> {
   const { table, as, language, site } = request;
+  const letterhead = { ...request.letterhead, name: site };
   const count = table.rows.length + (table.left ?? 0);
   let done = 0;
   const countRows = (rows: readonly ReportTableRow[]): void =>
@@ -39,7 +40,7 @@ async function* renderChunks(request: ReportFileRequest): AsyncGenerator<Uint8Ar
   } else {
     const all: ReportTableRow[] = [];
     for await (const rows of readRowBatches(request)) all.push(...rows);
-    yield await (await import("./pdf.ts")).renderReportPdf({ ...table, rows: all }, language, site);
+    yield await (await import("./pdf.ts")).renderReportPdf({ ...table, rows: all }, language, letterhead);
   }
 }
 

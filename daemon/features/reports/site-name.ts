@@ -6,7 +6,7 @@ import type { Core } from "../../core.ts";
 const maxSites = 3;
 
 /**
- * Returns the name for the heading of reports: the names of the sites that are not closed. If there are no
+ * Returns the name for the heading of reports: the establishment's, or else the names of the sites that are not closed. If there are no
  * sites and only one box, returns that box's name. Returns "" if there are too many sites, or if there are
  * several boxes and no site.
  */
@@ -14,6 +14,8 @@ export async function getReportSiteName({
   accounting,
   config,
 }: Pick<Core, "accounting" | "config">): Promise<string> {
+  const establishment = accounting.query({ name: "establishment" });
+  if (establishment) return establishment.name;
   const sites = accounting
     .query({ name: "units", kind: "site" })
     .flatMap(({ unit }) => (unit.closed ? [] : [unit.title ?? unit.name]));

@@ -9,6 +9,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import type { Browser } from "../../http/cookies-and-csrf.ts";
 import type { Handlers } from "../../http/handler.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import { deliveredScanName } from "./incomplete-scans.ts";
 import { buildKioskScanView, startKioskScan } from "./kiosk-scan.ts";
 import type { ScanAction } from "./personal-scans.ts";
@@ -50,6 +51,7 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
     scans: listVisibleScans(context).map(({ scan, login }) => ({
       ...toScanView(scan),
       ...defined({ login }),
+      ...userNameOf(context, { user: scan.owner, login }),
     })),
   }),
 

@@ -249,7 +249,11 @@ export const routes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: z.object({ scans: z.array(scanView.extend({ login: z.string().exactOptional() })) }),
+    answer: z.object({
+      scans: z.array(
+        scanView.extend({ login: z.string().exactOptional(), userName: z.string().exactOptional() }),
+      ),
+    }),
   },
   "PUT /api/v1/scans/{scan}/owner": {
     summary: {

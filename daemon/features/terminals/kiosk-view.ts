@@ -21,6 +21,8 @@ export async function buildKioskView(
   const localQueue = [defaultQueue, ...queues].find((queue) =>
     queue?.printers.some((printer) => terminal.printers.includes(printer)),
   );
+  const simulated = context.terminals.simulated(name);
+  const devices = context.terminals.devices(name);
   return {
     terminal: name,
     currency: context.currency,
@@ -29,7 +31,8 @@ export async function buildKioskView(
     printerTitles: printerTitles(context),
     ...(localQueue ? { uri: printAddress(ipps ?? ipp, localQueue.name) } : {}),
     portal: buildPortalUrl(context, https ?? http, terminal.printers),
-    simulated: context.terminals.simulated(name),
+    simulated,
+    hasKeypad: !simulated && devices.some(({ kind, state }) => kind === "keypad" && state === "ready"),
   };
 }
 

@@ -22,13 +22,13 @@ export async function printBatch(
     return refuse("no-such-thing", { kind: "vouchers", name });
   const { id, title, amount, count, endsAt } = batch;
   const codes = deriveVoucherCodes(context.secrets, id, count).map(formatVoucherCode);
-  const site = context.config.box.name;
+  const letterhead = context.accounting.query({ name: "letterhead" }) ?? { name: context.config.box.name };
   const { http, https = http } = context.addresses();
   const order = {
     codes,
     title,
     amount,
-    site,
+    letterhead,
     language,
     currency: context.currency,
     zone: context.zone,

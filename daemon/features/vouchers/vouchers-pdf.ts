@@ -1,7 +1,10 @@
 // Renders vouchers as a PDF of cut-out cards, eighteen per page.
 import type { Content } from "pdfmake";
+import { defined } from "../../domain/defined.ts";
+import type { Letterhead } from "../../domain/establishment.ts";
 import type { Money } from "../../domain/money.ts";
 import { dateOf } from "../../runtime/clock.ts";
+import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
 import { faint, ink, renderPdf } from "../../runtime/pdf.ts";
 import { formatDay, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
@@ -11,7 +14,7 @@ export interface VoucherSheetRequest {
   readonly title: string;
   readonly amount: Money;
   readonly endsAt?: number;
-  readonly site: string;
+  readonly letterhead: Letterhead;
   /** The URL at which the vouchers are redeemed. */
   readonly page: string;
   readonly language: Language;
@@ -32,6 +35,7 @@ export function renderVouchersPdf(request: VoucherSheetRequest): Promise<Uint8Ar
     pageMargins: [24, 30, 24, 24],
     defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
     info: { title, creationDate: dateOf(0) },
+    images: listLetterheadImages(request.letterhead),
     content: [
       {
         table: {
@@ -52,18 +56,17 @@ export function renderVouchersPdf(request: VoucherSheetRequest): Promise<Uint8Ar
 }
 
 function renderCard(
-  { title, amount, endsAt, site, page, language, currency, zone }: VoucherSheetRequest,
+  { title, amount, endsAt, letterhead: { name, logo }, page, language, currency, zone }: VoucherSheetRequest,
   code: string | undefined,
 ): Content {
   if (code === undefined) return { text: "" };
   return {
     stack: [
-      { text: site, color: faint },
+      renderLetterhead({ name, ...defined({ logo }) }, 18),
       {
         text: formatMoney(language, amount, currency),
         fontSize: 20,
         bold: true,
-        margin: [0, 4, 0, 0],
       },
       { text: title },
       { text: code, fontSize: 14, bold: true, margin: [0, 8, 0, 4] },

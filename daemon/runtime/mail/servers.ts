@@ -1,5 +1,6 @@
 // Sends mail through the configured mail servers, failing over from one to the next.
 import type { Config } from "../../../config/index.ts";
+import type { Letterhead } from "../../domain/establishment.ts";
 import { minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import { AccountHealth, type AccountState } from "./account-health.ts";
@@ -11,6 +12,8 @@ export interface ServerParts {
   /** Settings, read at each use. */
   readonly config: Pick<Config, "mail">;
   readonly tokens: MailTokens;
+  /** Returns the establishment's name and logo. They are added at delivery, so no queued mail stores them. */
+  readonly readLetterhead?: () => Letterhead | undefined;
   readonly clock: Pick<Clock, "monotonic">;
 }
 
@@ -53,7 +56,7 @@ export class MailServers {
     for (const server of this.#serversInTryOrder().filter(
       ({ number }) => only === undefined || number === only,
     )) {
-      const failure = await deliverMail(server, this.#parts.tokens, mail, id);
+      const failure = await deliverMail(server, this.#parts.tokens, mail, id, this.#parts.readLetterhead?.());
       // A permanent refusal concerns only this mail, so it does not mark the server as failing.
       this.#health[server.number].record(server, failure?.isFinal ? undefined : failure);
       if (!failure) return undefined;

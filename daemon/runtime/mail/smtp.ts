@@ -1,8 +1,10 @@
 // Delivers one mail to an SMTP server. Failures are returned as a code with the server's message, never
 // thrown.
 import type { Transporter } from "nodemailer";
+import type { Letterhead } from "../../domain/establishment.ts";
 import { loadSiteAuthorities } from "../outgoing/site-authorities.ts";
 import { mailTextToHtml } from "./html.ts";
+import { addLetterhead, logoContentId } from "./letterhead.ts";
 import { type MailAccount, type MailServer, type MailTokens, withSignIn } from "./mail-accounts.ts";
 import { isAboutOneMail, MailError, type MailFailure, type MailProblem } from "./mail-failure.ts";
 
@@ -37,25 +39,34 @@ export function deliverMail(
   tokens: MailTokens,
   { to, subject, text, html, language, attachments = [] }: Mail,
   id: string,
+  establishment?: Letterhead,
 ): Promise<MailFailure | undefined> {
+  // A mail without a body is a fax, whose receiver would print a letterhead as a further page.
+  const letterhead = html === "" ? undefined : establishment;
+  const body = { text, html: html ?? mailTextToHtml(text, language) };
+  const logo = letterhead?.logo && { name: "logo.png", type: "image/png", data: letterhead.logo.png };
   return withTransport(server, tokens, (transport) =>
     transport.sendMail({
-      from: server.sender,
+      from: letterhead ? { name: letterhead.name, address: server.sender } : server.sender,
       to: { name: "", address: to },
       subject,
-      text,
+      ...(letterhead ? addLetterhead(body, letterhead) : body),
       messageId: `<${id}@${domainOf(server.sender)}>`,
-      html: html ?? mailTextToHtml(text, language),
       headers: { "Content-Language": language, "Auto-Submitted": "auto-generated" },
-      attachments: attachments.map(({ name, type, data }) => ({
-        filename: name,
-        contentType: type,
-        content: data,
-        encoding: "base64",
-      })),
+      attachments: [
+        ...attachments.map(toMimePart),
+        ...(logo ? [{ ...toMimePart(logo), cid: logoContentId }] : []),
+      ],
     }),
   );
 }
+
+const toMimePart = ({ name, type, data }: Attachment) => ({
+  filename: name,
+  contentType: type,
+  content: data,
+  encoding: "base64",
+});
 
 /** Connects and signs in without sending a mail. */
 export const checkMailServer = (server: MailAccount, tokens: MailTokens): Promise<MailFailure | undefined> =>

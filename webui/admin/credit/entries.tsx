@@ -144,12 +144,13 @@ function buildColumns({ say, money, date, language }: Words): Column<EntryView>[
     {
       key: "login",
       head: say("admin.job.user"),
-      text: (entry) => [entry.login, budgetOf(entry)].filter(Boolean).join(" · "),
+      text: (entry) => [entry.userName ?? entry.login, budgetOf(entry)].filter(Boolean).join(" · "),
+      cell: (entry) => [entry.login, budgetOf(entry)].filter(Boolean).join(" · "),
       show: (entry) => (
         <>
           {entry.login !== "" && (
             <Anchor component={Link} href={accountUrl(entry.login)}>
-              {entry.login}
+              {entry.userName ?? entry.login}
             </Anchor>
           )}
           {budgetOf(entry) !== "" && <Text size="sm">{budgetOf(entry)}</Text>}

@@ -33,7 +33,10 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
       setLogin(undefined);
       if (previousOwner !== undefined)
         showToast({
-          sentence: say("acts.job.given", { title: formatJobTitle(words, assignedJob), login: to }),
+          sentence: say("acts.job.given", {
+            title: formatJobTitle(words, assignedJob),
+            login: assignedJob.userName ?? to,
+          }),
           undo: () => assign(previousOwner, say("acts.undone")),
         });
     },

@@ -86,15 +86,17 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
     user: {
       key: "user",
       head: say("admin.job.user"),
-      text: ({ login, named }) => login ?? named,
-      show: ({ login, named }) =>
+      text: ({ login, userName, named }) =>
+        login === undefined ? named : `${userName ?? ""} ${login}`.trim(),
+      cell: ({ login, named }) => login ?? named,
+      show: ({ login, userName = login, named }) =>
         login === undefined ? (
           <Text c="dimmed" dir="auto">
             {say("admin.job.named", { name: named || "?" })}
           </Text>
         ) : (
           <Anchor component={Link} href={accountUrl(login)}>
-            {login}
+            {userName}
           </Anchor>
         ),
     },

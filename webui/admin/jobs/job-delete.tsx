@@ -22,7 +22,7 @@ export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }
   const { say } = words;
   const [reason, setReason] = useState("");
   const [singleJob] = jobs.length === 1 ? jobs : [];
-  const owners = [...new Set(jobs.flatMap(({ login }) => login ?? []))].join(", ");
+  const owners = [...new Set(jobs.flatMap(({ login, userName = login }) => userName ?? []))].join(", ");
   return (
     <form
       onSubmit={(event) => {

@@ -34,7 +34,7 @@ function describeFormat({ say }: Pick<Words, "say">, format: string): string {
 }
 
 type Condition = Required<Rule["when"]>;
-type Formats = Pick<Words, "say" | "money">;
+type Formats = Pick<Words, "printerName" | "say" | "money">;
 
 const joinNames = (_: Formats, names: readonly string[]): string => names.join(", ");
 
@@ -46,7 +46,8 @@ const conditionFormatters: {
   departments: joinNames,
   logins: joinNames,
   queues: ({ say }, names) => say("rule.if.queues", { names: names.join(", ") }),
-  printers: ({ say }, names) => say("rule.if.printers", { names: names.join(", ") }),
+  printers: ({ say, printerName }, names) =>
+    say("rule.if.printers", { names: names.map(printerName).join(", ") }),
   pagesOver: ({ say }, n) => say("rule.if.pages", { n }),
   colorPagesOver: ({ say }, n) => say("rule.if.color-pages", { n }),
   costOver: ({ say, money }, cost) => say("rule.if.cost", { amount: money(cost) }),
@@ -79,11 +80,14 @@ export function describeConditions(words: Formats, { when }: Pick<Rule, "when">)
 }
 
 /** Describes a rule's action in words, with its printer, activity, address, percentage or message. */
-export function describeRuleAction({ say }: Pick<Words, "say">, { action }: Pick<Rule, "action">): string {
+export function describeRuleAction(
+  { say, printerName }: Pick<Words, "say" | "printerName">,
+  { action }: Pick<Rule, "action">,
+): string {
   switch (action.do) {
     case "suggest":
     case "redirect":
-      return say(`rule.do.${action.do}.at`, { name: action.printer });
+      return say(`rule.do.${action.do}.at`, { name: printerName(action.printer) });
     case "activity":
       return say("rule.do.activity.at", { name: action.activity });
     case "approve":

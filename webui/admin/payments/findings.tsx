@@ -58,7 +58,7 @@ export function PaymentFindings() {
                     <StatusBadge tone="needs">{say(`payments.finding.${finding.kind}`)}</StatusBadge>
                   </Table.Td>
                   <Table.Td title={date(finding.at)}>
-                    {[when(finding.at), finding.login].filter(Boolean).join(" · ")}
+                    {[when(finding.at), finding.userName ?? finding.login].filter(Boolean).join(" · ")}
                   </Table.Td>
                   <Table.Td ta="right" className="figures">
                     {formatFindingAmount(words, finding)}
@@ -100,7 +100,7 @@ function FindingDetails({ finding, onSettled }: FindingProps) {
       say(amount === undefined ? "payments.finding.detail" : "payments.amount"),
       formatFindingAmount(words, finding),
     ],
-    [say("payments.person"), login ?? ""],
+    [say("payments.person"), finding.userName ?? login ?? ""],
     [say("payments.finding.contract"), contract],
     [say("payments.reference"), [payment, reference].filter(Boolean).join(" · ")],
   ];

@@ -106,7 +106,8 @@ export function PrinterForm({ printer, done, anew }: Props) {
           chosen={uri}
           choose={(found) => {
             setUri(found.uri);
-            if (!printer) setNaming({ name: found.suggested, title: found.place ?? found.suggested });
+            if (!printer)
+              setNaming({ name: found.suggested, title: found.suggestedTitle ?? found.suggested });
           }}
         />
         <PrinterNameField isNew={!printer} naming={naming} change={setNaming} />

@@ -144,8 +144,10 @@ const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) =
   {
     key: "owner",
     head: say("admin.scans.owner"),
-    text: ({ login }) => login ?? say("admin.scans.unclaimed"),
+    text: ({ login, userName = login }) => userName ?? say("admin.scans.unclaimed"),
+    cell: ({ login }) => login ?? say("admin.scans.unclaimed"),
     show: (scan) =>
+      scan.userName ??
       scan.login ?? (
         <Anchor component="button" type="button" onClick={() => assign(scan)}>
           {say("admin.scans.unclaimed")}

@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function TerminalForm({ terminal, device, done, anew }: Props) {
-  const { say } = useWords();
+  const { say, printerName } = useWords();
   const [name, setName] = useState(terminal?.name ?? "");
   const [printers, setPrinters] = useState(terminal?.printers ?? []);
   const [version] = useState(terminal?.version ?? 0);
@@ -58,8 +58,8 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
           fields={[
             {
               label: say("admin.page.printers"),
-              mine: printers.join(", "),
-              theirs: terminal?.printers.join(", ") ?? "",
+              mine: printers.map(printerName).join(", "),
+              theirs: terminal?.printers.map(printerName).join(", ") ?? "",
             },
           ]}
           keep={() => terminal && mutate(terminal.version)}

@@ -16,6 +16,8 @@ const entry = z
     origin: z.enum(unpaidOrigins).exactOptional(),
     /** Empty for an allocation to a budget. */
     login: z.string(),
+    /** The name of the person with this login. */
+    userName: z.string().exactOptional(),
     /** If it names a budget, `amount` and `balance` are those of that budget. */
     purse: purse.exactOptional(),
     amount: moneyOut,

@@ -19,6 +19,12 @@ export const refundRequests: Translation<typeof english> = {
   "pay.refund": "Demander un remboursement",
   "pay.refund.pages": "Pages à rembourser",
   "pay.refund.why": "Que s'est-il passé ?",
+  "pay.refund.why.hint": "Touchez un motif pour envoyer la demande.",
+  "pay.refund.why.pale": "Trop pâle ou rayé",
+  "pay.refund.why.blank": "Pages blanches ou manquantes",
+  "pay.refund.why.crumpled": "Froissé ou déchiré",
+  "pay.refund.why.other": "Autre motif",
+  "pay.refund.why.needed": "Dites ce qui s'est passé.",
   "pay.refund.send": "Envoyer",
   "pay.refund.asked": {
     one: "Remboursement demandé pour {n} page.",

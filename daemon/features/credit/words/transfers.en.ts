@@ -7,6 +7,8 @@ export const transfers = {
   "pay.give": "Give credit",
   "pay.give.hint": "From your credit to someone else's.",
   "pay.give.to": "Their login",
+  "pay.give.to.needed": "Enter their login first.",
+  "pay.give.other": "A different sum",
   "pay.give.act": "Give {amount}",
   "pay.given": "{amount} given to {login}.",
   "transfers.open": "People may give credit to each other",

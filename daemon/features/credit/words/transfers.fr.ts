@@ -10,6 +10,8 @@ export const transfers: Translation<typeof english> = {
   "pay.give": "Donner du crédit",
   "pay.give.hint": "De votre crédit à celui de quelqu'un d'autre.",
   "pay.give.to": "Son identifiant",
+  "pay.give.to.needed": "Saisissez d'abord son identifiant.",
+  "pay.give.other": "Autre somme",
   "pay.give.act": "Donner {amount}",
   "pay.given": "{amount} donnés à {login}.",
   "transfers.open": "Chacun peut donner du crédit à d'autres",

@@ -44,10 +44,11 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
       ways: listJobWays(context, job, query.printer, language),
     })),
 
-  "GET /api/v1/me/jobs/{job}/picture": (context, { me, params }) =>
+  "GET /api/v1/me/jobs/{job}/picture": (context, { me, params, query: { page }, signal }) =>
     withOwnJob(context, me, params.job, async (job) => {
-      const body = await readJobPicture(context, job);
-      return body ? { name: "first-page.png", type: "image/png", body } : unknownJob(params.job);
+      const body = await readJobPicture(context, job, page, signal);
+      const name = page === 1 ? "first-page.png" : `page-${page}.png`;
+      return body ? { name, type: "image/png", body } : unknownJob(params.job);
     }),
 
   "PATCH /api/v1/me/jobs/{job}": (context, { me, params, body, by, language }) =>

@@ -44,6 +44,8 @@ export const jobView = z
     login: z.string().exactOptional(),
     /** The name of the owner of an ended job, as long as that person is known. */
     name: z.string().exactOptional(),
+    /** The name of the person with this login. */
+    userName: z.string().exactOptional(),
     named: z.string(),
     strength: z.enum(["none", "named", "bound", "proven"]),
     /** When the job was submitted. Like `copies`, it is absent once the job exists only in the ledger. */

@@ -66,6 +66,8 @@ export const myJobView = jobView
     extras: z.array(jobField).exactOptional(),
     /** True if a preview of the first page is available. */
     picture: z.literal(true).exactOptional(),
+    /** Every page has a picture, not only the first. */
+    pagePictures: z.literal(true).exactOptional(),
     /** True if the job has colour pages with its current settings. */
     colored: z.boolean(),
     /** The page ranges, such as `1-3, 5`; empty for all pages. */
@@ -220,8 +222,8 @@ export const myJobRoutes = defineRoutes({
   },
   "GET /api/v1/me/jobs/{job}/picture": {
     summary: {
-      en: "The first page of a waiting job of mine as a small picture (PNG)",
-      fr: "La première page d'une de mes impressions en attente, en petite image (PNG)",
+      en: "A page of a waiting job of mine as a small picture (PNG); by default the first",
+      fr: "Une page d'une de mes impressions en attente, en petite image (PNG) ; par défaut la première",
     },
     subject: "me",
     who: "person",
@@ -230,6 +232,7 @@ export const myJobRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params,
+    query: z.object({ page: z.coerce.number().int().min(1).max(100_000).default(1) }),
     answer: z.any(),
     file: true,
   },

@@ -16,6 +16,8 @@ const findingView = z
     reference: z.string().exactOptional(),
     /** The payer, where they are known and still have an account. */
     login: z.string().exactOptional(),
+    /** The name of the person with this login. */
+    userName: z.string().exactOptional(),
     /** Amount that was paid, where it is known. */
     amount: moneyOut.exactOptional(),
     reversed: moneyOut.exactOptional(),

@@ -66,7 +66,8 @@ export async function giveSlips(
   const slips = done
     .flatMap((login) => given.get(login) ?? [])
     .map((slip) => ({ ...slip, ...defined({ namesake: notes.get(slip.login) }) }));
-  const sheets: SlipSheets = { slips, site: context.config.box.name, page: request.page, language };
+  const letterhead = context.accounting.query({ name: "letterhead" }) ?? { name: context.config.box.name };
+  const sheets: SlipSheets = { slips, letterhead, page: request.page, language };
   try {
     const pdf = await makeFileInThread(new URL("./slips-thread.ts", import.meta.url), sheets);
     return { ...result, pdf: Buffer.from(pdf).toString("base64") };
@@ -115,12 +116,12 @@ async function giveSlip(
 }
 
 async function mailLink(
-  { mailer, config }: PeopleContext,
+  { accounting, mailer, config }: PeopleContext,
   to: string,
   slip: PrintedSlip,
 ): Promise<PrintedSlip | Refusal> {
   const { name, login, link, lastDay: day, language } = slip;
-  const site = config.box.name;
+  const site = accounting.query({ name: "establishment" })?.name ?? config.box.name;
   const subject = say(language, "mail.slip.subject", { site });
   const text = say(language, "mail.slip.text", { name, login, link, day, site });
   return (await mailer.send({ to, subject, text, language })) ? slip : refuse("slip-needs-mail");

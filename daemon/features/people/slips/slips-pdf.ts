@@ -1,6 +1,7 @@
 // Renders slips as a PDF to cut up, eight per page. Each class begins on a new page. Pages are drawn one by one,
 // because pdfmake holds a whole document in memory, and thousands of slips do not fit.
 import PDFDocument from "pdfkit";
+import { fitLogo, type Letterhead } from "../../../domain/establishment.ts";
 import { dateOf } from "../../../runtime/clock.ts";
 import { accent, faint, ink } from "../../../runtime/pdf.ts";
 import { mainFont, PdfFonts } from "../../../runtime/pdf-fonts.ts";
@@ -25,7 +26,7 @@ export interface PrintedSlip {
 
 export interface SlipSheets {
   readonly slips: readonly PrintedSlip[];
-  readonly site: string;
+  readonly letterhead: Letterhead;
   /** The address of the portal. */
   readonly page: string;
   readonly language: Language;
@@ -37,6 +38,7 @@ const slipsPerPage = 8;
 const grid = { left: 24, top: 52, width: 273.5, height: 190, padding: 14 };
 const innerWidth = grid.width - 2 * grid.padding;
 const qrWidth = 84;
+const logoHeight = 30;
 const grey = "#475569";
 
 interface LineStyle {
@@ -73,9 +75,12 @@ class SlipPages {
   readonly #sheets: SlipSheets;
   readonly #pdf: PDFDocument;
   readonly #fonts = new PdfFonts();
+  /** The logo as a data URL. PDFKit embeds a picture that is named by a string only once. */
+  readonly #logoUrl: string;
 
   constructor(sheets: SlipSheets) {
     this.#sheets = sheets;
+    this.#logoUrl = `data:image/png;base64,${sheets.letterhead.logo?.png ?? ""}`;
     const info = { Title: say(sheets.language, "slips.title"), CreationDate: dateOf(0) };
     this.#pdf = new PDFDocument({ size: "A4", margin: 0, autoFirstPage: false, font: null, info });
   }
@@ -89,16 +94,17 @@ class SlipPages {
     { name, login, department, namesake, password, link, code, lastDay: day, language }: PrintedSlip,
     place: number,
   ): void {
-    const { site, page } = this.#sheets;
+    const { letterhead, page } = this.#sheets;
     const left = grid.left + (place % columns) * grid.width;
     const top = grid.top + Math.floor(place / columns) * grid.height;
     const x = left + grid.padding;
     this.#pdf.rect(left, top, grid.width, grid.height).lineWidth(0.5).dash(3).stroke(faint);
-    this.#write(name, x, top + 25, valueStyle);
-    this.#write([department, namesake, site].filter(Boolean).join(" · "), x, top + 39, {
-      size: 8,
-      color: accent,
-    });
+    const logo = letterhead.logo && fitLogo(letterhead.logo, qrWidth, logoHeight);
+    if (logo) this.#pdf.image(this.#logoUrl, x + innerWidth - logo.width, top + 12, { width: logo.width });
+    const width = innerWidth - (logo ? logo.width + 8 : 0);
+    this.#write(name, x, top + 25, { ...valueStyle, width });
+    const origin = [department, namesake, letterhead.name].filter(Boolean).join(" · ");
+    this.#write(origin, x, top + 39, { size: 8, color: accent, width });
     const values = { login, password, code };
     for (const [i, label] of (["login", "password", "code"] as const).entries()) {
       const value = values[label];

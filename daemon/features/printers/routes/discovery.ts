@@ -14,6 +14,8 @@ export const foundPrinter = z
     duplex: z.boolean().exactOptional(),
     /** A suggested name that is URL-safe and not yet in use. */
     suggested: z.string(),
+    /** A suggested title for people to read, from the printer's place or model. It is never an address. */
+    suggestedTitle: z.string().exactOptional(),
     /** The printer's name, if it is already set up. */
     added: z.string().exactOptional(),
   })

@@ -9,8 +9,8 @@ import type { PrivacyContext } from "../service.ts";
 import { buildAccessibilityStatement as buildStatementFromFacts } from "./accessibility-statement.ts";
 import type { RegisterFacts } from "./privacy-register.ts";
 
-export const buildCommonFacts = ({ settings, clock, zone }: Core) => ({
-  organisation: settings.config.receipts.issuer,
+export const buildCommonFacts = ({ accounting, settings, clock, zone }: Core) => ({
+  organisation: settings.config.receipts.issuer ?? accounting.query({ name: "establishment" })?.name,
   contact: settings.config.mail.sender,
   day: formatDay("fr", clock.now(), zone),
 });

@@ -37,7 +37,13 @@ export async function exportStatement(
   return {
     name: `statement-${statement.number}.${as}`,
     type: reportMediaTypes[as],
-    body: await streamReportFile({ table, as, language, site: closed.site }),
+    body: await streamReportFile({
+      table,
+      as,
+      language,
+      site: closed.site,
+      letterhead: core.accounting.query({ name: "letterhead" }),
+    }),
   };
 }
 

@@ -38,23 +38,24 @@ export function* checkApiKeys({ accounting, clock }: Core): Iterable<FindingFact
  */
 export function* checkClaimedCards({ accounting, cardClaims }: SystemContext): Iterable<FindingFacts> {
   for (const { user, index, ends } of cardClaims.recent()) {
-    const claimant = accounting.query({ name: "user", id: user })?.login;
-    const owner = accounting.query({ name: "user-by-card", indexes: [index] })?.login;
-    if (claimant === undefined || owner === undefined || claimant === owner) continue;
-    yield { level: "advice", code: "card-claimed", subject: owner, facts: { ends, name: claimant, owner } };
+    const claimant = accounting.query({ name: "user", id: user });
+    const owner = accounting.query({ name: "user-by-card", indexes: [index] });
+    if (claimant === undefined || owner === undefined || claimant.id === owner.id) continue;
+    const facts = { ends, name: claimant.name || claimant.login, owner: owner.name || owner.login };
+    yield { level: "advice", code: "card-claimed", subject: owner.login, facts };
   }
 }
 
 export function* checkShortCodes(core: Core): Iterable<FindingFacts> {
   const people = core.accounting.query({ name: "short-codes" });
   if (people.length === 0) return;
-  const shownNames = people.slice(0, maxNamesShown).map((user) => user.login);
+  const shownNames = people.slice(0, maxNamesShown).map((user) => user.name || user.login);
   const users = core.accounting.query({ name: "user-count" });
   const logins = [...shownNames, ...(people.length > shownNames.length ? ["…"] : [])].join(", ");
   const facts = {
     n: people.length,
     logins,
-    login: shownNames[0] ?? "",
+    login: people[0]?.login ?? "",
     users,
     digits: requiredCodeDigits(users),
     asked: newCodeDigits(users),

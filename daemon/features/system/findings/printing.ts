@@ -34,7 +34,9 @@ export function* checkOverruns(core: Core): Iterable<FindingFacts> {
       counted,
       reserved,
       printer: printerDisplayName(core, printer as PrinterName),
-      ...defined({ login }),
+      ...defined({
+        login: login && (core.accounting.query({ name: "user-by-login", login })?.name || login),
+      }),
     };
     yield { level: "needs", code: login === undefined ? "overrun-unowned" : "overrun", subject: job, facts };
   }

@@ -46,6 +46,8 @@ export const kioskView = z
     portal: z.string(),
     /** The terminal has a simulated reader, so the page shows the demo controls. */
     simulated: z.boolean(),
+    /** A real keypad is plugged in, so the page shows which key does the same as each button. */
+    hasKeypad: z.boolean(),
   })
   .meta({ id: "Kiosk" });
 export type KioskView = z.output<typeof kioskView>;

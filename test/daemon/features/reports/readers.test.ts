@@ -62,7 +62,7 @@ const tables: readonly ReportTable[] = jobReports.map((name) => {
  */
 async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Array> {
   if (table === tables[0]) return generateReportFile({ table, as, language: "en", site: "School" });
-  return as === "pdf" ? renderReportPdf(table, "en", "School") : reportToXlsx(table);
+  return as === "pdf" ? renderReportPdf(table, "en", { name: "School" }) : reportToXlsx(table);
 }
 
 const isAdded = (kind: string): boolean => kind === "count" || kind === "money" || kind === "decimal";

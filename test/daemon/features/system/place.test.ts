@@ -21,13 +21,15 @@ const nearbyPrinters = [
   { name: "Quoin", uri: "ipp://192.0.2.1:8631/ipp/print" },
   { name: "Desk 2", uri: "usb:/dev/usb/lp0?serial=A1", model: "Desk 2" },
   { name: "Desk 2", uri: "usb:/dev/usb/lp1?serial=B2", model: "Desk 2" },
+  { name: "Desk 2", uri: "ipp://192.0.2.9/ipp/print", model: "Desk 2", place: " " },
+  { name: "socket://192.0.2.10:9100", uri: "socket://192.0.2.10:9100", model: "" },
 ];
 
 test("a found printer has a free name fit for addresses, or the name it has; this box's own queues are none", async () => {
   await using it = await startTestApi();
   Object.assign(it.box.deps, {
     discovery: {
-      pluggedIn: async () => nearbyPrinters.slice(3),
+      pluggedIn: async () => nearbyPrinters.slice(3, 5),
       announced: async () => nearbyPrinters.slice(0, 1),
       searchNetwork: async () => nearbyPrinters,
       at: async () => undefined,
@@ -52,7 +54,13 @@ test("a found printer has a free name fit for addresses, or the name it has; thi
       ["hall", "hall"],
       ["desk-2", undefined],
       ["office", "office"],
+      ["desk-2-2", undefined],
+      ["printer", undefined],
     ],
+  );
+  assert.deepEqual(
+    response.json.printers.map(({ suggestedTitle }: { suggestedTitle?: string }) => suggestedTitle),
+    ["Salle des profs", undefined, "Desk 2", undefined, "Desk 2 (2)", undefined],
   );
   const announced = (await requestApi(it.web, "GET", "/api/v1/discovery/printers?announced=true")).json
     .printers;

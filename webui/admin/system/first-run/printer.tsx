@@ -52,7 +52,7 @@ export function PrinterStep({ run, step, next, back }: StepProps) {
         chosen={uri}
         choose={(found) => {
           setUri(found.uri);
-          setNaming({ name: found.suggested, title: found.place ?? found.suggested });
+          setNaming({ name: found.suggested, title: found.suggestedTitle ?? found.suggested });
         }}
       />
       <form

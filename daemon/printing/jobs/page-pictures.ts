@@ -1,0 +1,31 @@
+// Renders single pages of waiting PDFs, so that their owners can choose pages by sight. Nothing is stored.
+import type { Job } from "../../domain/job.ts";
+import { createBoundedQueue } from "../../runtime/bounded-queue.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Inspection } from "../documents/inspect/inspector-pool.ts";
+import type { Spool } from "../spool/spool.ts";
+
+/** The inspector reads the whole document for each page, which takes too long for a larger one. */
+const maxDocumentBytes = 16 * 1024 * 1024;
+
+export interface PagePictures {
+  canRender(job: Job): boolean;
+  /** Returns a page, numbered from 1, as a PNG. Throws the Fault overloaded if too many pages wait. */
+  render(job: Job, page: number, signal: AbortSignal): Promise<Uint8Array | undefined>;
+}
+
+export function createPagePictures(spool: Spool, inspection: Inspection, clock: Clock): PagePictures {
+  // One page is rendered at a time, so that an arriving job never waits behind many pictures.
+  const queue = createBoundedQueue({
+    name: "page pictures",
+    clock,
+    mostRunning: 1,
+    mostWaiting: 200,
+    patienceMs: 0,
+  });
+  const canRender = ({ id, document }: Job): boolean =>
+    document?.format === "application/pdf" && document.bytes <= maxDocumentBytes && spool.pictures.has(id);
+  const renderNow = async (job: Job, page: number) =>
+    canRender(job) ? inspection.picture(() => spool.read(job.id), job.document?.bytes ?? 0, page) : undefined;
+  return { canRender, render: (job, page, signal) => queue.run(() => renderNow(job, page), { signal }) };
+}
