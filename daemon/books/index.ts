@@ -43,7 +43,13 @@ import {
   type StatementOptions,
   sumBalances,
 } from "./queries.ts";
-import { listTillDifferences, listTillRows, type TillDifference, type TillRowsQuery } from "./till-rows.ts";
+import {
+  listRecentDifferenceRows,
+  listTillDifferences,
+  listTillRows,
+  type TillDifference,
+  type TillRowsQuery,
+} from "./till-rows.ts";
 import { type NumberedRow, readRowsToReview } from "./review.ts";
 import type { TimelineQuery, TimelineRow } from "./timeline.ts";
 
@@ -94,6 +100,8 @@ export interface Books {
   /** Returns a till's rows, newest first. */
   tillRows(till: TillName, query: TillRowsQuery): readonly (MoneyRow | TillRow)[];
   tillDifferences(till: TillName): readonly TillDifference[];
+  /** Returns the latest rows in which any till booked a difference, newest first. */
+  recentDifferenceRows(since: number): readonly TillRow[];
   /**
    * Returns the range of ledger rows that belong in a year's archive. The year starts at `from` (inclusive)
    * and ends at `to` (exclusive).
@@ -151,6 +159,7 @@ export function openBooks(
     },
     statement: (account, statementOptions) => readStatement(file, account, statementOptions),
     tillRows: (till, query) => listTillRows(file, till, query),
+    recentDifferenceRows: (since) => listRecentDifferenceRows(file, since),
     tillDifferences: (till) => listTillDifferences(file, till),
     archive: (from, to, year) => findArchiveSpan(file, from, to, year),
     archiveRows: (first, last) => iterateArchiveRows(file, first, last),

@@ -29,6 +29,7 @@ export interface LedgerReader
       | "statement"
       | "tillRows"
       | "tillDifferences"
+      | "recentDifferenceRows"
       | "archive"
       | "archiveRows"
       | "entries"
@@ -119,6 +120,7 @@ export function createLedgerReader({
     }),
     statement: (account, options) => books.statement(account, options),
     tillRows: (till, query) => books.tillRows(till, query),
+    recentDifferenceRows: (since) => books.recentDifferenceRows(since),
     tillDifferences: (till) => books.tillDifferences(till),
     archive: (...args) => books.archive(...args),
     archiveRows: (first, last) => books.archiveRows(first, last),

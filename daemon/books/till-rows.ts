@@ -52,6 +52,17 @@ export function listTillDifferences(books: BooksFile, till: TillName): TillDiffe
     .map(({ line, amount }) => ({ line: Number(line), amount: Number(amount) }));
 }
 
+const maxRecentDifferences = 500;
+
+/** Returns the latest rows in which any till booked a difference, newest first. */
+export function listRecentDifferenceRows(books: BooksFile, since: number): TillRow[] {
+  const select = `SELECT row.json FROM row WHERE +at >= ? AND +kind = 'till' AND seq IN
+    (SELECT seq FROM leg WHERE account = ? AND currency = 'money' ORDER BY seq DESC LIMIT ?) ORDER BY seq DESC`;
+  return books
+    .guard(() => books.database.prepare(select).all(since, tillDifferencesAccount, maxRecentDifferences))
+    .map(({ json }) => books.row(json) as TillRow);
+}
+
 /**
  * Returns a till's rows with this receipt number, newest first. There are several only if the number was
  * issued twice.

@@ -99,6 +99,7 @@ export const auditActs = {
   "till added": { thing: "money" },
   "till changed": { thing: "money" },
   "till removed": { thing: "money" },
+  "till shortage explained": { thing: "money", detail: "text" },
   "VAT rule set": { thing: "money" },
   "VAT corrected": { thing: "money" },
   "receipt number explained": { thing: "money" },

@@ -31,6 +31,12 @@ export interface CountedPages {
    * intervals are short, so an interval rarely mixes a job's pages with other pages.
    */
   readonly moves?: readonly CountedInterval[];
+  /** The latest reading of the counter. */
+  readonly last?: {
+    readonly unit: "impressions" | "sheets";
+    readonly count: number;
+    readonly color?: number;
+  };
   /** When the counter was first read; absent if that was long ago. */
   readonly watchedSince?: number;
 }

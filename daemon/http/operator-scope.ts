@@ -180,6 +180,10 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
         ...period,
       ),
     tillRows: (till, query) => books.tillRows(till, { ...query, users: users() }),
+    recentDifferenceRows: (since) =>
+      books
+        .recentDifferenceRows(since)
+        .filter(({ till }) => accounting.query({ name: "till", till: till.name })),
     receiptRows: async (till, receipt) => (await books.receiptRows(till, receipt)).filter(isRowVisible),
     entry: (id) => [books.entry(id) ?? []].flat().find(({ row }) => isRowVisible(row)),
     *entries(query) {

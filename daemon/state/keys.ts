@@ -254,6 +254,7 @@ export const keys = {
   till: (name: TillName) => `/q/till/${name}` as const,
   tillState: (name: TillName) => `/q/till-state/${name}` as const,
   tillCount: "/q/count/till",
+  explainedTillLines: (name: TillName) => `/q/till-explained/${name}` as const,
   vat: "/q/vat",
   taxedCredit: (user: UserId) => `/q/taxed-credit/${user}` as const,
   voucherBatch: (id: string) => `/q/voucher-batch/${id}` as const,
@@ -406,6 +407,8 @@ export interface Records {
   /** Kept when its till is removed, so that receipt numbering continues. */
   "/q/till-state/": TillState;
   "/q/count/till": number;
+  /** The numbers of the lines whose shortage was explained. The explanations are in the audit rows. */
+  "/q/till-explained/": readonly number[];
   "/q/vat": VatRule;
   "/q/taxed-credit/": TaxedCredit;
   "/q/voucher-batch/": VoucherBatch;

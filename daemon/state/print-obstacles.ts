@@ -23,9 +23,10 @@ import { type CountedLimit, quotaAccountOf, quotaLimitsFor } from "./remaining-q
 
 /**
  * When a person should be able to print. With `ever`, what comes back by itself is no obstacle: a quota that is used
- * up, a budget that is refilled, and credit that a regular grant adds.
+ * up, a budget that is refilled, and credit that a regular grant adds. `until-refill` is the same, except that an empty
+ * budget is an obstacle even if it will be refilled.
  */
-type Horizon = "now" | "ever";
+type Horizon = "now" | "until-refill" | "ever";
 
 /** A limit, with what it has left for somebody who has not printed in this period. */
 interface Limit extends CountedLimit {
@@ -73,7 +74,7 @@ export class PrintObstacles {
     const settings = [...state.scan("/q/quota/"), ...state.scan("/q/payer/")];
     this.exceptions = new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
     this.#prices = new LowestPrices(state);
-    const rules = horizon === "ever" ? (state.get(keys.rules)?.rules ?? []) : [];
+    const rules = horizon !== "now" ? (state.get(keys.rules)?.rules ?? []) : [];
     this.#hasFreeRule = rules.some(
       ({ off, action }) => !off && action.do === "price" && action.permille === 0,
     );
@@ -94,7 +95,7 @@ export class PrintObstacles {
     const isOffered =
       full.length === 0 && limits.some(({ quota, unit }) => quota.offered && unit !== "color");
     if (isOffered || price === 0 || person.funds >= price) return undefined;
-    if (getsGrants && this.#horizon === "ever") return undefined;
+    if (getsGrants && this.#horizon !== "now") return undefined;
     const due = getsGrants ? computeCurrentCredit(this.#state, person.id, this.#state.at) : undefined;
     if (due && fundsOf(due.account) >= price) return undefined;
     return preset === "credit" ? "credit" : "budget";
@@ -140,7 +141,7 @@ export class PrintObstacles {
     const purses = listOwnPurses(state, user);
     const canPay = (purse: Purse): boolean => {
       const budget = budgetOfPurse(state, purse);
-      if (budget?.refill && !isNow) return true;
+      if (budget?.refill && this.#horizon === "ever") return true;
       const account = budget && currentBudgetAccount(state, budget, state.at);
       return account ? !account.limited || Math.max(0, fundsOf(account)) >= price : purse === "establishment";
     };
@@ -165,7 +166,7 @@ export class PrintObstacles {
 
   /** Takes what is left from the quota's stored account, unless the quota's period or unit has changed since. */
   #leftOf({ id }: IndexedPerson, limit: Limit): number {
-    if (limit.owner.kind !== "user" || this.#horizon === "ever") return limit.left;
+    if (limit.owner.kind !== "user" || this.#horizon !== "now") return limit.left;
     const { unit, quota, first, next } = limit;
     const owner = { kind: "user", name: id } as const;
     if (this.#readsByKey) return this.#readLeft({ ...limit, owner });

@@ -83,6 +83,12 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     archiveRows: () => [],
     receiptRows: async (till, receipt) =>
       world.rows.filter(isMoneyRow).filter((row) => row.till?.name === till && row.till.receipt === receipt),
+    recentDifferenceRows: (since) =>
+      world.rows
+        .flatMap((row) =>
+          row.kind === "till" && row.till.act === "difference" && row.at >= since ? [row] : [],
+        )
+        .toReversed(),
     tillDifferences: (till) =>
       world.rows.flatMap((row) =>
         row.kind === "till" && row.till.name === till && row.till.act === "difference"

@@ -24,6 +24,7 @@ import { CardClaims } from "../../daemon/features/people/card-conflicts.ts";
 import { CardReading } from "../../daemon/features/people/card-enrolment-from-web.ts";
 import { eraseUser } from "../../daemon/features/privacy/erasing.ts";
 import { BackgroundFiles } from "../../daemon/features/reports/background-files.ts";
+import { RecentResults } from "../../daemon/runtime/recent-results.ts";
 import { Overview } from "../../daemon/features/reports/overview.ts";
 import { deriveUserId } from "../../daemon/features/directories/index.ts";
 import { ProviderSignIn } from "../../daemon/features/sign-in/providers/single-sign-on.ts";
@@ -301,6 +302,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     cluster: standaloneCluster(accounting),
     backgroundFiles: new BackgroundFiles({ accounting, clock, random: systemRandom, log }),
     overview: new Overview(),
+    slowTasks: new RecentResults(),
     cutOff: neverCutOff,
     clouds: new Clouds({ accounting, secrets: seals, http, log, addressOf: () => undefined }),
     cardReading: fake.cardReading,

@@ -19,6 +19,7 @@ export { addInstallers, findOwnAuthority } from "./installers.ts";
 export { listOverruns } from "./overruns.ts";
 export { parsePriceList } from "./price-list-import.ts";
 export { findPrinterGroup } from "./printer-groups.ts";
+export { countWaitingJobs, listCurrentAlerts } from "./printer-alerts.ts";
 export type { PrintersService } from "./service.ts";
 export { listUnexplainedTotals } from "./unexplained-pages-view.ts";
 

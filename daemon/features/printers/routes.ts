@@ -9,6 +9,7 @@ import { queueRoutes } from "./routes/queues.ts";
 export { priceFields } from "./routes/prices.ts";
 export { type OptionChoiceView, optionChoice, optionValues } from "./routes/print-options.ts";
 export type { QueueView } from "./routes/queues.ts";
+export { currentAlert } from "./routes/printers.ts";
 
 export const routes = {
   ...discoveryRoutes,

@@ -8,15 +8,16 @@ import { listOfferedValues, optionNames } from "../../domain/option-choices.ts";
 import { type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
 import type { Capabilities } from "../../domain/printer-capabilities.ts";
 import type { Printer, Queue, SnmpReader } from "../../domain/printing.ts";
-import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import { type Addresses, printAddress } from "../../runtime/addresses.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { fill, type Language } from "../../words/index.ts";
 import type { ZoneFinding } from "../network/index.ts";
+import { listCurrentAlerts } from "./printer-alerts.ts";
 import type { QueueDriverView } from "./routes/drivers.ts";
 import type { PriceView } from "./routes/prices.ts";
 import type { PrinterView } from "./routes/printers.ts";
 import type { QueueView } from "./routes/queues.ts";
+import type { PrintersContext } from "./service.ts";
 
 /** Describes the options of a printer, and the paper in its trays. */
 function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes" | "options" | "loaded"> {
@@ -33,9 +34,10 @@ function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes"
 
 const omitSnmpKeys = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "keys"> => reader;
 
-export function buildPrinterView(printer: Printer, conditions: readonly PrinterCondition[]): PrinterView {
+export function buildPrinterView(context: PrintersContext, printer: Printer): PrinterView {
   const { capabilities, evidence, countsNothing, snmp } = printer;
-  const condition = conditions.find((each) => each.name === printer.name);
+  const condition = context.printers.condition(printer.name);
+  const alerts = listCurrentAlerts(context, printer.name);
   return {
     name: printer.name,
     uri: printer.uri,
@@ -71,10 +73,11 @@ export function buildPrinterView(printer: Printer, conditions: readonly PrinterC
     ...(trustedCapabilities(printer)?.singleCopies ? { singleCopies: true } : {}),
     ...(countsNothing ? { countsNothing } : {}),
     ...(snmp ? { snmp: omitSnmpKeys(snmp) } : {}),
-    state: condition?.state ?? "unknown",
-    reasons: [...(condition?.reasons ?? []), ...(condition?.snmp ? [condition.snmp] : [])],
-    supplies: (condition?.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),
-    ...(condition?.paperLevels ? { paperLevels: [...condition.paperLevels] } : {}),
+    state: condition.state,
+    reasons: [...condition.reasons, ...(condition.snmp ? [condition.snmp] : [])],
+    supplies: (condition.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),
+    ...(condition.paperLevels ? { paperLevels: [...condition.paperLevels] } : {}),
+    ...(alerts.length > 0 ? { alerts } : {}),
   };
 }
 

@@ -1,46 +1,98 @@
-// Sums the pages and money of the last days from the ledger, with one query for each day in the local time
-// zone.
+// Sums the pages and money of the last days, and this month's cost against the same month of last year. Days are
+// those of the local time zone.
 import type { Takings } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
-import { lastDays } from "../../runtime/days.ts";
-import type { DayView } from "./routes/overview.ts";
+import { addDays, daysBetween, firstDayOfNextSpan } from "../../domain/calendar.ts";
+import { costOf, pagesOf } from "../../domain/report.ts";
+import { hourMs, minuteMs } from "../../domain/time-units.ts";
+import { beginningOf, dayAt, lastDays } from "../../runtime/days.ts";
+import { RecentResults } from "../../runtime/recent-results.ts";
+import type { DayView, MonthView } from "./routes/overview.ts";
 
 /** How long a past day's sums are cached. They change only when ledger rows for that day arrive late. */
-const cacheMs = 5 * 60_000;
+const pastDayCacheMs = 5 * minuteMs;
+const lastYearCacheMs = hourMs;
 
-interface CachedDay {
-  /** Monotonic time of the query. */
-  readonly at: number;
-  readonly takings: Takings;
+type OverviewSources = Pick<Core, "books" | "clock" | "zone" | "scope">;
+
+interface Costs {
+  readonly cost: number;
+  readonly pages: number;
+  readonly color: number;
 }
 
-type OverviewSources = Pick<Core, "books" | "clock" | "zone">;
+/** An operator who is limited to sites or departments must not get the cached sums of anybody else. */
+const cacheKeyOf = ({ scope }: OverviewSources, day: string): string => JSON.stringify([day, scope?.reach]);
 
 export class Overview {
-  /**
-   * There is a separate cache for each object through which the ledger is read. An operator whose role is
-   * limited to some sites or departments must not see the cached sums of the whole organisation.
-   */
-  readonly #caches = new WeakMap<Core["books"], Map<number, CachedDay>>();
+  readonly #takings = new RecentResults<Takings>();
+  readonly #costs = new RecentResults<Costs>();
 
   /** Returns the sums of the last `count` days, today included. */
   async listDays(core: OverviewSources, count: number): Promise<DayView[]> {
     const now = core.clock.now();
     const days: DayView[] = [];
     for (const { day, from, to } of lastDays(now, count, core.zone)) {
-      const takings = await (to > now ? core.books.takings(from, to) : this.#sumPastDay(core, from, to));
+      const read = () => core.books.takings(from, to);
+      const takings = await (to > now
+        ? read()
+        : this.#takings.get(core.clock, cacheKeyOf(core, day), pastDayCacheMs, read));
       days.push({ day, from, ...takings });
     }
     return days;
   }
 
-  async #sumPastDay({ books, clock }: OverviewSources, from: number, to: number): Promise<Takings> {
-    const cache = this.#caches.get(books) ?? new Map<number, CachedDay>();
-    this.#caches.set(books, cache);
-    const cached = cache.get(from);
-    if (cached && Math.abs(clock.monotonic() - cached.at) < cacheMs) return cached.takings;
-    const takings = await books.takings(from, to);
-    cache.set(from, { at: clock.monotonic(), takings });
-    return takings;
+  /** The month's figures are always fresh. Only the curves come from cached days. */
+  async readMonth(core: OverviewSources): Promise<MonthView> {
+    const { clock, zone, books } = core;
+    const today = dayAt(clock.now(), zone);
+    const month = today.slice(0, 7);
+    const days = listDaysOf(month);
+    const first = `${month}-01`;
+    const sums = await sumCosts(core, first, addDays(today, 1));
+    const { paidIn } = await books.takings(beginningOf(first, zone), beginningOf(addDays(today, 1), zone));
+    const past = await this.#addUp(core, days.slice(0, days.indexOf(today)), pastDayCacheMs);
+    const monthBefore = `${Number(month.slice(0, 4)) - 1}${month.slice(4)}`;
+    const before = await this.#addUp(core, listDaysOf(monthBefore), lastYearCacheMs);
+    return {
+      month,
+      length: days.length,
+      ...sums,
+      paidIn,
+      costs: [...past, sums.cost],
+      ...(before.some((cost) => cost !== 0) ? { costsBefore: before } : {}),
+    };
   }
+
+  /** Returns the running total of the cost at the end of each day. */
+  async #addUp(core: OverviewSources, days: readonly string[], maxAgeMs: number): Promise<number[]> {
+    const totals: number[] = [];
+    for (const day of days) {
+      const read = () => sumCosts(core, day, addDays(day, 1));
+      const { cost } = await this.#costs.get(core.clock, cacheKeyOf(core, day), maxAgeMs, read);
+      totals.push((totals.at(-1) ?? 0) + cost);
+    }
+    return totals;
+  }
+}
+
+function listDaysOf(month: string): string[] {
+  const first = `${month}-01`;
+  return Array.from({ length: daysBetween(first, firstDayOfNextSpan("month", first)) }, (_, n) =>
+    addDays(first, n),
+  );
+}
+
+/** Sums the days from `first` up to but not including `next`, with the query that reports use. */
+async function sumCosts({ books, zone }: OverviewSources, first: string, next: string): Promise<Costs> {
+  const { total, unknown } = await books.report({
+    by: "source",
+    from: beginningOf(first, zone),
+    to: beginningOf(next, zone),
+  });
+  return {
+    cost: costOf(total) + costOf(unknown),
+    pages: pagesOf(total) + pagesOf(unknown),
+    color: total.color + unknown.color,
+  };
 }

@@ -5,6 +5,7 @@ import { aboutHandlers } from "./handlers/about.ts";
 import { diskHandlers } from "./handlers/disk.ts";
 import { establishmentHandlers } from "./handlers/establishment.ts";
 import { firstRunHandlers } from "./handlers/first-run.ts";
+import { inboxHandlers } from "./handlers/inbox.ts";
 import { logHandlers } from "./handlers/log.ts";
 import { placeHandlers } from "./handlers/place.ts";
 import { serviceHandlers } from "./handlers/services.ts";
@@ -20,6 +21,7 @@ export const handlers: Handlers<typeof routes, SystemContext> = {
   ...diskHandlers,
   ...establishmentHandlers,
   ...firstRunHandlers,
+  ...inboxHandlers,
   ...logHandlers,
   ...placeHandlers,
   ...serviceHandlers,

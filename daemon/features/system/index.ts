@@ -9,6 +9,7 @@ import type { Printing } from "../../printing/start.ts";
 import { watchLoop } from "../../runtime/loop-watch.ts";
 import { processor } from "../../runtime/machine.ts";
 import { releaseStartupMemory, shrinkWhenQuiet } from "../../runtime/memory.ts";
+import { RecentResults } from "../../runtime/recent-results.ts";
 import type { BackupService } from "../backup/index.ts";
 import type { SignInService } from "../sign-in/index.ts";
 import type { StartedTerminals } from "../terminals/index.ts";
@@ -82,6 +83,7 @@ export async function start(core: StartupCore, needs: SystemNeeds): Promise<Syst
     updates,
     setup: await openSetup(core),
     firstRun: await openFirstRun(data),
+    slowTasks: new RecentResults(),
     diskKey: openDiskKey({ data }),
     locale: createLocaleService({ ...core, restart: needs.restart, moneyMoved }),
     async *testDocument() {

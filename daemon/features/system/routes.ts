@@ -3,6 +3,7 @@ import { aboutRoutes } from "./routes/about.ts";
 import { diskRoutes } from "./routes/disk.ts";
 import { establishmentRoutes } from "./routes/establishment.ts";
 import { firstRunRoutes } from "./routes/first-run.ts";
+import { inboxRoutes } from "./routes/inbox.ts";
 import { logRoutes } from "./routes/log.ts";
 import { placeRoutes } from "./routes/place.ts";
 import { serviceRoutes } from "./routes/services.ts";
@@ -16,6 +17,7 @@ export const routes = {
   ...diskRoutes,
   ...establishmentRoutes,
   ...firstRunRoutes,
+  ...inboxRoutes,
   ...logRoutes,
   ...placeRoutes,
   ...serviceRoutes,

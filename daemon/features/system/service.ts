@@ -4,6 +4,7 @@ import type { Cluster } from "../../boxes/cluster.ts";
 import type { RaftProgress } from "../../boxes/engine.ts";
 import type { Core } from "../../core.ts";
 import type { BoxLog } from "../../runtime/box-log.ts";
+import type { RecentResults } from "../../runtime/recent-results.ts";
 import type { BackupService } from "../backup/index.ts";
 import type { CopiersService } from "../copiers/index.ts";
 import type { DirectoriesService } from "../directories/index.ts";
@@ -18,6 +19,7 @@ import type { TerminalsService } from "../terminals/index.ts";
 import type { FirstRun } from "./first-run.ts";
 import type { LocaleService } from "./locale.ts";
 import type { TestResults } from "./services/test-results.ts";
+import type { TaskView } from "./routes/inbox.ts";
 import type { Setup } from "./setup-code.ts";
 import type { BoxStatus } from "./status.ts";
 import type { DiskKey } from "./updates/disk-key.ts";
@@ -40,6 +42,8 @@ export interface SystemService
   /** The code with which the first administrator claims the box. */
   readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;
   readonly firstRun: FirstRun;
+  /** The tasks that take long to find on a large site. */
+  readonly slowTasks: RecentResults<readonly TaskView[]>;
   readonly locale: LocaleService;
   /** The document of the first run's test print: three pages, one in colour. */
   readonly testDocument: () => AsyncIterable<Uint8Array>;

@@ -9,6 +9,7 @@ import type { Handlers } from "../../http/handler.ts";
 import { findPayers } from "./payer-search.ts";
 import { findReceipts, handOutReceipt } from "./receipt-delivery.ts";
 import type { routes } from "./routes.ts";
+import { explainShortage } from "./shortages.ts";
 import { closeTill, saveTill } from "./till-changes.ts";
 import { listTillLines } from "./till-lines.ts";
 import { buildTillView, findTillView, tillTitleOf, toTillResponse } from "./views.ts";
@@ -100,6 +101,9 @@ export const handlers: Handlers<typeof routes> = {
 
   "POST /api/v1/tills/{till}/count": async (core, { params, body, by, id }) =>
     toTillResponse(core, await closeTill(core, params.till, body, { by, id })),
+
+  "POST /api/v1/tills/{till}/explanations": (core, { params, body, by }) =>
+    explainShortage(core, { till: params.till, ...body }, by),
 
   "POST /api/v1/tills/{till}/receipts": (core, { params, body, by, language }) =>
     handOutReceipt(core, params.till, { ...body, by, language }),

@@ -8,6 +8,7 @@ import { scheduleTillClosings } from "./period-closing.ts";
 
 export type { PaymentDevices } from "./devices/payment-devices.ts";
 export { handlers } from "./handlers.ts";
+export { listOpenShortages } from "./shortages.ts";
 
 interface TillsNeeds {
   /** Creates the temporary visitor account that each card sold at a terminal is attached to. */

@@ -323,6 +323,21 @@ export const routes = defineRoutes({
     body: z.strictObject({ ...amounts, left: amount.exactOptional() }),
     answer: tillView,
   },
+  "POST /api/v1/tills/{till}/explanations": {
+    summary: {
+      en: "Explain why money was missing at a count. `line`: the line of the difference",
+      fr: "Expliquer un manque constaté au comptage. `line` : la ligne de l'écart",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "money.correct",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({ line: z.int().min(1), reason: text }),
+    answer: done,
+  },
   "POST /api/v1/tills/{till}/receipts": {
     summary: {
       en: "Hand out a receipt, or mail it. Every other one is a duplicate",

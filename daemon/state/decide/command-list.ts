@@ -60,6 +60,7 @@ import { type SignInProviderCommands, signInProviderCommands } from "./sign-in-p
 import { type SystemCommands, systemCommands } from "./system.ts";
 import { type TerminalCommands, terminalCommands } from "./terminals.ts";
 import { type TillCountCommands, tillCountCommands } from "./till-opening-and-closing.ts";
+import { type TillShortageCommands, tillShortageCommands } from "./till-shortages.ts";
 import { type TillCommands, tillCommands } from "./tills.ts";
 import { type CreditCommands, creditCommands } from "./top-ups-and-corrections.ts";
 import { type UnitCommands, unitCommands } from "./units.ts";
@@ -112,6 +113,7 @@ export interface AllCommands
     BookCorrectionCommands,
     TillCommands,
     TillCountCommands,
+    TillShortageCommands,
     VoucherCommands,
     PaymentCommands,
     PaymentFindingCommands,
@@ -190,6 +192,7 @@ const commands: CommandTable<AllCommands> = {
   // Tills
   ...tillCommands,
   ...tillCountCommands,
+  ...tillShortageCommands,
   // Vouchers
   ...voucherCommands,
   // Payments

@@ -119,6 +119,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/reader-profiles": "none",
   "/q/till/": "none",
   "/q/till-state/": "none",
+  "/q/till-explained/": "none",
   "/q/count/till": "none",
   "/q/vat": "none",
   "/q/taxed-credit/": "none",

@@ -10,6 +10,7 @@ import { measureOf } from "../../domain/quota-usage.ts";
 import { buildGroupOverview, type GroupOverview } from "../../domain/group-overview.ts";
 import type { LongWork } from "../../domain/long-work.ts";
 import type { Reach } from "../../domain/role-permissions.ts";
+import { type BlockedPeople, countBlockedPeople } from "../blocked-people.ts";
 import { readGroupFacts } from "../group-facts.ts";
 import { keys } from "../keys.ts";
 import { type LimitExceptions, listLimitExceptions } from "../limit-exceptions.ts";
@@ -27,6 +28,8 @@ export interface LimitQueries {
   "quota-lines": { input: { owner: QuotaOwner; activity?: string }; answer: readonly QuotaLine[] };
   /** What is set for each group, and what that comes to for its people. */
   "group-overview": { input: { within?: Reach }; answer: LongWork<GroupOverview> };
+  /** The people who cannot print until an administrator acts, by cause. */
+  "blocked-people": { input: { within?: Reach }; answer: LongWork<readonly BlockedPeople[]> };
   /** The people who have a quota or a payer of their own. */
   "limit-exceptions": { input: { search: string; limit: number; within?: Reach }; answer: LimitExceptions };
   rights: { input: object; answer: Rights };
@@ -48,6 +51,10 @@ export const limitQueries: QueryTable<LimitQueries> = {
     *answer(state, { within = "everywhere" }) {
       return yield* buildGroupOverview(yield* readGroupFacts(state, within));
     },
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "blocked-people": {
+    answer: (state, { within = "everywhere" }) => countBlockedPeople(state, within),
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
   },
   "limit-exceptions": {

@@ -14,7 +14,6 @@ import { keys } from "../keys.ts";
 import { listApprovers, mayApprove } from "../print-approvers.ts";
 import type { StateReader } from "../reader.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
-import { emptyInScope } from "./scope-rules.ts";
 
 export interface OpenRequest {
   readonly job: Job;
@@ -41,7 +40,10 @@ export interface PrintApprovalQueries {
 }
 
 export const printApprovalQueries: QueryTable<PrintApprovalQueries> = {
-  "prints-to-approve": { answer: listOpenRequests, scope: emptyInScope },
+  "prints-to-approve": {
+    answer: listOpenRequests,
+    scope: { filter: (open, scope, { user }) => (user === scope.operator ? open : []) },
+  },
   "approval-need": { answer: findApprovalNeed, scope: { whole: "Its job is found with a scoped query." } },
 };
 

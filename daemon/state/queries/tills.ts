@@ -9,6 +9,8 @@ export interface TillQueries {
   /** All tills, by name. */
   tills: { input: object; answer: readonly TillView[] };
   till: { input: { till: TillName }; answer: TillView | undefined };
+  /** The numbers of the lines whose shortage was explained. */
+  "explained-till-lines": { input: { till: TillName }; answer: readonly number[] };
   /** The issuer name that is printed on the receipts of `box` at the time `at` (ms since 1970). Defaults to the establishment's name. */
   issuer: { input: { box: BoxId; at: number }; answer: string | undefined };
 }
@@ -25,6 +27,10 @@ export const tillQueries: QueryTable<TillQueries> = {
     scope: { filter: (all, scope) => all.flatMap((till) => tillInScope(till, scope) ?? []) },
   },
   till: { answer: (state, query) => buildTillView(state, query.till), scope: { filter: tillInScope } },
+  "explained-till-lines": {
+    answer: (state, { till }) => state.get(keys.explainedTillLines(till)) ?? [],
+    scope: "unscoped",
+  },
   issuer: { answer: issuerAt, scope: "unscoped" },
 };
 

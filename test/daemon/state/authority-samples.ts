@@ -261,6 +261,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "open-till": ["the box", { till: desk.name, float: money(0) }],
   "empty-till": ["the box", { till: desk.name, amounts: noAmounts }],
   "close-till": ["the box", { till: desk.name, counted: noAmounts, left: money(0) }],
+  "explain-till-shortage": ["an administrator", { till: desk.name, line: 1, reason: "Wrong change" }],
   "close-till-periods": ["the box", { till: desk.name }],
   "report-unclaimed": ["the box", { till: desk.name, unclaimed: { at: 1, coins: 1 } }],
   "hand-out-receipt": ["the box", { till: desk.name, payment: "c-first/0" as never }],

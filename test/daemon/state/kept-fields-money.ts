@@ -118,6 +118,7 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     counted: { ...noAmounts, cash: money(n) },
     left: money(0),
   }),
+  "explain-till-shortage": (_, n) => ({ by, till: desk.name, line: n + 1, reason: "Wrong change" }),
   "close-till-periods": () => ({ by, till: desk.name }),
   "report-unclaimed": (world, n) => ({
     by,

@@ -3,6 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { PrinterName } from "../../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { pickWorstPrinters, readPrinterHistory } from "../printer-alerts.ts";
 import { describeSnmpProblem, probePrinter, removePrinter, savePrinter } from "../printer-setup.ts";
 import type { PrinterView, printerRoutes } from "../routes/printers.ts";
 import type { PrintersContext } from "../service.ts";
@@ -10,13 +11,22 @@ import { findUnexplainedPages } from "../unexplained-pages-view.ts";
 import { buildPrinterView } from "../views.ts";
 
 export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = {
-  "GET /api/v1/printers": async (context) => {
-    const conditions = context.printers.conditions();
-    return {
-      printers: context.accounting
-        .query({ name: "printers" })
-        .map((printer) => buildPrinterView(printer, conditions)),
-    };
+  "GET /api/v1/printers": (context) => ({
+    printers: context.accounting
+      .query({ name: "printers" })
+      .map((printer) => buildPrinterView(context, printer)),
+  }),
+
+  "GET /api/v1/printer-states": (context, { query }) => {
+    const { printers, ...counts } = pickWorstPrinters(context, query.limit);
+    return { printers: printers.map((printer) => buildPrinterView(context, printer)), ...counts };
+  },
+
+  "GET /api/v1/printers/{printer}/history": (context, { params, query }) => {
+    const printer = context.accounting.query({ name: "printer", printer: params.printer });
+    return printer
+      ? readPrinterHistory(context, printer, query.limit)
+      : refuse("no-such-thing", { kind: "printer", name: params.printer });
   },
 
   "GET /api/v1/printers/{printer}": (context, { params }) => findPrinterView(context, params.printer),
@@ -61,12 +71,7 @@ export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = 
   },
 };
 
-function findPrinterView(
-  { accounting, printers }: PrintersContext,
-  name: PrinterName,
-): PrinterView | Refusal {
-  const printer = accounting.query({ name: "printer", printer: name });
-  return printer
-    ? buildPrinterView(printer, printers.conditions())
-    : refuse("no-such-thing", { kind: "printer", name });
+function findPrinterView(context: PrintersContext, name: PrinterName): PrinterView | Refusal {
+  const printer = context.accounting.query({ name: "printer", printer: name });
+  return printer ? buildPrinterView(context, printer) : refuse("no-such-thing", { kind: "printer", name });
 }

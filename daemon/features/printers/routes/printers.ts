@@ -1,10 +1,12 @@
 // Routes with which an operator sets up, inspects and calibrates printers.
 import { z } from "zod";
 import { codeMakes } from "../../../domain/accounting-code.ts";
+import { alertCauses } from "../../../domain/alert.ts";
 import { paperStates } from "../../../domain/paper-level.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";
 import {
+  count,
   done,
   moneyOut,
   optionName,
@@ -43,6 +45,19 @@ const paperLevel = z.object({
   level: z.int().min(0).max(100).exactOptional().meta(note("percent", "pour cent")),
   sheets: z.int().exactOptional(),
 });
+
+/** A fault or a low supply. `supply` is the printer's own word for the supply. */
+const alertFacts = {
+  cause: z.enum(alertCauses),
+  supply: z.string().exactOptional(),
+  /** The printer's state reasons when the alert began. */
+  reasons: z.array(z.string()),
+};
+/** `since` is absent for the first seconds, until a box has recorded the alert. */
+export const currentAlert = z.object({ ...alertFacts, since: time.exactOptional() });
+export type CurrentAlertView = z.output<typeof currentAlert>;
+const recordedAlert = z.object({ ...alertFacts, since: time, until: time.exactOptional() });
+export type RecordedAlertView = z.output<typeof recordedAlert>;
 
 const authentication = z.enum(["sha256", "sha1", "md5"]);
 
@@ -119,6 +134,8 @@ export const printerView = z
     supplies: z.array(supply),
     /** Paper level of each tray. Absent if the printer reports no trays. */
     paperLevels: z.array(paperLevel).exactOptional(),
+    /** What is wrong with the printer now, the worst first. Absent if nothing is. */
+    alerts: z.array(currentAlert).exactOptional(),
   })
   .meta({ id: "Printer" });
 export type PrinterView = z.output<typeof printerView>;
@@ -243,6 +260,46 @@ export const printerRoutes = defineRoutes({
       version: version.exactOptional(),
     }),
     answer: z.object({ printer: printerView, reached: z.boolean(), sentence: z.string().exactOptional() }),
+  },
+  "GET /api/v1/printer-states": {
+    summary: {
+      en: "The printers that most need a visit, and how many printers work",
+      fr: "Les imprimantes à voir en premier, et le nombre de celles en service",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ limit: count(100).default(9) }),
+    answer: z.object({ printers: z.array(printerView), total: z.int(), working: z.int() }),
+  },
+  "GET /api/v1/printers/{printer}/history": {
+    summary: {
+      en: "A printer's faults of the last year, newest first, with its counter and the documents that wait for it",
+      fr: "Les pannes d'une imprimante depuis un an, les plus récentes d'abord, avec son compteur et les documents qui l'attendent",
+    },
+    subject: "printers",
+    who: "operator",
+    permission: "printers.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: printer,
+    query: z.strictObject({ limit: count(200).default(50) }),
+    answer: z.object({
+      alerts: z.array(recordedAlert),
+      /** The number of alerts in the last year, including those beyond `limit`. */
+      total: z.int(),
+      /** The number of jams in the last 30 days. */
+      recentJams: z.int(),
+      waiting: z.int(),
+      /** The printer's own lifetime counter, as this box last read it. */
+      counter: z
+        .object({ unit: z.enum(["impressions", "sheets"]), count: z.int(), color: z.int().exactOptional() })
+        .exactOptional(),
+    }),
   },
   "GET /api/v1/printers/{printer}/unexplained": {
     summary: {

@@ -1,4 +1,4 @@
-// Route for the console's home page: the pages and money of each of the last days.
+// Handlers for the pages and money of the last days, and for the month's cost.
 import type { Handlers } from "../../../http/handler.ts";
 import type { overviewRoutes } from "../routes/overview.ts";
 import type { ReportsContext } from "../service.ts";
@@ -8,4 +8,5 @@ export const overviewHandlers: Handlers<typeof overviewRoutes, ReportsContext> =
     zone: context.zone,
     days: await context.overview.listDays(context, query.days),
   }),
+  "GET /api/v1/overview/month": (context) => context.overview.readMonth(context),
 };

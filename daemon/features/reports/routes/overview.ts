@@ -1,4 +1,4 @@
-// Route for the console's home page: the pages and money of each of the last days.
+// Routes for the pages and money of the last days, and for the month's cost on the console's home page.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, time } from "../../../http/schemas/shapes.ts";
@@ -17,6 +17,21 @@ const day = z
   .meta({ id: "Day" });
 export type DayView = z.output<typeof day>;
 
+const month = z.object({
+  /** Such as `2026-11`. `length` is its number of days. */
+  month: z.string(),
+  length: z.int(),
+  cost: moneyOut,
+  pages: z.int(),
+  color: z.int(),
+  paidIn: moneyOut,
+  /** The running total of the cost for each day up to today. */
+  costs: z.array(moneyOut),
+  /** The same for each day of that month one year earlier. Absent if that month cost nothing. */
+  costsBefore: z.array(moneyOut).exactOptional(),
+});
+export type MonthView = z.output<typeof month>;
+
 export const overviewRoutes = defineRoutes({
   "GET /api/v1/overview": {
     summary: {
@@ -31,5 +46,18 @@ export const overviewRoutes = defineRoutes({
     repeat: "runs-again",
     query: z.strictObject({ days: count(92).default(30) }),
     answer: z.object({ zone: z.string(), days: z.array(day) }),
+  },
+  "GET /api/v1/overview/month": {
+    summary: {
+      en: "What printing has cost this month, day by day, beside the same month of last year",
+      fr: "Le coût des impressions du mois, jour par jour, à côté du même mois de l'an dernier",
+    },
+    subject: "books",
+    who: "operator",
+    permission: "reports.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: month,
   },
 });

@@ -67,6 +67,7 @@ export const auditActs = {
   "audit.act.vouchers downloaded": "{by} downloaded the codes of a batch of vouchers.",
   "audit.act.till added": "{by} added the till {subject}.",
   "audit.act.till changed": "{by} changed the till {subject}.",
+  "audit.act.till shortage explained": "{by} explained a shortage in the till {subject}.",
   "audit.act.till removed": "{by} removed the till {subject}.",
   "audit.act.VAT rule set": "{by} changed the VAT rule.",
   "audit.act.VAT corrected": "{by} corrected the VAT of a ledger entry.",

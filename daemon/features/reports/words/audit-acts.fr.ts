@@ -68,6 +68,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.vouchers downloaded": "{by} a téléchargé les codes d'un lot de bons.",
   "audit.act.till added": "{by} a ajouté la caisse {subject}.",
   "audit.act.till changed": "{by} a modifié la caisse {subject}.",
+  "audit.act.till shortage explained": "{by} a expliqué un écart de la caisse {subject}.",
   "audit.act.till removed": "{by} a supprimé la caisse {subject}.",
   "audit.act.VAT rule set": "{by} a modifié la règle de TVA.",
   "audit.act.VAT corrected": "{by} a corrigé la TVA d'une écriture.",

@@ -85,8 +85,9 @@ export function* checkBasicSetup(core: Core): Iterable<FindingFacts> {
 }
 
 export function* checkPrinters(core: Core, status: BoxStatus, language: Language): Iterable<FindingFacts> {
+  const conditions = new Map(status.printers.map((each) => [each.name, each]));
   for (const printer of core.accounting.query({ name: "printers" })) {
-    const condition = status.printers.find((each) => each.name === printer.name);
+    const condition = conditions.get(printer.name);
     const facts = { name: printer.name, uri: printer.uri };
     if (condition?.reasons.includes("certificate-changed"))
       yield { level: "needs", code: "printer-certificate", subject: printer.name, facts };

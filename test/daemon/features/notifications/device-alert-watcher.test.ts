@@ -12,6 +12,10 @@ import { AlertWatch } from "../../../../daemon/features/notifications/device-ale
 import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
+import {
+  listCurrentAlerts,
+  readPrinterHistory,
+} from "../../../../daemon/features/printers/printer-alerts.ts";
 import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { byBox, hall, operator } from "../../state/school.ts";
@@ -220,4 +224,32 @@ test("a printer that is removed leaves no alert that goes on for ever", async ()
     ["offline", 0],
     ["offline", 0, 1],
   ]);
+});
+
+test("a printer's history and its since-when come from the records, so a box that does not see it says the same", async () => {
+  const { fake, pass, stands } = boxWithPrinter();
+  stands("stopped", "media-empty-error");
+  await pass(3 * minuteMs);
+  stands("idle");
+  await pass(7 * minuteMs);
+  stands("stopped", "media-jam-error");
+  await pass(2 * minuteMs);
+  const jam = { cause: "jam", reasons: ["media-jam-error"], since: start + 10 * minuteMs };
+  assert.deepEqual(listCurrentAlerts(fake.deps, hall), [jam]);
+  // A box that has just restarted does not know the printer's condition either.
+  stands("unknown");
+  assert.deepEqual(listCurrentAlerts(fake.deps, hall), [jam]);
+  const ledger = ledgerOf(fake);
+  const alerts: BoxParts["books"]["alerts"] = async (query, limit) => listAlerts(ledger, query, limit);
+  const context = { ...fake.deps, books: { ...fake.deps.books, alerts } };
+  const printer = fake.deps.accounting.query({ name: "printer", printer: hall });
+  assert.ok(printer);
+  const paper = { cause: "paper", reasons: ["media-empty-error"], since: start, until: start + 3 * minuteMs };
+  assert.deepEqual(await readPrinterHistory(context, printer, 50), {
+    alerts: [jam, paper],
+    total: 2,
+    recentJams: 1,
+    waiting: 0,
+  });
+  assert.deepEqual((await readPrinterHistory(context, printer, 1)).alerts, [jam]);
 });

@@ -1,0 +1,149 @@
+// Collects what waits for an operator. Each kind of task is read with the permission that acting on it needs,
+// and within the sites and departments where the operator has that permission.
+import { isAwaitingApproval } from "../../domain/approval.ts";
+import { isHeld } from "../../domain/job.ts";
+import { hasPermission, type Permission } from "../../domain/role-permissions.ts";
+import { minuteMs } from "../../domain/time-units.ts";
+import type { User } from "../../domain/user.ts";
+import { restrictToScope } from "../../http/operator-scope.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
+import type { Language } from "../../words/say.ts";
+import { countWaitingJobs, listCurrentAlerts } from "../printers/index.ts";
+import { listOpenShortages } from "../tills/index.ts";
+import { listFindings } from "./findings.ts";
+import type { InboxView, TaskView } from "./routes/inbox.ts";
+import type { SystemContext } from "./service.ts";
+
+const maxTasksOfKind = 25;
+/** A site with more people or printers than this is large. */
+const smallSite = { people: 2_000, printers: 50 };
+/** How long a large site keeps its findings and its count of people who cannot print. */
+const largeSiteCacheMs = minuteMs;
+
+/** The findings that the inbox shows as a task of another kind. */
+const replacedFindings: ReadonlySet<string> = new Set([
+  "printer-stopped",
+  "printer-unreachable",
+  "approvals-wait",
+]);
+
+type Tasks = readonly TaskView[];
+
+export async function readInbox(context: SystemContext, me: User, language: Language): Promise<InboxView> {
+  const { accounting, clock } = context;
+  const isCostly =
+    accounting.query({ name: "user-count" }) > smallSite.people ||
+    context.printers.conditions().length > smallSite.printers;
+  const read = async (permission: Permission, list: (scoped: SystemContext) => Tasks | Promise<Tasks>) =>
+    hasPermission(me, permission) ? list({ ...context, ...restrictToScope(context, me, permission) }) : [];
+  const keep = (key: unknown[], list: () => Promise<Tasks>): Promise<Tasks> =>
+    context.slowTasks.get(clock, JSON.stringify(key), isCostly ? largeSiteCacheMs : 0, list);
+
+  const findings = await read("box.see", (scoped) =>
+    keep(["findings", language], () => listFindingTasks(scoped, language)),
+  );
+  const blocked = await read("money.correct", (scoped) =>
+    keep(["blocked", scoped.scope?.reach], () => listBlocked(scoped)),
+  );
+  const isUrgent = (task: TaskView): boolean => task.kind === "finding" && task.finding.level === "needs";
+  const mayMend = (task: TaskView): boolean =>
+    (task.kind === "blocked" && task.obstacle === "budget") || hasPermission(me, "prices.change");
+  const lists = [
+    await read("printers.see", listBrokenPrinters),
+    findings.filter(isUrgent),
+    blocked.filter(mayMend),
+    await read("settings.change", listApprovals),
+    await read("console.open", (scoped) => listPrintApprovals(scoped, me)),
+    await read("money.refund", listRefunds),
+    await read("money.correct", (scoped) =>
+      listOpenShortages(scoped).map((each) => ({ kind: "shortage", ...each })),
+    ),
+    await read("jobs.change", listWaitingJobs),
+    findings.filter((task) => !isUrgent(task)),
+  ];
+  return {
+    tasks: lists.flatMap((list) => list.slice(0, maxTasksOfKind)),
+    total: lists.flat().length,
+    isCostly,
+  };
+}
+
+async function listFindingTasks(context: SystemContext, language: Language): Promise<Tasks> {
+  const findings = await listFindings(context, await context.status(), language);
+  return findings.flatMap((finding) =>
+    replacedFindings.has(finding.code) ? [] : [{ kind: "finding", finding }],
+  );
+}
+
+async function listBlocked({ accounting }: SystemContext): Promise<Tasks> {
+  const found = await finishInTurns(accounting.query({ name: "blocked-people" }));
+  return found.map((each) => ({ kind: "blocked", ...each, units: [...each.units] }));
+}
+
+/** Printers for which documents wait come first. A changed certificate is a finding, with a remedy of its own. */
+function listBrokenPrinters(context: SystemContext): Tasks {
+  const broken = context.accounting.query({ name: "printers" }).flatMap(({ name, title = name }) => {
+    const [alert] = listCurrentAlerts(context, name);
+    const isBroken = alert && alert.cause !== "supply" && !alert.reasons.includes("certificate-changed");
+    return isBroken ? [{ printer: name, title, alert }] : [];
+  });
+  if (broken.length === 0) return [];
+  const waiting = countWaitingJobs(context);
+  return broken
+    .map((each) => ({ kind: "printer", ...each, waiting: waiting.get(each.printer) ?? 0 }) as const)
+    .sort(
+      (a, b) =>
+        b.waiting - a.waiting || Number(a.alert.cause === "offline") - Number(b.alert.cause === "offline"),
+    );
+}
+
+/** The request that has waited longest comes first. */
+const listRefunds = ({ accounting }: SystemContext): Tasks =>
+  accounting
+    .query({ name: "refund-requests" })
+    .toReversed()
+    .flatMap(({ decision, user, reservation, pages, amount, reason, at }) => {
+      const person = decision ? undefined : accounting.query({ name: "user", id: user });
+      const name = person && (person.name || person.login);
+      return name === undefined ? [] : [{ kind: "refund", reservation, name, pages, amount, reason, at }];
+    });
+
+const toPile = (of: Extract<TaskView, { kind: "pile" }>["of"], times: readonly number[]): Tasks =>
+  times.length === 0
+    ? []
+    : [{ kind: "pile", of, count: times.length, since: times.reduce((a, b) => Math.min(a, b)) }];
+
+function listApprovals({ accounting, clock }: SystemContext): Tasks {
+  const waiting = accounting
+    .query({ name: "large-acts" })
+    .filter((act) => isAwaitingApproval(act, clock.now()));
+  return toPile(
+    "approvals",
+    waiting.map(({ at }) => at),
+  );
+}
+
+function listPrintApprovals({ accounting }: SystemContext, me: User): Tasks {
+  const waiting = accounting.query({ name: "prints-to-approve", user: me.id });
+  return toPile(
+    "print-approvals",
+    waiting.map(({ request }) => request.at),
+  );
+}
+
+function listWaitingJobs({ accounting }: SystemContext): Tasks {
+  const orders = accounting
+    .query({ name: "orders" })
+    .filter(({ state }) => state === "asked" || state === "accepted");
+  const unclaimed = accounting.query({ name: "jobs", unclaimed: true }).filter(isHeld);
+  return [
+    ...toPile(
+      "orders",
+      orders.map(({ at }) => at),
+    ),
+    ...toPile(
+      "unclaimed",
+      unclaimed.map(({ createdAt }) => createdAt),
+    ),
+  ];
+}

@@ -1,0 +1,80 @@
+// Route for the console's home page: what waits for the operator who is signed in.
+import { z } from "zod";
+import { obstacles } from "../../../domain/group-overview.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { currentAlert } from "../../printers/routes.ts";
+import { finding } from "./status.ts";
+
+const task = z
+  .discriminatedUnion("kind", [
+    /** A printer that does not print. `waiting` counts the documents that wait for it. */
+    z.object({
+      kind: z.literal("printer"),
+      printer: z.string(),
+      title: z.string(),
+      alert: currentAlert,
+      waiting: z.int(),
+    }),
+    z.object({
+      kind: z.literal("blocked"),
+      obstacle: z.enum(obstacles),
+      people: z.int(),
+      units: z.array(z.string()),
+      moreUnits: z.int(),
+    }),
+    z.object({
+      kind: z.literal("refund"),
+      reservation: z.string(),
+      name: z.string(),
+      pages: z.int(),
+      amount: moneyOut,
+      reason: z.string(),
+      at: time,
+    }),
+    z.object({
+      kind: z.literal("shortage"),
+      till: z.string(),
+      title: z.string(),
+      line: z.int(),
+      missing: moneyOut,
+      cashier: z.string(),
+      at: time,
+    }),
+    /** Things of one sort that wait in a list of their own. `since` is the time of the oldest. */
+    z.object({
+      kind: z.literal("pile"),
+      of: z.enum(["approvals", "print-approvals", "orders", "unclaimed"]),
+      count: z.int(),
+      since: time,
+    }),
+    z.object({ kind: z.literal("finding"), finding }),
+  ])
+  .meta({ id: "Task" });
+export type TaskView = z.output<typeof task>;
+
+const inbox = z.object({
+  /** The worst first. Each kind of task has a limit, so that one kind cannot hide the others. */
+  tasks: z.array(task),
+  /** The number of tasks, including those beyond the limits. */
+  total: z.int(),
+  /** On a large site, clients should ask at intervals instead of after every change. */
+  isCostly: z.boolean(),
+});
+export type InboxView = z.output<typeof inbox>;
+
+export const inboxRoutes = defineRoutes({
+  "GET /api/v1/inbox": {
+    summary: {
+      en: "What waits for the person who is signed in, the worst first. A key or a token has no tasks",
+      fr: "Ce qui attend la personne connectée, le plus grave d'abord. Une clé ou un jeton n'a pas de tâches",
+    },
+    subject: "box",
+    who: "operator",
+    permission: "console.open",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: inbox,
+  },
+});

@@ -1,0 +1,48 @@
+// Finds the counts at which money was missing from a till, and records their explanations.
+import type { Core } from "../../core.ts";
+import type { TillName } from "../../domain/ids.ts";
+import type { Actor } from "../../domain/ledger.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { addAmounts, noAmounts, sumAmounts } from "../../domain/till.ts";
+import { dayMs } from "../../domain/time-units.ts";
+
+/** An older shortage is no longer a task. It stays in the till's closings. */
+const shortageWindowMs = 60 * dayMs;
+
+interface Shortage {
+  readonly till: TillName;
+  readonly title: string;
+  readonly line: number;
+  /** The missing amount, above zero. */
+  readonly missing: number;
+  readonly at: number;
+  /** The cashier's name. It is empty if that person is erased, or outside the reader's scope. */
+  readonly cashier: string;
+}
+
+/** Lists the recent shortages that nobody has explained, newest first. */
+export function listOpenShortages({ accounting, books, clock }: Core): Shortage[] {
+  return books.recentDifferenceRows(clock.now() - shortageWindowMs).flatMap(({ till, at, user }) => {
+    const { name, line, forms = {} } = till;
+    const missing = -sumAmounts(addAmounts(noAmounts, forms));
+    if (missing <= 0 || accounting.query({ name: "explained-till-lines", till: name }).includes(line))
+      return [];
+    const found = accounting.query({ name: "till", till: name });
+    const cashier = (user && accounting.query({ name: "user", id: user })?.name) ?? "";
+    return found ? [{ till: name, title: found.till.title || name, line, missing, at, cashier }] : [];
+  });
+}
+
+/** Records the explanation of a shortage. Refuses a line in which no money was missing. */
+export async function explainShortage(
+  core: Core,
+  shortage: { readonly till: TillName; readonly line: number; readonly reason: string },
+  by: Actor,
+): Promise<{ done: true } | Refusal> {
+  const { till, line } = shortage;
+  if (!core.accounting.query({ name: "till", till }))
+    return refuse("no-such-thing", { kind: "till", name: till });
+  if (!core.books.tillDifferences(till).some((each) => each.line === line && each.amount < 0))
+    return refuse("bad-input", { field: "line" });
+  return core.accounting.execute({ name: "explain-till-shortage", by, ...shortage });
+}
