@@ -80,14 +80,15 @@ test("keeping theirs leaves the form open with theirs, and the next change is sa
     "its title, and no printer of that name",
   );
 
-  await goto("/admin/printers?open=hall");
-  await dialog.getByRole("button", { name: "Avancé" }).click();
-  await field("Commentaire").fill("le mien");
+  await goto("/admin/printers/hall?tab=settings&edit=comment");
+  await page.getByRole("textbox", { name: "Commentaire" }).fill("le mien");
   await box.client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "hall" as never },
     body: { uri: printer.uri, comment: "le leur" },
   });
-  await keepTheirs(page);
-  await dialog.getByRole("button", { name: "Avancé" }).click();
-  await holds("Commentaire", "le leur");
+  await page.getByRole("button", { name: "Enregistrer" }).click();
+  await page.getByRole("alert").getByRole("cell", { name: "le leur" }).waitFor();
+  await page.getByRole("alert").getByRole("button").last().click();
+  await page.getByRole("alert").waitFor({ state: "detached" });
+  await page.getByRole("definition").getByText("le leur").waitFor();
 });

@@ -55,6 +55,7 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   timeout,
 }, async () => {
   const { page, picture, assertAccessible: accessible } = await consoleOn();
+  await page.getByRole("list", { name: "À faire" }).waitFor();
   const finding = page.getByText("hall : à remplacer bientôt");
   await finding.waitFor();
   assert.match(
@@ -84,7 +85,7 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   );
   await picture("admin-printer-supplies");
   await accessible();
-  await page.getByRole("button", { name: "Fermer" }).click();
+  await moveTo(page, "/admin/printers");
   await page.getByRole("cell", { name: /0\s%$/ }).waitFor();
   await picture("admin-printers-supplies");
 });
@@ -95,7 +96,7 @@ test("a printer's record says that the box makes the copies, once calibration ha
 }, async (t) => {
   const { box } = await startHall(t, { printer: { ignoresCopies: true } });
   await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
-  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?open=hall");
+  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?open=hall&tab=settings");
   await page.getByText("produits par le boîtier").waitFor();
   await picture("admin-printer-single-copies");
 });
@@ -122,7 +123,8 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   await button.click();
   await page.getByText("La page de test n'est pas sortie de hall : elle ne répond pas.").waitFor();
   await picture("admin-test-page-refused");
-  await page.getByRole("button", { name: "Retirer" }).click();
+  await page.getByRole("button", { name: "Autres actions" }).click();
+  await page.getByRole("menuitem", { name: "Retirer" }).click();
   // must be the new refusal, not the previous action's
   await page.getByText("Suppression impossible : file « school »").waitFor();
   assert.deepEqual(await fetchEndedJobs(box), []);
@@ -150,6 +152,7 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
     }),
   );
   await page.getByRole("link", { name: "Voir l'imprimante" }).click();
+  await page.getByRole("link", { name: "Changer son adresse" }).click();
   await page.getByText("choisissez sa nouvelle adresse").waitFor();
   assert.deepEqual(
     searches.filter((query) => query !== "?pluggedIn=true"),
@@ -161,7 +164,7 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   await picture("admin-printer-moved", true);
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Enregistrer et tester" }).click();
-  await page.getByText("Imprimante trouvée : Quoin Fake Printer.").waitFor();
+  await page.getByRole("definition").getByText(moved.uri).waitFor();
   const { printers } = await box.client.call("GET /api/v1/printers", {});
   assert.deepEqual(
     printers.map((one) => [one.name, one.uri, one.state]),
@@ -184,14 +187,14 @@ test("of a printer that never says a word somebody says what it can, and its pag
     page,
     picture,
     assertAccessible: accessible,
-  } = await openConsole(t, box, {}, "/admin/printers?open=cave");
+  } = await openConsole(t, box, {}, "/admin/printers/cave?tab=settings&edit=uri");
   const displayed = page.getByRole("group", { name: "Options inconnues" });
   await displayed.getByLabel("Formats acceptés").selectOption("PCL 5");
   await displayed.getByLabel("en couleur").uncheck();
   await picture("admin-printer-mute");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Enregistrer et tester" }).click();
-  await page.getByRole("status").getByText("Options inconnues").waitFor();
+  await page.getByRole("definition").getByText("takes=PCL").waitFor();
   await page.getByRole("button", { name: "Imprimer une page de test" }).click();
   await page.getByText("Page de test imprimée sur cave.").waitFor({ timeout: 120_000 });
   assert.match(mute.documents.at(-1)?.subarray(0, 200).toString("latin1") ?? "", /\x1bE/, "PCL, not PDF");
@@ -259,13 +262,13 @@ test("an administrator gives a printer its accounting code, and the test page ca
   timeout,
 }, async (t) => {
   const { box, printer } = await startHall(t, { printer: { accountingCodes: ["4711"] } });
-  const { page, picture } = await openConsole(t, box, {}, "/admin/printers?open=hall");
-  await page.getByRole("button", { name: "Avancé" }).click();
-  await page.getByLabel("Code de comptabilité").selectOption("xerox");
+  const { page, picture } = await openConsole(t, box, {}, "/admin/printers/hall?tab=settings");
+  await page.getByRole("button", { name: /^Modifier.*Code de comptabilité/ }).click();
+  await page.getByRole("combobox", { name: "Code de comptabilité" }).selectOption("xerox");
   await page.getByLabel("Code de l'imprimante", { exact: true }).fill("4711");
   await page.getByText("Pages de test et de garde gardent le code de l'imprimante").scrollIntoViewIfNeeded();
   await picture("admin-printer-accounting");
-  await page.getByRole("button", { name: "Enregistrer et tester" }).click();
+  await page.getByRole("button", { name: "Enregistrer" }).click();
   const params = { printer: "hall" };
   await until(
     "the code",

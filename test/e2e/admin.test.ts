@@ -62,11 +62,11 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await page.getByLabel("Nom", { exact: true }).fill("hall");
   await page.getByLabel("Adresse", { exact: true }).fill(printer.uri);
   await page.getByRole("dialog").getByRole("button", { name: "Ajouter une imprimante" }).click();
-  await page.getByRole("dialog", { name: "hall" }).waitFor();
-  await page.getByRole("dialog").getByText("prête").waitFor();
+  await page.getByRole("heading", { level: 1, name: "hall" }).waitFor();
+  await page.getByText("prête").waitFor();
   await picture("admin-printer");
   if (isSweep) await accessible();
-  await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
+  await openConsolePage(page, "Imprimantes");
   await page.getByRole("cell", { name: /0,05 € \/ 0,20 €/ }).waitFor();
 
   await openConsolePage(page, "Files");
@@ -93,10 +93,10 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await page.getByLabel("Nom", { exact: true }).fill("cdi");
   await page.getByLabel("Adresse", { exact: true }).fill(printer.uri);
   await page.getByRole("dialog").getByRole("button", { name: "Ajouter une imprimante" }).click();
-  await page.getByRole("dialog", { name: "cdi" }).waitFor();
+  await page.getByRole("heading", { level: 1, name: "cdi" }).waitFor();
   const queue = (await box.client.call("GET /api/v1/queues", {})).queues.find((each) => each.default);
   assert.deepEqual(queue?.printers, ["hall", "cdi"], "a second printer is of use at once");
-  await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
+  await openConsolePage(page, "Imprimantes");
 
   await openConsolePage(page, "Terminaux");
   await page.getByRole("link", { name: "hall" }).click();

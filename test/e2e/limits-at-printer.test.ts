@@ -31,7 +31,7 @@ test("a group of printers is named in a printer's record, and ticked in the matr
     picture,
     assertAccessible: accessible,
   } = await openConsole(t, box, {}, "/admin/printers?open=hall");
-  await page.getByRole("tab", { name: "Droits" }).click();
+  await page.getByRole("link", { name: "Droits", exact: true }).click();
   const groups = page.getByLabel("Groupes d'imprimantes").first();
   await groups.fill("Premier étage");
   await groups.press("Enter");

@@ -206,7 +206,7 @@ test("an administrator prices card and folds and makes letterhead the default; A
   await admin.assertAccessible();
   await admin.page.getByRole("button", { name: "Save" }).click();
   await admin.page.getByRole("dialog").waitFor({ state: "detached" });
-  await admin.page.goto(new URL("/admin/printers?open=hall", box.ready.http).href);
+  await admin.page.goto(new URL("/admin/printers/hall?tab=settings", box.ready.http).href);
   await admin.page.getByRole("button", { name: "Trays, paper and finishing" }).click();
   await admin.page.getByText("Tray 2 (A4, Letterhead)").scrollIntoViewIfNeeded();
   await admin.picture("options-printer");

@@ -31,6 +31,7 @@ export function createFakePrinters(
       return () => followers.delete(changed);
     },
     condition: (name) =>
+      fake.status.printers?.find((each) => each.name === name) ??
       (fake.conditions.get(name) as PrinterCondition | undefined) ?? {
         name,
         state: "unknown",

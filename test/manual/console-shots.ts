@@ -73,9 +73,12 @@ export const consoleShots: readonly Shot[] = [
     last: ({ page }) => page.keyboard.press("Escape").then(() => page.keyboard.press("Escape")),
   },
   listShot("console-printers", "/admin/printers", "admin.page.printers", "cdi"),
-  recordShot("console-printer", "/admin/printers?open=hall", ({ page, say }) =>
-    page.getByRole("dialog").getByText(say("admin.printer.counts")).waitFor(),
-  ),
+  {
+    name: "console-printer",
+    as: "administrator",
+    at: "/admin/printers/hall",
+    see: ({ page, say }) => page.getByRole("heading", { name: say("printer.counter") }).waitFor(),
+  },
   listShot("console-queues", "/admin/queues", "admin.page.queues", "lycee"),
   recordShot("console-queue", "/admin/queues?open=lycee", ({ page, say }) =>
     page.getByRole("dialog").getByText(say("queue.who")).waitFor(),

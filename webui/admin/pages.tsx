@@ -29,7 +29,7 @@ import { paymentPages } from "./payments/pages.tsx";
 import { peoplePages, peopleRecords } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
 import { printServerPages } from "./print-servers/pages.tsx";
-import { pricePages, printerPages, queuePages } from "./printers/pages.tsx";
+import { pricePages, printerPages, printerRecords, queuePages } from "./printers/pages.tsx";
 import { privacyPages } from "./privacy/pages.tsx";
 import { reportEntries } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
@@ -100,7 +100,7 @@ export const consolePages: readonly ConsolePage[] = menu
   .flatMap((head) => head.tabs)
   .flatMap((tab) => tab.pages);
 
-export const recordPages: readonly RecordPage[] = [...peopleRecords, ...budgetRecords, ...boxRecords];
+export const recordPages: readonly RecordPage[] = [...peopleRecords, ...budgetRecords, ...printerRecords, ...boxRecords];
 
 type HasPermission = (permission: Permission) => boolean;
 
@@ -151,12 +151,12 @@ export function findHelp(address: string): HelpAddress {
  */
 export function findFix(code: string, subject = ""): FixLink | undefined {
   const setting = findSettingLink(`doctor.${code}`);
-  if (setting !== undefined) return { at: setting, label: "admin.fix.setting" };
+  if (setting !== undefined) return { at: setting, label: "admin.fix.setting", permissions: ["settings.change"] };
   const matches = (known: string | RegExp): boolean =>
     typeof known === "string" ? known === code : known.test(code);
   for (const page of consolePages) {
     const fix = page.fixes.find(({ codes }) => codes.some(matches));
-    if (fix) return { at: fix.at?.(subject) ?? page.at, label: fix.label };
+    if (fix) return { at: fix.at?.(subject) ?? page.at, label: fix.label, permissions: page.permissions };
   }
   return undefined;
 }

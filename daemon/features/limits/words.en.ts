@@ -239,7 +239,6 @@ export const limits = {
     one: "{n} of {all} prints would have changed.",
     other: "{n} of {all} prints would have changed.",
   },
-  "printer.tab.general": "General",
   "printer.tab.cost": "Cost",
   "printer.tab.compatibility": "Compatibility",
   "printer.tab.rights": "Rights",

@@ -242,7 +242,6 @@ export const limits: Translation<typeof english> = {
     one: "{n} impression sur {all} aurait changé.",
     other: "{n} impressions sur {all} auraient changé.",
   },
-  "printer.tab.general": "Général",
   "printer.tab.cost": "Coût",
   "printer.tab.compatibility": "Compatibilité",
   "printer.tab.rights": "Droits",

@@ -33,7 +33,6 @@ export const orders = {
   "order.state.refused": "refused",
   "order.state.canceled": "canceled",
 
-  "admin.home.orders": { one: "order for the print room", other: "orders for the print room" },
   "menu.orders": "Print room",
   "admin.page.orders": "Print room",
   "orders.hint": "Set a price, print once it is accepted, hand over.",

@@ -36,7 +36,6 @@ export const orders: Translation<typeof english> = {
   "order.state.refused": "refusée",
   "order.state.canceled": "annulée",
 
-  "admin.home.orders": { one: "commande à la reprographie", other: "commandes à la reprographie" },
   "menu.orders": "Reprographie",
   "admin.page.orders": "Reprographie",
   "orders.hint": "Donnez un prix, imprimez une fois accepté, remettez.",

@@ -32,11 +32,6 @@ export const admin = {
 
   "admin.home.hello": "Hello {name}",
   "admin.home.needs": "Needs your attention",
-  "admin.home.well": "Everything works.",
-  "admin.home.held": { one: "job waiting", other: "jobs waiting" },
-  "admin.home.printing": { one: "job printing", other: "jobs printing" },
-  "admin.home.unclaimed": { one: "job without an owner", other: "jobs without an owner" },
-  "admin.home.people": { one: "user", other: "users" },
   "admin.fix.price": "Set a price",
   "admin.fix.printer": "Choose a profile for the printer",
   "admin.fix.add-printer": "Add a printer",

@@ -34,11 +34,6 @@ export const admin: Translation<typeof english> = {
 
   "admin.home.hello": "Bonjour {name}",
   "admin.home.needs": "À faire",
-  "admin.home.well": "Tout fonctionne.",
-  "admin.home.held": { one: "impression en attente", other: "impressions en attente" },
-  "admin.home.printing": { one: "impression en cours", other: "impressions en cours" },
-  "admin.home.unclaimed": { one: "impression sans propriétaire", other: "impressions sans propriétaire" },
-  "admin.home.people": { one: "utilisateur", other: "utilisateurs" },
   "admin.fix.price": "Fixer un prix",
   "admin.fix.printer": "Choisir un profil pour l'imprimante",
   "admin.fix.add-printer": "Ajouter une imprimante",

@@ -30,6 +30,7 @@ import type { PaymentCommands } from "../../../daemon/state/decide/payments.ts";
 import type { RefundCommands } from "../../../daemon/state/decide/refund.ts";
 import type { RefundRequestCommands } from "../../../daemon/state/decide/refund-requests.ts";
 import type { TillCountCommands } from "../../../daemon/state/decide/till-opening-and-closing.ts";
+import type { TillShortageCommands } from "../../../daemon/state/decide/till-shortages.ts";
 import type { TillCommands } from "../../../daemon/state/decide/tills.ts";
 import type { CreditCommands } from "../../../daemon/state/decide/top-ups-and-corrections.ts";
 import type { VatCommands } from "../../../daemon/state/decide/vat-setting.ts";
@@ -58,6 +59,7 @@ type MoneyCommands = CreditCommands &
   BookCorrectionCommands &
   TillCommands &
   TillCountCommands &
+  TillShortageCommands &
   VoucherCommands &
   PaymentCommands &
   PaymentFindingCommands;

@@ -1,6 +1,6 @@
 // The admin console: its frame, and the router that opens the pages which the operator may see.
 import { Anchor, Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
-import { Redirect, Route, Switch, useLocation } from "wouter";
+import { Route, Switch, useLocation } from "wouter";
 import { HelpLink } from "../../shared/help.tsx";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { Logo } from "../../shared/logo.tsx";
@@ -9,7 +9,7 @@ import { useSession, useSignOut } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { SearchPalette } from "../find/find.tsx";
 import { FindFixContext } from "../home/fixes.ts";
-import { consolePages, filterMenu, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
+import { consolePages, findFix, findHelp, mayOpenPage, recordPages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Shell } from "../parts/shell.tsx";
 import { Navigation } from "./navigation.tsx";
@@ -33,7 +33,6 @@ function ConsoleLayout() {
   const [path] = useLocation();
   const may = usePermissions();
   const permittedPages = [...consolePages, ...recordPages].filter((page) => mayOpenPage(page, may));
-  const firstPageUrl = filterMenu(may)[0]?.tabs[0]?.pages[0]?.at;
   return (
     <Shell menu={(close) => <Navigation chosen={close} />} search={<SearchPalette />} help={findHelp(path)}>
       <ProofDialog />
@@ -46,11 +45,6 @@ function ConsoleLayout() {
                   <Page />
                 </Route>
               ))}
-              {firstPageUrl !== undefined && firstPageUrl !== "/admin" && (
-                <Route path="/admin">
-                  <Redirect to={firstPageUrl} replace />
-                </Route>
-              )}
               <Route>
                 <NoSuchPage />
               </Route>

@@ -1,11 +1,10 @@
 // The console's menu: eight heads that never unfold.
-import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { filterMenu, findPlace } from "../pages.tsx";
+import { useInbox } from "../home/queries.ts";
+import { filterMenu, findFix, findPlace } from "../pages.tsx";
 import { Count } from "../parts/marks.tsx";
-import { Allowed, usePermissions } from "../parts/permissions.tsx";
-import { statusQuery } from "../parts/queries.ts";
+import { usePermissions } from "../parts/permissions.tsx";
 import classes from "./navigation.module.css";
 
 export function Navigation({ chosen }: { readonly chosen: () => void }) {
@@ -25,19 +24,14 @@ export function Navigation({ chosen }: { readonly chosen: () => void }) {
         >
           <Icon size={16} stroke={1.8} aria-hidden />
           <span>{say(key)}</span>
-          {key === "menu.jobs" && (
-            <Allowed to="jobs.change">
-              <UnclaimedCount />
-            </Allowed>
-          )}
+          {key === "menu.home" && <TaskCount />}
         </Link>
       ))}
     </div>
   );
 }
 
-/** The number of jobs that have no owner, which an administrator has to assign to users. */
-function UnclaimedCount() {
-  const { data } = useQuery(statusQuery);
-  return <Count value={data?.jobs.unclaimed ?? 0} />;
+/** The number of tasks that wait on the home page. */
+function TaskCount() {
+  return <Count value={useInbox(findFix).total} isStrong />;
 }

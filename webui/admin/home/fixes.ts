@@ -2,7 +2,7 @@
 import { createContext } from "react";
 import type { FixLink } from "../parts/console-page.ts";
 
-type FindFix = (code: string, subject?: string) => FixLink | undefined;
+export type FindFix = (code: string, subject?: string) => FixLink | undefined;
 
 /** The console's layout provides this lookup, because only the layout knows all of the console's pages. */
 export const FindFixContext = createContext<FindFix>(() => undefined);

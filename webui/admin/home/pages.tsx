@@ -7,7 +7,7 @@ export const homePages: readonly ConsolePage[] = [
     at: "/admin",
     title: "admin.page.home",
     label: "admin.page.home",
-    permissions: ["reports.see", "box.see"],
+    permissions: ["console.open"],
     help: "console#home",
     fixes: [],
     Page: HomePage,

@@ -1,16 +1,38 @@
-// Queries about the day's figures and about the problems that the box reports.
-import { queryOptions } from "@tanstack/react-query";
+// Queries of the home page. The menu uses the first for its count.
+import { queryOptions, useQuery } from "@tanstack/react-query";
+import type { InboxView } from "../../../daemon/features/system/routes/inbox.ts";
 import { callApi } from "../../shared/api.ts";
+import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
+import type { FindFix } from "./fixes.ts";
 
-export const overviewQuery = queryOptions({
-  queryKey: ["overview"],
-  queryFn: () => callApi("GET /api/v1/overview"),
+const inboxQuery = queryOptions({
+  queryKey: ["inbox"],
+  queryFn: () => callApi("GET /api/v1/inbox"),
+  meta: { isCostly: (inbox: InboxView | undefined) => inbox?.isCostly },
   refetchInterval: slowPollMs,
 });
-export const findingsQuery = queryOptions({
-  queryKey: ["findings"],
-  queryFn: () => callApi("GET /api/v1/findings"),
+
+/** Returns the reader's tasks, without the findings that are mended on a page which the reader may not open. */
+export function useInbox(findFix: FindFix) {
+  const may = usePermissions();
+  const { data, error, refetch } = useQuery(inboxQuery);
+  const tasks = data?.tasks.filter(
+    (task) => task.kind !== "finding" || (findFix(task.finding.code)?.permissions.some(may) ?? true),
+  );
+  const total = data && tasks ? data.total - data.tasks.length + tasks.length : 0;
+  return { tasks, total, error, refetch };
+}
+
+export const monthQuery = queryOptions({
+  queryKey: ["month"],
+  queryFn: () => callApi("GET /api/v1/overview/month"),
+  meta: { isCostly: () => true },
   refetchInterval: slowPollMs,
-  select: ({ findings }) => findings,
+});
+
+export const printerStatesQuery = queryOptions({
+  queryKey: ["printer-states"],
+  queryFn: () => callApi("GET /api/v1/printer-states"),
+  refetchInterval: slowPollMs,
 });

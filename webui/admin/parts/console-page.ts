@@ -46,6 +46,8 @@ export interface MenuTab {
 export interface FixLink {
   readonly at: string;
   readonly label: Extract<Key, `admin.fix.${string}`>;
+  /** Any one of these permissions opens the page. */
+  readonly permissions: readonly Permission[];
 }
 
 interface PageFix {

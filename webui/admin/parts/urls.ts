@@ -2,8 +2,7 @@
 import { findSettingGroup, type SettingGroupName } from "./setting-groups.ts";
 
 export const accountUrl = (login: string): string => `/admin/accounts/${encodeURIComponent(login)}`;
-/** Returns the URL that opens a printer's drawer over the printer list. */
-export const printerUrl = (name: string): string => `/admin/printers?open=${encodeURIComponent(name)}`;
+export const printerUrl = (name: string): string => `/admin/printers/${encodeURIComponent(name)}`;
 /** Returns the URL that opens the drawer of a user source, such as a directory. */
 export const sourceUrl = (name: string): string => `/admin/sources?open=${encodeURIComponent(name)}`;
 /** Returns the URL that opens a waiting or printing job, by its number. */

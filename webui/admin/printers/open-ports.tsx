@@ -17,7 +17,7 @@ export function OpenPorts({ printer }: { readonly printer: string }) {
   const ports = new Intl.ListFormat(language).format(data.open.map((port) => say("ways-in.port", port)));
   return (
     <Box component="section" mb="lg" aria-label={say("ways-in.head")}>
-      <Title order={3} size="h5" mb="xs">
+      <Title order={2} size="h5" mb="xs">
         {say("ways-in.head")}
       </Title>
       <Text>{say("ways-in.open", { ports })}</Text>

@@ -1,10 +1,11 @@
 // Console pages for printers, queues and prices.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage } from "../parts/console-page.ts";
+import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
 import { printerUrl, queueUrl } from "../parts/urls.ts";
 
 const PricesPage = lazySection(() => import("./prices.tsx").then((file) => file.PricesPage));
 const PrintersPage = lazySection(() => import("./printers.tsx").then((file) => file.PrintersPage));
+const PrinterPage = lazySection(() => import("./printer-page.tsx").then((file) => file.PrinterPage));
 const QueuesPage = lazySection(() => import("./queues.tsx").then((file) => file.QueuesPage));
 
 export const printerPages: readonly ConsolePage[] = [
@@ -15,7 +16,7 @@ export const printerPages: readonly ConsolePage[] = [
     permissions: ["printers.see"],
     help: "printers",
     fixes: [
-      { codes: ["price-missing"], label: "admin.fix.printer", at: printerUrl },
+      { codes: ["price-missing"], label: "admin.fix.printer", at: (name) => `${printerUrl(name)}?tab=cost` },
       { codes: ["no-printer"], label: "admin.fix.add-printer", at: () => "/admin/printers?add=1" },
       { codes: ["printer-certificate"], label: "admin.fix.certificate", at: printerUrl },
       { codes: ["printer-never-asked"], label: "admin.fix.ask", at: printerUrl },
@@ -32,6 +33,10 @@ export const printerPages: readonly ConsolePage[] = [
     ],
     Page: PrintersPage,
   },
+];
+
+export const printerRecords: readonly RecordPage[] = [
+  { at: "/admin/printers/:name", permissions: ["printers.see"], help: "printers", Page: PrinterPage },
 ];
 
 export const queuePages: readonly ConsolePage[] = [

@@ -1,34 +1,41 @@
-// Form that adds or edits a printer. After saving, it shows whether the printer responded.
-import { Alert, Button, Group, Select, Stack, Text, TextInput } from "@mantine/core";
+// Form that adds a printer. After saving, it shows whether the printer responded.
+import { Alert, Button, Group, Select, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCircleCheck, IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { type ComponentProps, useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { callApi, Problem } from "../../shared/api.ts";
 import { toPrinterUri } from "../../shared/names.ts";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
-import { ProblemOrConflict } from "../parts/conflict.tsx";
-import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
+import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { CapabilityFields, reportsNoCapabilities } from "./capability-fields.tsx";
+import { reportsNoCapabilities } from "./capability-fields.tsx";
 import { PrinterSearch } from "./find-printer.tsx";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
-import { SiteInput, useSite } from "./printer-site.tsx";
+import { SiteInput, useDefaultSite } from "./printer-site.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
 import { pricesQuery, queuesQuery } from "./queries.ts";
 import { isSnmpEdited, type SnmpFields } from "./snmp-fields.ts";
 
-interface Props {
-  readonly printer?: PrinterView;
-  readonly done?: (name: string) => void;
-  /** Reloads the form with the data now stored on the box. */
-  readonly anew?: () => void;
+interface PrinterValues {
+  naming: NameAndTitle;
+  uri: string;
+  price: string | null;
+  comment: string;
+  usage: ReturnType<typeof usageRulesOf>;
+  /** The version of the printer's record, once a first attempt has saved it. */
+  version: number;
+  /** The site and the queue follow their defaults until somebody chooses one. */
+  site?: string;
+  queue?: string | null;
+  snmp?: SnmpFields | undefined;
+  accounting?: AccountingFields;
 }
 
 function PriceProfileSelect({
@@ -53,132 +60,76 @@ function PriceProfileSelect({
   );
 }
 
-/** Form that adds a printer, or changes the given one. */
-export function PrinterForm({ printer, done, anew }: Props) {
+export function PrinterForm({ done }: { readonly done: (name: string) => void }) {
   const { say } = useWords();
-  const [naming, setNaming] = useState({ name: printer?.name ?? "", title: printer?.title ?? "" });
-  const [uri, setUri] = useState(printer?.uri ?? "");
-  const [price, setPrice] = useState<string | null>(printer?.price ?? null);
-  const [comment, setComment] = useState(printer?.comment ?? "");
-  const [usageRules, setUsageRules] = useState(usageRulesOf(printer));
-  const [site, setSite] = useSite(printer);
-  const [savedSnmp, setSavedSnmp] = useState(printer?.snmp);
-  const [snmp, setSnmp] = useState<SnmpFields>();
-  const [accounting, setAccounting] = useState<AccountingFields>();
-  const queueChoice = useQueueToJoin();
-  const [version, setVersion] = useState(printer?.version ?? 0);
+  const defaultSite = useDefaultSite();
+  const form = useForm<PrinterValues>({
+    initialValues: { naming: { name: "", title: "" }, uri: "", price: null, comment: "", usage: usageRulesOf(undefined), version: 0 },
+  });
+  const { naming, uri, price, comment, usage, site = defaultSite, snmp, accounting, version } = form.values;
+  const set = <Field extends keyof PrinterValues>(field: Field) => (value: PrinterValues[Field]) => form.setValues({ [field]: value });
+  const queueChoice = useQueueToJoin(form.values.queue, set("queue"));
   const { mutate, data, error, isPending } = useAction(
-    async (baseVersion: number) => {
+    async () => {
       const response = await callApi("PUT /api/v1/printers/{printer}", {
         params: { printer: naming.name },
         body: {
           uri,
           title: titleToStore(naming),
           comment,
-          version: baseVersion,
+          version,
           ...(price === null ? {} : { price }),
-          ...findChangedUsageRules(printer, usageRules),
-          ...(site === (printer?.site ?? "") ? {} : { site }),
-          ...(snmp && isSnmpEdited(savedSnmp, snmp) ? { snmp } : {}),
+          ...findChangedUsageRules(undefined, usage),
+          ...(site === "" ? {} : { site }),
+          ...(snmp && isSnmpEdited(undefined, snmp) ? { snmp } : {}),
           ...(accounting ? { accounting } : {}),
         },
       });
-      if (!printer) await queueChoice.join(naming);
+      await queueChoice.join(naming);
       return response;
     },
     (response) => {
-      setVersion(response.printer.version);
-      setSavedSnmp(response.printer.snmp);
-      setSnmp(undefined);
-      if (response.sentence === undefined) done?.(naming.name);
+      set("version")(response.printer.version);
+      if (response.sentence === undefined) done(naming.name);
     },
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack>
-        <NearbyPrinters
-          printer={printer}
+        <PrinterSearch
           chosen={uri}
-          choose={(found) => {
-            setUri(found.uri);
-            if (!printer)
-              setNaming({ name: found.suggested, title: found.suggestedTitle ?? found.suggested });
-          }}
+          choose={(found) => form.setValues({ uri: found.uri, naming: { name: found.suggested, title: found.suggestedTitle ?? found.suggested } })}
         />
-        <PrinterNameField isNew={!printer} naming={naming} change={setNaming} />
-        <UriField uri={uri} change={setUri} />
-        {printer && reportsNoCapabilities(printer) && <CapabilityFields uri={uri} change={setUri} />}
-        <SiteInput site={site} change={setSite} />
-        {!printer && queueChoice.may && <QueueSelect {...queueChoice} />}
+        <TitledNameInput value={naming} change={set("naming")} hint={say("place.title.hint")} />
+        <UriField uri={uri} change={set("uri")} />
+        <SiteInput site={site} change={set("site")} />
+        {queueChoice.may && <QueueSelect {...queueChoice} />}
         <AdvancedSection>
-          {!printer && <PriceProfileSelect value={price} change={setPrice} />}
-          <CommentField comment={comment} change={setComment} />
-          <HoursAndClearance {...usageRules} change={setUsageRules} />
-          <PrinterAccounting saved={printer?.accounting} fields={accounting} change={setAccounting} />
-          <PrinterSnmp known={savedSnmp} typed={snmp} type={setSnmp} />
+          <PriceProfileSelect value={price} change={set("price")} />
+          <TextInput
+            label={say("admin.printer.comment")}
+            description={say("admin.printer.comment.hint")}
+            maxLength={200}
+            autoComplete="off"
+            {...form.getInputProps("comment")}
+          />
+          <HoursAndClearance {...usage} change={set("usage")} />
+          <PrinterAccounting saved={undefined} fields={accounting} change={set("accounting")} />
+          <PrinterSnmp known={undefined} typed={snmp} type={set("snmp")} />
         </AdvancedSection>
-        <ProblemOrConflict
-          error={error}
-          fields={[
-            { label: say("admin.printer.uri"), mine: uri, theirs: printer?.uri ?? "" },
-            { label: say("admin.printer.price"), mine: price ?? "", theirs: printer?.price ?? "" },
-            { label: say("place.title"), mine: naming.title, theirs: printer?.title ?? "" },
-            { label: say("admin.printer.comment"), mine: comment, theirs: printer?.comment ?? "" },
-          ]}
-          keep={() => printer && mutate(printer.version)}
-          take={() => anew?.()}
-        />
+        {error instanceof Problem && error.code === "changed-meanwhile" ? (
+          <ErrorAlert role="alert">{say("printer.name-taken")}</ErrorAlert>
+        ) : (
+          <ProblemNotice error={error} />
+        )}
         {data && <PrinterContactNotice {...data} />}
         <Group>
           <Button type="submit" loading={isPending}>
-            {say(printer ? "admin.printer.save" : "admin.printers.add")}
+            {say("admin.printers.add")}
           </Button>
         </Group>
       </Stack>
     </form>
-  );
-}
-
-/** Name field. For an existing printer only the title can be edited, because its name is used in URLs. */
-function PrinterNameField({
-  isNew,
-  naming,
-  change,
-}: {
-  readonly isNew: boolean;
-  readonly naming: NameAndTitle;
-  readonly change: (naming: NameAndTitle) => void;
-}) {
-  const { say } = useWords();
-  if (isNew) return <TitledNameInput value={naming} change={change} hint={say("place.title.hint")} />;
-  return <TitleInput value={naming.title} change={(title) => change({ ...naming, title })} />;
-}
-
-/**
- * Offers a network search for printers, when adding a printer and when an existing printer is unreachable. An
- * unreachable printer might just have a new address from DHCP. The search then lists it among the printers
- * that are not added yet.
- */
-function NearbyPrinters({
-  printer,
-  ...searchProps
-}: ComponentProps<typeof PrinterSearch> & { readonly printer: PrinterView | undefined }) {
-  const { say } = useWords();
-  const isLost =
-    printer?.state === "unreachable" &&
-    printer.reasons.length === 0 &&
-    /^(?:ipps?|socket|lpd):/.test(printer.uri);
-  if (printer && !isLost) return null;
-  return (
-    <>
-      {printer && <Text>{say("admin.printer.lost")}</Text>}
-      <PrinterSearch {...searchProps} />
-    </>
   );
 }
 
@@ -187,10 +138,9 @@ function NearbyPrinters({
  * pull queue (a queue whose jobs wait until their owner releases them). If there are no queues yet, it is a
  * new queue for this printer alone.
  */
-function useQueueToJoin() {
+function useQueueToJoin(chosen: string | null | undefined, setQueue: (queue: string | null) => void) {
   const may = usePermissions()("queues.change");
   const { data: queues } = useQuery(queuesQuery);
-  const [chosen, setQueue] = useState<string | null>();
   const pull = queues?.filter(({ mode }) => mode === "pull") ?? [];
   const defaultValue = pull.find((each) => each.default)?.name ?? (queues?.length === 0 ? ownQueue : null);
   const value = chosen === undefined ? defaultValue : chosen;
@@ -265,7 +215,7 @@ export function PrinterContactNotice({
   );
 }
 
-function UriField({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
+export function UriField({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
   const { say } = useWords();
   return (
     <TextInput
@@ -282,26 +232,6 @@ function UriField({ uri, change }: { readonly uri: string; readonly change: (uri
       autoComplete="off"
       required
       withAsterisk={false}
-    />
-  );
-}
-
-function CommentField({
-  comment,
-  change,
-}: {
-  readonly comment: string;
-  readonly change: (comment: string) => void;
-}) {
-  const { say } = useWords();
-  return (
-    <TextInput
-      label={say("admin.printer.comment")}
-      description={say("admin.printer.comment.hint")}
-      value={comment}
-      onChange={(event) => change(event.currentTarget.value)}
-      maxLength={200}
-      autoComplete="off"
     />
   );
 }

@@ -1,7 +1,6 @@
 // Assigns printers to sites: the site field of the printer form, and the printer list on a site's page.
 import { Anchor, Group, Select, Table, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { Link } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
@@ -15,18 +14,14 @@ import { printersQuery } from "../parts/queries.ts";
 import { Section } from "../parts/section.tsx";
 import { UnitInput } from "../parts/unit-input.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
+import { printerUrl } from "../parts/urls.ts";
 
 const useSites = () => useQuery(unitsQuery("site")).data?.units ?? [];
 
-/**
- * State of the printer form's site field. If there is just one site, a new printer belongs to it by default,
- * because a site's operators see only that site's printers.
- */
-export function useSite(printer: PrinterView | undefined) {
-  const sites = useSites();
-  const [selected, setSelected] = useState(printer?.site);
-  const defaultSite = !printer && sites.length === 1 ? sites[0]?.name : undefined;
-  return [selected ?? defaultSite ?? "", setSelected] as const;
+/** If there is just one site, a new printer belongs to it, because a site's operators see only its printers. */
+export function useDefaultSite(): string {
+  const [only, another] = useSites();
+  return only && !another ? only.name : "";
 }
 
 /** Site field, hidden if no sites are defined. */
@@ -56,7 +51,7 @@ export function SitePrinters({ unit }: { readonly unit: UnitView }) {
             {sitePrinters.map(({ name, makeModel = "" }) => (
               <Table.Tr key={name}>
                 <Table.Td>
-                  <Anchor component={Link} href={`/admin/printers?open=${encodeURIComponent(name)}`} fw={550}>
+                  <Anchor component={Link} href={printerUrl(name)} fw={550}>
                     {printerName(name)}
                   </Anchor>
                 </Table.Td>

@@ -1,45 +1,48 @@
 // Printers page: lists each printer with its model, location, price and queues.
-import { Anchor, Button, Text } from "@mantine/core";
+import { Anchor, Button, Group, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
-import { Link } from "wouter";
+import { Link, Redirect, useLocation, useSearchParams } from "wouter";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { reasonSentence } from "../../../daemon/words/reasons.ts";
-import { StatusBadge, toneOfPrinter } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { printersQuery, statusQuery, terminalsQuery } from "../parts/queries.ts";
+import { printerUrl } from "../parts/urls.ts";
 import { NewPrintersNotice } from "./new-printers.tsx";
 import { PrinterForm } from "./printer-form.tsx";
-import { PrinterTabs } from "./printer-tabs.tsx";
-import { listTerminalDevices, usePrinterStateLabel } from "./printer-words.ts";
+import { describePrinter, describeStopReasons, PrinterState } from "./printer-state.tsx";
+import { listTerminalDevices } from "./printer-words.ts";
 import { pricesQuery, queuesQuery } from "./queries.ts";
 import { findLowestSupply, formatSupplies, LowestSupply } from "./supplies.tsx";
 
 export function PrintersPage() {
   const words = useWords();
   const { say } = words;
-  const describeState = usePrinterStateLabel();
   const { data: printers, error, refetch } = useQuery(printersQuery);
   const { data: prices } = useQuery(pricesQuery);
   const { data: queues } = useQuery(queuesQuery);
   const { data: terminals } = useQuery(terminalsQuery);
   const computer = useQuery(statusQuery).data?.name ?? "";
   const aside = useAside();
-  const { addressOf } = aside;
+  const [search] = useSearchParams();
+  const [, navigate] = useLocation();
   const columns = useMemo(
-    () => buildColumns({ words, wordOf: describeState, prices, queues, terminals, computer, addressOf }),
-    [words, describeState, prices, queues, terminals, computer, addressOf],
+    () => buildColumns({ words, prices, queues, terminals, computer }),
+    [words, prices, queues, terminals, computer],
   );
-  const selected = printers?.find(({ name }) => name === aside.open);
+  if (aside.open !== undefined) {
+    const tab = search.get("tab");
+    return <Redirect to={`${printerUrl(aside.open)}${tab ? `?${new URLSearchParams({ tab })}` : ""}`} replace />;
+  }
   if (error && !printers) return <LoadError error={error} again={() => void refetch()} />;
   const addButton = (
     <Allowed to="printers.change">
@@ -59,19 +62,11 @@ export function PrintersPage() {
         columns={columns}
         rows={printers}
         keyOf={({ name }) => name}
-        isUrgent={({ state }) => toneOfPrinter(state) === "needs"}
+        isUrgent={({ alerts = [] }) => alerts.some(({ cause }) => cause !== "supply")}
         empty={{ title: say("admin.printers.none"), hint: say("admin.printers.none.hint") }}
       />
       <Aside title={say("admin.printers.add")} opened={aside.adding} close={aside.close}>
-        <PrinterForm done={aside.show} />
-      </Aside>
-      <Aside
-        title={selected?.title ?? selected?.name ?? ""}
-        opened={selected !== undefined}
-        close={aside.close}
-        size={640}
-      >
-        {selected && <PrinterTabs key={selected.name} printer={selected} gone={aside.close} />}
+        <PrinterForm done={(name) => navigate(printerUrl(name))} />
       </Aside>
     </>
   );
@@ -79,33 +74,29 @@ export function PrintersPage() {
 
 interface ColumnContext {
   readonly words: Words;
-  readonly wordOf: (state: string, uri: string) => string;
   readonly prices: readonly PriceView[] | undefined;
   readonly queues: readonly QueueView[] | undefined;
   readonly terminals: readonly TerminalView[] | undefined;
   /** Name of the box that the printer is attached to. */
   readonly computer: string;
-  readonly addressOf: AsideControls["addressOf"];
 }
 
 function buildColumns({
   words,
-  wordOf,
   prices = [],
   queues = [],
   terminals = [],
   computer,
-  addressOf,
 }: ColumnContext): Column<PrinterView>[] {
-  const { say, money, language } = words;
+  const { say, money } = words;
   const costOf = ({ price }: PrinterView): PriceView | undefined => prices.find(({ name }) => name === price);
   const namesOf = (items: readonly (QueueView | TerminalView)[], { name }: PrinterView): string =>
     items
       .filter(({ printers }) => printers.includes(name))
       .map((item) => ("title" in item ? item.title : undefined) ?? item.name)
       .join(", ");
-  const reasonsOf = ({ reasons }: PrinterView): string =>
-    reasons.flatMap((reason) => reasonSentence(language, reason) ?? []).join(", ");
+  const reasonsOf = ({ alerts: [alert] = [] }: PrinterView): string =>
+    alert && alert.cause !== "supply" ? describeStopReasons(words, alert) : "";
   // The columns needed for a daily check come first, because a desktop screen shows only about half of the
   // table.
   return [
@@ -114,7 +105,7 @@ function buildColumns({
       head: say("admin.printer.name"),
       text: ({ name, title = name }) => title,
       show: ({ name, title = name }) => (
-        <Anchor component={Link} href={addressOf(name)} fw={550} style={{ whiteSpace: "nowrap" }}>
+        <Anchor component={Link} href={printerUrl(name)} fw={550} style={{ whiteSpace: "nowrap" }}>
           {title}
         </Anchor>
       ),
@@ -122,20 +113,21 @@ function buildColumns({
     {
       key: "state",
       head: say("admin.printer.state"),
-      text: (printer) =>
-        [wordOf(printer.state, printer.uri), reasonsOf(printer)].filter((part) => part !== "").join(", "),
+      text: (printer) => [describePrinter(words, printer).label, reasonsOf(printer)].filter(Boolean).join(", "),
       show: (printer) => (
-        <div>
-          <StatusBadge tone={toneOfPrinter(printer.state, printer.uri)}>
-            {wordOf(printer.state, printer.uri)}
-          </StatusBadge>
-          {printer.state === "stopped" && (
-            <Text size="sm" c="dimmed">
-              {reasonsOf(printer)}
-            </Text>
-          )}
-        </div>
+        <Group gap="xs" wrap="nowrap">
+          <PrinterState printer={printer} />
+          <Text size="sm" c="dimmed">
+            {reasonsOf(printer)}
+          </Text>
+        </Group>
       ),
+    },
+    {
+      key: "since",
+      head: say("printer.since.head"),
+      text: ({ alerts: [alert] = [] }) => (alert?.since === undefined ? "" : words.moment(alert.since)),
+      sort: ({ alerts: [alert] = [] }) => alert?.since ?? Number.MAX_SAFE_INTEGER,
     },
     {
       key: "supplies",

@@ -6,6 +6,7 @@ import { paperLevelText, trayName } from "../../../daemon/words/paper-levels.ts"
 import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { tonerColorOf } from "./printer-state.tsx";
 import classes from "./supplies.module.css";
 
 /** Section with a level bar for each of a printer's supplies, such as toner or ink. */
@@ -13,7 +14,7 @@ export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
   const { say } = useWords();
   return (
     <section aria-label={say("supplies.head")}>
-      <Title order={3} size="h5" mb="xs">
+      <Title order={2} size="h5" mb="xs">
         {say("supplies.head")}
       </Title>
       {supplies.length === 0 && <Text c="dimmed">{say("supplies.none")}</Text>}
@@ -64,7 +65,7 @@ export function PaperLevels({ trays = [] }: { readonly trays: PrinterView["paper
   if (trays.length === 0) return null;
   return (
     <section aria-label={say("paper-level.head")}>
-      <Title order={3} size="h5" mb="xs">
+      <Title order={2} size="h5" mb="xs">
         {say("paper-level.head")}
       </Title>
       <Stack gap="xs">
@@ -93,9 +94,9 @@ export function PaperLevels({ trays = [] }: { readonly trays: PrinterView["paper
 
 /** Returns the bar's CSS background, striped if a cartridge holds several colours. */
 const toBarBackground = (colors: readonly string[]): string =>
-  colors.length === 0
-    ? "var(--quoin-dimmed)"
-    : `linear-gradient(to bottom, ${colors.map((color, i) => `${color} ${(100 * i) / colors.length}% ${(100 * (i + 1)) / colors.length}%`).join(", ")})`;
+  colors.length <= 1
+    ? tonerColorOf({ colors: [...colors] })
+    : `linear-gradient(to bottom, ${colors.map((color, i) => `${tonerColorOf({ colors: [color] })} ${(100 * i) / colors.length}% ${(100 * (i + 1)) / colors.length}%`).join(", ")})`;
 
 /** Formats all of a printer's supplies as one text, for filtering and exporting the printer list. */
 export const formatSupplies = ({ language }: Pick<Words, "language">, { supplies }: PrinterView): string =>
@@ -114,7 +115,7 @@ export const findLowestSupply = ({ supplies }: PrinterView): SupplyView | undefi
         (a.level ?? 0) - (b.level ?? 0),
     )[0];
 
-/** Shortens a name for a table cell. The printer's drawer shows it in full. */
+/** Shortens a name for a table cell. The printer's page shows it in full. */
 const truncate = (name: string): string => (name.length > 28 ? `${name.slice(0, 27)}…` : name);
 
 /** Table cell that shows the supply that will run out first. */

@@ -6,16 +6,8 @@ import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
-/**
- * Shows the condition of the box. With `brief`, shows only whether it works and omits the detailed figures.
- */
-export function BoxFacts({
-  status,
-  brief = false,
-}: {
-  readonly status: StatusView;
-  readonly brief?: boolean;
-}) {
+/** Shows the condition of the box. */
+export function BoxFacts({ status }: { readonly status: StatusView }) {
   const { say, date, when, language } = useWords();
   const { store, books, spool } = status;
   const formatSize = (bytes: number): string => formatBytes(language, bytes);
@@ -44,17 +36,6 @@ export function BoxFacts({
     size: formatSize(spool.bytes),
     free: formatSize(spool.free),
   });
-  if (brief)
-    return (
-      <Facts
-        facts={[
-          [say("admin.box.accounts"), accounts],
-          [say("admin.box.books"), ledger],
-          [say("admin.box.documents"), documents],
-          [say("admin.box.started"), when(status.startedAt)],
-        ]}
-      />
-    );
   return (
     <Facts
       facts={[

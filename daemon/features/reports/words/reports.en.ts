@@ -222,7 +222,6 @@ export const reports = {
   "report.file.failed": "This file could not be made. Try again.",
   "report.file.making": "Preparing {name}: {percent}",
   "report.files": "Your files",
-  "budgets.title": "Budgets",
   "report.column.not-released": "Never printed",
   "report.column.black": "Black instead of color",
   "report.column.two-sided": "Both sides",

@@ -228,7 +228,6 @@ export const reports: Translation<typeof english> = {
   "report.file.failed": "Ce fichier n'a pas pu être préparé. Réessayez.",
   "report.file.making": "Préparation de {name} : {percent}",
   "report.files": "Vos fichiers",
-  "budgets.title": "Budgets",
   "report.column.not-released": "Jamais imprimé",
   "report.column.black": "Noir au lieu de couleur",
   "report.column.two-sided": "Recto verso",

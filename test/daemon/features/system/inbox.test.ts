@@ -107,7 +107,7 @@ test("a jam counts the documents that wait for that printer, and leaves when it 
   const user = addPerson(it, "lea", "maths");
   const before = it.box.deps.accounting.query({ name: "jobs" }).length;
   const job = { ...jobOf("j7", buildDocumentFacts(1), "proven", user), queue: "main" as never };
-  it.box.world.must({ name: "accept-job", by: byBox, job });
+  await it.box.deps.accounting.execute({ name: "accept-job", by: byBox, job });
   it.box.conditions.set("hall", { name: "hall", state: "stopped", reasons: ["media-jam-error"] });
   const [jam] = await listTasks(technician, "printer");
   assert.deepEqual([jam?.alert.cause, jam?.waiting], ["jam", before + 1]);

@@ -1,0 +1,172 @@
+// The list of what waits for the reader: what it is, why, and the button that mends it.
+import { Button, Skeleton, Text } from "@mantine/core";
+import { useDisclosure } from "@mantine/hooks";
+import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
+import { useContext } from "react";
+import type { TaskView } from "../../../daemon/features/system/routes/inbox.ts";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { Count } from "../parts/marks.tsx";
+import { Section } from "../parts/section.tsx";
+import { printerUrl } from "../parts/urls.ts";
+import { describeAlert, describeStopReasons, formatSince, toneOfAlert } from "../printers/printer-state.tsx";
+import { FindFixContext } from "./fixes.ts";
+import classes from "./home.module.css";
+import { RefundLine, ShortageLine } from "./money-tasks.tsx";
+import { useInbox } from "./queries.ts";
+import { type TaskOf, TaskLine, TaskLink, useRecent } from "./task-line.tsx";
+
+const shownAtFirst = 5;
+
+export function Inbox() {
+  const { say, count } = useWords();
+  const { tasks, total, error, refetch } = useInbox(useContext(FindFixContext));
+  const [showsAll, { toggle }] = useDisclosure(false);
+  if (error && !tasks) return <LoadError error={error} again={() => void refetch()} />;
+  const others = (tasks?.length ?? 0) - shownAtFirst;
+  const moreButton = others > 0 && (
+    <Button variant="subtle" size="compact-sm" aria-expanded={showsAll} onClick={toggle}>
+      {showsAll ? say("home.fewer") : say("home.more", { n: others })}
+    </Button>
+  );
+  return (
+    <Section title={say("admin.home.needs")} beside={<Count value={total} />} aside={moreButton} isBare>
+      {!tasks && <Skeleton h={120} />}
+      {tasks?.length === 0 && <Text c="dimmed">{say("home.nothing")}</Text>}
+      {tasks && tasks.length > 0 && (
+        <ul className={classes.tasks} aria-label={say("admin.home.needs")}>
+          {(showsAll ? tasks : tasks.slice(0, shownAtFirst)).map((task) => (
+            <Task key={keyOf(task)} task={task} />
+          ))}
+        </ul>
+      )}
+      {showsAll && tasks && total > tasks.length && (
+        <Text size="sm" c="dimmed">
+          {say("home.beyond", { shown: count(tasks.length), total: count(total) })}
+        </Text>
+      )}
+    </Section>
+  );
+}
+
+function keyOf(task: TaskView): string {
+  switch (task.kind) {
+    case "printer":
+      return `printer ${task.printer}`;
+    case "blocked":
+      return `blocked ${task.obstacle}`;
+    case "refund":
+      return `refund ${task.reservation}`;
+    case "shortage":
+      return `shortage ${task.till} ${task.line}`;
+    case "pile":
+      return `pile ${task.of}`;
+    case "finding":
+      return `finding ${task.finding.code} ${task.finding.sentence}`;
+  }
+}
+
+function Task({ task }: { readonly task: TaskView }) {
+  switch (task.kind) {
+    case "printer":
+      return <PrinterLine task={task} />;
+    case "blocked":
+      return <BlockedLine task={task} />;
+    case "refund":
+      return <RefundLine task={task} />;
+    case "shortage":
+      return <ShortageLine task={task} />;
+    case "pile":
+      return <PileLine task={task} />;
+    case "finding":
+      return <FindingLine task={task} />;
+  }
+}
+
+function PrinterLine({ task: { printer, title, alert, waiting } }: TaskOf<"printer">) {
+  const words = useWords();
+  const { say } = words;
+  return (
+    <TaskLine
+      tone={toneOfAlert(alert)}
+      icon={IconAlertTriangle}
+      what={say("home.printer", { name: title, alert: describeAlert(words, alert) })}
+      why={[
+        formatSince(words, alert),
+        describeStopReasons(words, alert),
+        waiting > 0 ? say("printer.waiting", { n: waiting }) : undefined,
+      ]}
+    >
+      <TaskLink href={printerUrl(printer)}>{say("admin.fix.see-printer")}</TaskLink>
+    </TaskLine>
+  );
+}
+
+function BlockedLine({ task: { obstacle, people, units, moreUnits } }: TaskOf<"blocked">) {
+  const { say, language } = useWords();
+  const names = [...units, ...(moreUnits > 0 ? [say("home.blocked.others", { n: moreUnits })] : [])];
+  return (
+    <TaskLine
+      tone="needs"
+      icon={IconBan}
+      what={say("home.blocked", { n: people })}
+      why={[new Intl.ListFormat(language).format(names), say(`home.blocked.${obstacle}`)]}
+    >
+      <TaskLink href={obstacle === "budget" ? "/admin/budgets" : "/admin/who-may-what"}>
+        {say(`home.blocked.${obstacle}.fix`)}
+      </TaskLink>
+    </TaskLine>
+  );
+}
+
+const pileUrls = { approvals: "/admin/approvals", orders: "/admin/orders", unclaimed: "/admin/jobs/unclaimed" };
+
+function PileLine({ task: { of, count, since } }: TaskOf<"pile">) {
+  const { say } = useWords();
+  const when = useRecent(since);
+  const label = say(`home.${of}.fix`);
+  return (
+    <TaskLine tone="held" icon={IconHourglass} what={say(`home.${of}`, { n: count })} why={[say("home.oldest", { when })]}>
+      {/* Prints are approved in the portal, which is a separate app that the router does not know. */}
+      {of === "print-approvals" ? (
+        <Button component="a" href="/" variant="default" size="xs" className={classes.fix}>
+          {label}
+        </Button>
+      ) : (
+        <TaskLink href={pileUrls[of]}>{label}</TaskLink>
+      )}
+    </TaskLine>
+  );
+}
+
+/** A finding leads to the page where it is mended. If there is none, the line opens the box's advice. */
+function FindingLine({ task: { finding } }: TaskOf<"finding">) {
+  const { say } = useWords();
+  const { level, code, subject, sentence, remedy, command } = finding;
+  const fix = useContext(FindFixContext)(code, subject);
+  const [isOpen, { toggle }] = useDisclosure(false);
+  const advice = (
+    <>
+      <Text size="sm">{say("home.machine", { remedy })}</Text>
+      {command !== undefined && <CopyField label={say("home.command")} value={command} />}
+    </>
+  );
+  return (
+    <TaskLine
+      tone={level === "needs" ? "needs" : "waiting"}
+      icon={level === "needs" ? IconAlertTriangle : IconBulb}
+      what={sentence}
+      why={[]}
+      below={isOpen && advice}
+    >
+      {fix ? (
+        <TaskLink href={fix.at}>{say(fix.label)}</TaskLink>
+      ) : (
+        <Button variant="default" size="xs" className={classes.fix} aria-expanded={isOpen} onClick={toggle}>
+          {say("home.advice")}
+        </Button>
+      )}
+    </TaskLine>
+  );
+}

@@ -1,0 +1,81 @@
+// The tasks that are settled on the home page itself: a request for a refund, and a till that is short.
+import { Button } from "@mantine/core";
+import { useDisclosure } from "@mantine/hooks";
+import { IconArrowBackUp, IconCashRegister } from "@tabler/icons-react";
+import { lazy, Suspense } from "react";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import classes from "./home.module.css";
+import { TaskLine, type TaskOf, useRecent } from "./task-line.tsx";
+
+const ReasonForm = lazy(() => import("./reason-form.tsx").then((file) => ({ default: file.ReasonForm })));
+
+/** A refund is granted with one click. A refusal asks for the answer that the person will read. */
+export function RefundLine({ task: { reservation, name, pages, amount, reason, at } }: TaskOf<"refund">) {
+  const { say, money } = useWords();
+  const showToast = useToast();
+  const [isRefusing, refusal] = useDisclosure(false);
+  const decide = (body: { reason: string } & ({ pages: number } | { amount: 0 })) =>
+    callApi("PUT /api/v1/refund-requests/{reservation}", { params: { reservation }, body });
+  const grant = useAction(
+    () => decide({ pages, reason: say("home.refund.granted") }),
+    () => showToast({ sentence: say("home.refund.done", { name }) }),
+  );
+  const refusalForm = isRefusing && (
+    <Suspense>
+      <ReasonForm
+        label={say("refunds.decide.reason")}
+        submit={say("home.refund.refuse")}
+        send={(answer) => decide({ amount: 0, reason: answer })}
+        done={say("home.refund.refused", { name })}
+      />
+    </Suspense>
+  );
+  return (
+    <TaskLine
+      tone="held"
+      icon={IconArrowBackUp}
+      what={say("home.refund", { name })}
+      why={[useRecent(at), reason && say("home.refund.reason", { reason })]}
+      below={refusalForm || (grant.error && <ProblemNotice error={grant.error} />)}
+    >
+      <Button variant="subtle" color="gray" c="dimmed" size="xs" aria-expanded={isRefusing} onClick={refusal.toggle}>
+        {say("refunds.refuse")}
+      </Button>
+      <Button variant="default" size="xs" className={classes.fix} loading={grant.isPending} disabled={grant.isSuccess} onClick={() => grant.mutate()}>
+        {amount === 0 ? say("admin.job.refund.pages", { n: pages }) : say("refunds.give", { amount: money(amount) })}
+      </Button>
+    </TaskLine>
+  );
+}
+
+export function ShortageLine({ task: { till, title, line, missing, cashier, at } }: TaskOf<"shortage">) {
+  const { say, money } = useWords();
+  const [isOpen, { toggle }] = useDisclosure(false);
+  const form = isOpen && (
+    <Suspense>
+      <ReasonForm
+        label={say("home.shortage.reason")}
+        submit={say("home.shortage.save")}
+        send={(reason) => callApi("POST /api/v1/tills/{till}/explanations", { params: { till }, body: { line, reason } })}
+        done={say("home.shortage.done")}
+      />
+    </Suspense>
+  );
+  return (
+    <TaskLine
+      tone="held"
+      icon={IconCashRegister}
+      what={say("home.shortage", { amount: money(missing) })}
+      why={[useRecent(at), title, cashier && say("home.shortage.by", { name: cashier })]}
+      below={form}
+    >
+      <Button variant="default" size="xs" className={classes.fix} aria-expanded={isOpen} onClick={toggle}>
+        {say("home.shortage.fix")}
+      </Button>
+    </TaskLine>
+  );
+}

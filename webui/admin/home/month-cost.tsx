@@ -1,0 +1,75 @@
+// The month's cost so far, against the same date of last year.
+import { Anchor, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
+import { dateFormat, formatDay } from "../../../daemon/words/format.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { Curve, type CurvePoint } from "../parts/curve.tsx";
+import { Figure, Figures } from "../parts/record.tsx";
+import { Section } from "../parts/section.tsx";
+import classes from "./home.module.css";
+import { monthQuery } from "./queries.ts";
+
+export function MonthCost() {
+  const words = useWords();
+  const { say, money, count, language } = words;
+  const { data, error } = useQuery(monthQuery);
+  if (!data) return error ? <ProblemNotice error={error} /> : <Skeleton h={300} />;
+  const { month, cost, pages, color, paidIn, costs, costsBefore } = data;
+  const before = costsBefore?.[costs.length - 1] ?? costsBefore?.at(-1) ?? 0;
+  const title = say("home.month", { month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(month)) });
+  const percent = (share: number, signDisplay: "auto" | "exceptZero"): string =>
+    share.toLocaleString(language, { style: "percent", signDisplay });
+  const reportLink = (
+    <Anchor component={Link} href="/admin/reports" fz={13} fw={500}>
+      {say("home.month.report")}
+    </Anchor>
+  );
+  return (
+    <Section title={title} aside={reportLink} isBare>
+      <Stack gap={8}>
+        <Group gap={8} align="baseline">
+          <Text fz={32} lh="40px" fw={600} className="figures">
+            {money(cost)}
+          </Text>
+          {before > 0 && (
+            <Text fz={13} c="dimmed">
+              <b className={classes.change}>{percent(cost / before - 1, "exceptZero")}</b> {say("home.month.against")}
+            </Text>
+          )}
+        </Group>
+        <Curve title={title} points={listPoints(words, data)} unit="money" isCumulative height={168} />
+        <Figures isBare>
+          <Figure name={say("home.month.pages")} value={count(pages)} />
+          {pages > 0 && <Figure name={say("home.month.color")} value={percent(color / pages, "auto")} />}
+          <Figure name={say("home.month.paid-in")} value={money(paidIn)} />
+        </Figures>
+      </Stack>
+    </Section>
+  );
+}
+
+/** A forecast from fewer days than this would swing too much to be of use. */
+const minForecastDays = 7;
+
+/** The forecast follows last year's curve at this year's pace, so that it knows about the holidays. */
+function listPoints({ language }: Words, { month, length, cost, costs, costsBefore }: MonthView): CurvePoint[] {
+  const [year = 0, monthNumber = 1] = month.split("-").map(Number);
+  const beforeToday = costsBefore?.[costs.length - 1] ?? 0;
+  const pace = beforeToday > 0 && costs.length >= minForecastDays ? cost / beforeToday : undefined;
+  return Array.from({ length }, (_, index) => {
+    const day = index + 1;
+    const before = costsBefore?.[index];
+    const hasForecast = pace !== undefined && before !== undefined && day > costs.length;
+    return {
+      name: formatDay(language, Date.UTC(year, monthNumber - 1, day), "UTC"),
+      nameBefore: formatDay(language, Date.UTC(year - 1, monthNumber - 1, day), "UTC"),
+      label: [1, 10, 20, length].includes(day) ? String(day) : undefined,
+      value: costs[index],
+      before,
+      forecast: hasForecast ? Math.round((before * pace) / 100) * 100 : undefined,
+    };
+  });
+}

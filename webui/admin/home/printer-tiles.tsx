@@ -1,0 +1,70 @@
+// The printers as tiles, with those that need a visit first.
+import { Anchor, Skeleton, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
+import { printerUrl } from "../parts/urls.ts";
+import { PrinterDrawing } from "../printers/printer-drawing.tsx";
+import { describePrinter, formatSince, listToners, PrinterState, tonerColorOf } from "../printers/printer-state.tsx";
+import classes from "./home.module.css";
+import { printerStatesQuery } from "./queries.ts";
+
+export function PrinterTiles() {
+  const { say, count } = useWords();
+  const { data, error } = useQuery(printerStatesQuery);
+  if (!data) return error ? <ProblemNotice error={error} /> : <Skeleton h={120} />;
+  const { printers, total, working } = data;
+  if (total === 0) return null;
+  const listLink = (
+    <Anchor component={Link} href="/admin/printers" fz={13} fw={500}>
+      {say("home.working", { working: count(working), total: count(total) })}
+    </Anchor>
+  );
+  return (
+    <Section title={say("admin.page.printers")} aside={listLink} isBare>
+      <ul className={classes.tiles} aria-label={say("admin.page.printers")}>
+        {printers.map((printer) => (
+          <li key={printer.name}>
+            <Tile printer={printer} />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function Tile({ printer }: { readonly printer: PrinterView }) {
+  const words = useWords();
+  const { language } = words;
+  const toners = listToners(printer);
+  const levels = toners.map((toner) => `${supplyName(language, toner.name)} ${supplyLevelText(language, toner)}`).join(", ");
+  const [alert] = printer.alerts ?? [];
+  return (
+    <Link href={printerUrl(printer.name)} className={classes.tile} data-tone={describePrinter(words, printer).tone}>
+      <PrinterDrawing printer={printer} size={72} />
+      <Text fz={14} fw={600} truncate>
+        {printer.title ?? printer.name}
+      </Text>
+      {toners.length > 0 && (
+        <span className={classes.toners} role="img" aria-label={levels} title={levels}>
+          {toners.map((toner, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a printer may give two supplies the same name
+            <span key={index}>
+              <span style={{ height: `${toner.level}%`, background: tonerColorOf(toner) }} />
+            </span>
+          ))}
+        </span>
+      )}
+      <span className={classes.tileState}>
+        <PrinterState printer={printer} />
+        <Text component="span" fz={13} c="dimmed" truncate>
+          {alert && formatSince(words, alert)}
+        </Text>
+      </span>
+    </Link>
+  );
+}

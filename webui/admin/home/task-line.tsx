@@ -1,0 +1,57 @@
+// One line of the home page's list of tasks.
+import { Button, Text } from "@mantine/core";
+import type { IconBan } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { Link } from "wouter";
+import type { TaskView } from "../../../daemon/features/system/routes/inbox.ts";
+import { formatRecent } from "../../../daemon/words/recent.ts";
+import type { Tone } from "../../shared/theme.ts";
+import { useWords, useZone } from "../../shared/words.tsx";
+import { Glyph } from "../parts/marks.tsx";
+import classes from "./home.module.css";
+
+export interface TaskOf<Kind extends TaskView["kind"]> {
+  readonly task: Extract<TaskView, { kind: Kind }>;
+}
+
+interface Props {
+  readonly tone: Tone;
+  readonly icon: typeof IconBan;
+  readonly what: string;
+  /** The parts of the second line. Empty ones are left out. */
+  readonly why: readonly (string | undefined)[];
+  /** What opens below the line, such as a form. */
+  readonly below?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function TaskLine({ tone, icon, what, why, below, children }: Props) {
+  const details = why.filter(Boolean).join(" · ");
+  return (
+    <li className={classes.task}>
+      <Glyph Icon={icon} tone={tone} />
+      <div className={classes.sentences}>
+        <Text fz={14} lh="20px" fw={500}>
+          {what}
+        </Text>
+        {details !== "" && (
+          <Text fz={13} lh="20px" c="dimmed" className={classes.why} title={details}>
+            {details}
+          </Text>
+        )}
+      </div>
+      <div className={classes.buttons}>{children}</div>
+      {below && <div className={classes.below}>{below}</div>}
+    </li>
+  );
+}
+
+export const TaskLink = ({ href, children }: { readonly href: string; readonly children: string }) => (
+  <Button component={Link} href={href} variant="default" size="xs" className={classes.fix}>
+    {children}
+  </Button>
+);
+
+/** Formats a past time as people say it, such as "hier, 16:25". */
+export const useRecent = (at: number): string =>
+  formatRecent(useWords().language, at, Math.max(at, Date.now()), useZone());

@@ -1,0 +1,108 @@
+// The first tab of a printer: its drawing with what to do, its supplies, its counter and its history.
+import { Anchor, Skeleton, Text } from "@mantine/core";
+import { IconAlertTriangle, IconCheck } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import type { PrinterView, RecordedAlertView } from "../../../daemon/features/printers/routes/printers.ts";
+import { formatDuration } from "../../../daemon/words/format.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+import { Timeline, TimelineItem } from "../parts/timeline.tsx";
+import { printerUrl } from "../parts/urls.ts";
+import { PrinterDrawing } from "./printer-drawing.tsx";
+import classes from "./printer-page.module.css";
+import { describeAlert, describeStopReasons, toneOfAlert } from "./printer-state.tsx";
+import { PaperLevels, Supplies } from "./supplies.tsx";
+import { UnexplainedPages } from "./unexplained.tsx";
+
+export function PrinterCondition({ printer }: { readonly printer: PrinterView }) {
+  const words = useWords();
+  const { say, count } = words;
+  const { data: history, error } = useQuery({
+    queryKey: ["printers", printer.name, "history"],
+    queryFn: () => callApi("GET /api/v1/printers/{printer}/history", { params: { printer: printer.name } }),
+  });
+  const { counter, waiting = 0, recentJams = 0 } = history ?? {};
+  const jams = recentJams > 0 && say("printer.history.jams", { n: recentJams });
+  return (
+    <div className={classes.columns}>
+      <div className={classes.stage}>
+        <PrinterDrawing printer={printer} size={300} />
+        {printer.alerts?.map((alert) => (
+          <div key={`${alert.cause} ${alert.supply}`} className={classes.remedy}>
+            <Text fz={14} fw={600}>
+              {say(`printer.remedy.${alert.cause}`)}
+            </Text>
+            <Text fz={13} c="dimmed">
+              {[describeStopReasons(words, alert), alert.cause !== "supply" && waiting > 0 && say("printer.waiting", { n: waiting })]
+                .filter(Boolean)
+                .join(" · ")}
+            </Text>
+            {alert.cause === "offline" && (
+              <Allowed to="printers.change">
+                <Anchor component={Link} href={`${printerUrl(printer.name)}?tab=settings&edit=uri`} fz={13} fw={500}>
+                  {say("printer.change-address")}
+                </Anchor>
+              </Allowed>
+            )}
+          </div>
+        ))}
+      </div>
+      <div>
+        <div className={classes.levels}>
+          <Supplies supplies={printer.supplies} />
+          <PaperLevels trays={printer.paperLevels} />
+        </div>
+        {history && (
+          <Section title={say("printer.counter")}>
+            <Facts
+              facts={[
+                [say(`printer.counter.${counter?.unit ?? "impressions"}`), counter ? count(counter.count) : say("printer.counter.unknown")],
+                [say("printer.counter.color"), counter?.color === undefined ? undefined : count(counter.color)],
+              ]}
+            />
+            <UnexplainedPages printer={printer.name} />
+          </Section>
+        )}
+        <Section title={say("printer.history")} beside={jams}>
+          {!history && (error ? <ProblemNotice error={error} /> : <Skeleton h={96} />)}
+          {history?.total === 0 && <Text c="dimmed">{say("printer.history.none")}</Text>}
+          {history && history.total > 0 && (
+            <Timeline name={say("printer.history")} isTight>
+              {history.alerts.map((alert) => (
+                <HistoryLine key={`${alert.since} ${alert.cause} ${alert.supply}`} alert={alert} printer={printer} />
+              ))}
+            </Timeline>
+          )}
+          {history && history.total > history.alerts.length && (
+            <Text fz={13} c="dimmed">
+              {say("home.beyond", { shown: count(history.alerts.length), total: count(history.total) })}
+            </Text>
+          )}
+        </Section>
+      </div>
+    </div>
+  );
+}
+
+/** The end of an alert is recorded some minutes late. Until then, the line says that the fault is over. */
+function HistoryLine({ alert, printer }: { readonly alert: RecordedAlertView; readonly printer: PrinterView }) {
+  const words = useWords();
+  const { say, language } = words;
+  const { since, until } = alert;
+  const isOngoing = until === undefined && printer.alerts?.some((each) => each.since === since);
+  return (
+    <TimelineItem
+      at={since}
+      Icon={isOngoing ? IconAlertTriangle : IconCheck}
+      tone={isOngoing ? toneOfAlert(alert) : "held"}
+      title={describeAlert(words, alert).replace(/^./, (letter) => letter.toUpperCase())}
+      detail={describeStopReasons(words, alert)}
+      end={until === undefined ? say(isOngoing ? "printer.history.ongoing" : "printer.history.over") : formatDuration(language, until - since)}
+    />
+  );
+}

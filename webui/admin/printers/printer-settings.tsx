@@ -1,0 +1,190 @@
+// The settings of a printer, as facts of which one at a time is opened for editing.
+import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import type { ReactNode } from "react";
+import { useSearchParams } from "wouter";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { EditableFact, Facts } from "../parts/facts.tsx";
+import { TitleInput, titleToStore } from "../parts/name-input.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { UnitInput, useUnitNames } from "../parts/unit-input.tsx";
+import { CapabilityFields, reportsNoCapabilities } from "./capability-fields.tsx";
+import { PrinterSearch } from "./find-printer.tsx";
+import { OpenPorts } from "./open-ports.tsx";
+import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
+import { PrinterFacts } from "./printer-facts.tsx";
+import { PrinterContactNotice, UriField } from "./printer-form.tsx";
+import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
+import { PrinterOptions } from "./printer-options.tsx";
+import { PrinterQrCode } from "./printer-qr-code.tsx";
+import { PrinterSnmp } from "./printer-snmp.tsx";
+import { isSnmpEdited, type SnmpFields } from "./snmp-fields.ts";
+
+const settingLabels = {
+  title: "place.title",
+  uri: "admin.printer.uri",
+  site: "admin.account.site",
+  comment: "admin.printer.comment",
+  usage: "printer.usage",
+  accounting: "printer.accounting",
+  snmp: "admin.printer.snmp",
+} as const;
+type Setting = keyof typeof settingLabels;
+
+export function PrinterSettings({ printer }: { readonly printer: PrinterView }) {
+  const words = useWords();
+  const { say } = words;
+  const mayChange = usePermissions()("printers.change");
+  const { shownOf } = useUnitNames("site");
+  const [search] = useSearchParams();
+  const texts: Readonly<Record<Setting, string | undefined>> = {
+    title: printer.title ?? printer.name,
+    uri: printer.uri,
+    site: printer.site && shownOf(printer.site),
+    comment: printer.comment,
+    usage: describeUsage(words, printer),
+    accounting: printer.accounting && say("printer.accounting.kept"),
+    snmp: printer.snmp && say("admin.printer.snmp.as", { user: printer.snmp.user }),
+  };
+  return (
+    <Stack maw={720}>
+      <Facts>
+        {(Object.keys(settingLabels) as Setting[]).map((setting) => (
+          <EditableFact
+            key={setting}
+            name={say(settingLabels[setting])}
+            value={texts[setting] ?? "–"}
+            startsOpen={search.get("edit") === setting}
+            edit={mayChange && ((close) => <SettingForm printer={printer} setting={setting} close={close} />)}
+          />
+        ))}
+      </Facts>
+      <PrinterFacts printer={printer} />
+      <PrinterOptions printer={printer} />
+      <OpenPorts printer={printer.name} />
+      <Allowed to="printers.change">
+        <PrinterQrCode name={printer.name} />
+      </Allowed>
+    </Stack>
+  );
+}
+
+const describeUsage = ({ say }: Words, { hours = [], pinNeeded, cleared }: PrinterView): string =>
+  [
+    hours.map(({ from, to }) => `${from}–${to}`).join(", ") || say("printer.usage.always"),
+    ...(pinNeeded ? [say("printer.pin-needed")] : []),
+    ...(cleared ? [say("printer.cleared")] : []),
+  ].join(" · ");
+
+const initialValuesOf = (printer: PrinterView) => ({
+  version: printer.version,
+  title: printer.title ?? "",
+  uri: printer.uri,
+  site: printer.site ?? "",
+  comment: printer.comment ?? "",
+  usage: usageRulesOf(printer),
+  accounting: undefined as AccountingFields | undefined,
+  snmp: undefined as SnmpFields | undefined,
+});
+type Values = ReturnType<typeof initialValuesOf>;
+
+/** Returns the part of the request that changes one setting. The box keeps every field that is left out. */
+function toChange(printer: PrinterView, setting: Setting, { title, usage, accounting, snmp, ...values }: Values) {
+  if (setting === "title") return { title: titleToStore({ name: printer.name, title }) };
+  if (setting === "usage") return findChangedUsageRules(printer, usage);
+  if (setting === "accounting") return accounting ? { accounting } : {};
+  if (setting === "snmp") return snmp && isSnmpEdited(printer.snmp, snmp) ? { snmp } : {};
+  return { [setting]: values[setting] };
+}
+
+interface FormProps {
+  readonly printer: PrinterView;
+  readonly setting: Setting;
+  readonly close: () => void;
+}
+
+function SettingForm({ printer, setting, close }: FormProps) {
+  const { say } = useWords();
+  const form = useForm({ initialValues: initialValuesOf(printer) });
+  const { values } = form;
+  const set = <Field extends keyof Values>(field: Field) => (value: Values[Field]) => form.setValues({ [field]: value });
+  const concernsConnection = setting === "uri" || setting === "snmp";
+  const { mutate, data, error, isPending } = useAction(
+    (version: number) =>
+      callApi("PUT /api/v1/printers/{printer}", {
+        params: { printer: printer.name },
+        body: { uri: printer.uri, version, ...toChange(printer, setting, values) },
+      }),
+    (response) => {
+      if (concernsConnection && response.sentence !== undefined) set("version")(response.printer.version);
+      else close();
+    },
+  );
+  const fields: Readonly<Record<Setting, ReactNode>> = {
+    title: <TitleInput value={values.title} change={set("title")} />,
+    uri: <AddressFields printer={printer} uri={values.uri} change={set("uri")} />,
+    site: <UnitInput kind="site" value={values.site} change={set("site")} />,
+    comment: (
+      <TextInput
+        label={say("admin.printer.comment")}
+        description={say("admin.printer.comment.hint")}
+        maxLength={200}
+        autoComplete="off"
+        {...form.getInputProps("comment")}
+      />
+    ),
+    usage: <HoursAndClearance {...values.usage} change={set("usage")} />,
+    accounting: <PrinterAccounting saved={printer.accounting} fields={values.accounting} change={set("accounting")} />,
+    snmp: <PrinterSnmp known={printer.snmp} typed={values.snmp} type={set("snmp")} />,
+  };
+  const mine = values[setting];
+  const theirs = initialValuesOf(printer)[setting];
+  const isText = typeof mine === "string" && typeof theirs === "string";
+  return (
+    <form onSubmit={form.onSubmit(({ version }) => mutate(version))}>
+      <Stack gap="sm">
+        {fields[setting]}
+        <ProblemOrConflict
+          error={error}
+          fields={isText ? [{ label: say(settingLabels[setting]), mine, theirs }] : []}
+          keep={() => mutate(printer.version)}
+          take={close}
+        />
+        {data && <PrinterContactNotice {...data} />}
+        <Group gap="xs">
+          <Button type="submit" size="xs" loading={isPending}>
+            {say(concernsConnection ? "admin.printer.save" : "page.save")}
+          </Button>
+          <Button variant="subtle" color="gray" size="xs" onClick={close}>
+            {say(data ? "page.close" : "page.cancel")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+interface AddressProps {
+  readonly printer: PrinterView;
+  readonly uri: string;
+  readonly change: (uri: string) => void;
+}
+
+/** A printer that does not answer may have a new address from DHCP, so a search of the network is offered. */
+function AddressFields({ printer, uri, change }: AddressProps) {
+  const { say } = useWords();
+  const isLost =
+    printer.state === "unreachable" && printer.reasons.length === 0 && /^(?:ipps?|socket|lpd):/.test(printer.uri);
+  return (
+    <>
+      {isLost && <Text>{say("admin.printer.lost")}</Text>}
+      {isLost && <PrinterSearch chosen={uri} choose={(found) => change(found.uri)} />}
+      <UriField uri={uri} change={change} />
+      {reportsNoCapabilities(printer) && <CapabilityFields uri={uri} change={change} />}
+    </>
+  );
+}
