@@ -151,7 +151,8 @@ export function findHelp(address: string): HelpAddress {
  */
 export function findFix(code: string, subject = ""): FixLink | undefined {
   const setting = findSettingLink(`doctor.${code}`);
-  if (setting !== undefined) return { at: setting, label: "admin.fix.setting", permissions: ["settings.change"] };
+  if (setting !== undefined)
+    return { at: setting, label: "admin.fix.setting", permissions: ["settings.change"] };
   const matches = (known: string | RegExp): boolean =>
     typeof known === "string" ? known === code : known.test(code);
   for (const page of consolePages) {

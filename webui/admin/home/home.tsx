@@ -17,18 +17,29 @@ const MonthCost = lazySection(() => import("./month-cost.tsx").then((file) => fi
 
 export function HomePage() {
   const { say, language } = useWords();
-  const today = dateFormat(language, { weekday: "long", day: "numeric", month: "long" }, useZone()).format(Date.now());
+  const today = dateFormat(language, { weekday: "long", day: "numeric", month: "long" }, useZone()).format(
+    Date.now(),
+  );
   const { name } = useSession();
   return (
     <>
       <PageHead title={say("admin.home.hello", { name })} beside={today}>
         <Allowed to="people.change">
-          <Button component={Link} href="/admin/accounts?add=1" variant="default" leftSection={<IconPlus size={16} aria-hidden />}>
+          <Button
+            component={Link}
+            href="/admin/accounts?add=1"
+            variant="default"
+            leftSection={<IconPlus size={16} aria-hidden />}
+          >
             {say("home.add-person")}
           </Button>
         </Allowed>
         <Allowed to="money.add">
-          <Button component={Link} href="/admin/cash-desk" leftSection={<IconCashRegister size={16} aria-hidden />}>
+          <Button
+            component={Link}
+            href="/admin/cash-desk"
+            leftSection={<IconCashRegister size={16} aria-hidden />}
+          >
             {say("home.take-payment")}
           </Button>
         </Allowed>

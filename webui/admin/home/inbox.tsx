@@ -120,14 +120,23 @@ function BlockedLine({ task: { obstacle, people, units, moreUnits } }: TaskOf<"b
   );
 }
 
-const pileUrls = { approvals: "/admin/approvals", orders: "/admin/orders", unclaimed: "/admin/jobs/unclaimed" };
+const pileUrls = {
+  approvals: "/admin/approvals",
+  orders: "/admin/orders",
+  unclaimed: "/admin/jobs/unclaimed",
+};
 
 function PileLine({ task: { of, count, since } }: TaskOf<"pile">) {
   const { say } = useWords();
   const when = useRecent(since);
   const label = say(`home.${of}.fix`);
   return (
-    <TaskLine tone="held" icon={IconHourglass} what={say(`home.${of}`, { n: count })} why={[say("home.oldest", { when })]}>
+    <TaskLine
+      tone="held"
+      icon={IconHourglass}
+      what={say(`home.${of}`, { n: count })}
+      why={[say("home.oldest", { when })]}
+    >
       {/* Prints are approved in the portal, which is a separate app that the router does not know. */}
       {of === "print-approvals" ? (
         <Button component="a" href="/" variant="default" size="xs" className={classes.fix}>

@@ -42,11 +42,27 @@ export function RefundLine({ task: { reservation, name, pages, amount, reason, a
       why={[useRecent(at), reason && say("home.refund.reason", { reason })]}
       below={refusalForm || (grant.error && <ProblemNotice error={grant.error} />)}
     >
-      <Button variant="subtle" color="gray" c="dimmed" size="xs" aria-expanded={isRefusing} onClick={refusal.toggle}>
+      <Button
+        variant="subtle"
+        color="gray"
+        c="dimmed"
+        size="xs"
+        aria-expanded={isRefusing}
+        onClick={refusal.toggle}
+      >
         {say("refunds.refuse")}
       </Button>
-      <Button variant="default" size="xs" className={classes.fix} loading={grant.isPending} disabled={grant.isSuccess} onClick={() => grant.mutate()}>
-        {amount === 0 ? say("admin.job.refund.pages", { n: pages }) : say("refunds.give", { amount: money(amount) })}
+      <Button
+        variant="default"
+        size="xs"
+        className={classes.fix}
+        loading={grant.isPending}
+        disabled={grant.isSuccess}
+        onClick={() => grant.mutate()}
+      >
+        {amount === 0
+          ? say("admin.job.refund.pages", { n: pages })
+          : say("refunds.give", { amount: money(amount) })}
       </Button>
     </TaskLine>
   );
@@ -60,7 +76,9 @@ export function ShortageLine({ task: { till, title, line, missing, cashier, at }
       <ReasonForm
         label={say("home.shortage.reason")}
         submit={say("home.shortage.save")}
-        send={(reason) => callApi("POST /api/v1/tills/{till}/explanations", { params: { till }, body: { line, reason } })}
+        send={(reason) =>
+          callApi("POST /api/v1/tills/{till}/explanations", { params: { till }, body: { line, reason } })
+        }
         done={say("home.shortage.done")}
       />
     </Suspense>

@@ -19,7 +19,9 @@ export function MonthCost() {
   if (!data) return error ? <ProblemNotice error={error} /> : <Skeleton h={300} />;
   const { month, cost, pages, color, paidIn, costs, costsBefore } = data;
   const before = costsBefore?.[costs.length - 1] ?? costsBefore?.at(-1) ?? 0;
-  const title = say("home.month", { month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(month)) });
+  const title = say("home.month", {
+    month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(month)),
+  });
   const percent = (share: number, signDisplay: "auto" | "exceptZero"): string =>
     share.toLocaleString(language, { style: "percent", signDisplay });
   const reportLink = (
@@ -36,7 +38,8 @@ export function MonthCost() {
           </Text>
           {before > 0 && (
             <Text fz={13} c="dimmed">
-              <b className={classes.change}>{percent(cost / before - 1, "exceptZero")}</b> {say("home.month.against")}
+              <b className={classes.change}>{percent(cost / before - 1, "exceptZero")}</b>{" "}
+              {say("home.month.against")}
             </Text>
           )}
         </Group>
@@ -55,7 +58,10 @@ export function MonthCost() {
 const minForecastDays = 7;
 
 /** The forecast follows last year's curve at this year's pace, so that it knows about the holidays. */
-function listPoints({ language }: Words, { month, length, cost, costs, costsBefore }: MonthView): CurvePoint[] {
+function listPoints(
+  { language }: Words,
+  { month, length, cost, costs, costsBefore }: MonthView,
+): CurvePoint[] {
   const [year = 0, monthNumber = 1] = month.split("-").map(Number);
   const beforeToday = costsBefore?.[costs.length - 1] ?? 0;
   const pace = beforeToday > 0 && costs.length >= minForecastDays ? cost / beforeToday : undefined;

@@ -9,7 +9,13 @@ import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { printerUrl } from "../parts/urls.ts";
 import { PrinterDrawing } from "../printers/printer-drawing.tsx";
-import { describePrinter, formatSince, listToners, PrinterState, tonerColorOf } from "../printers/printer-state.tsx";
+import {
+  describePrinter,
+  formatSince,
+  listToners,
+  PrinterState,
+  tonerColorOf,
+} from "../printers/printer-state.tsx";
 import classes from "./home.module.css";
 import { printerStatesQuery } from "./queries.ts";
 
@@ -41,10 +47,16 @@ function Tile({ printer }: { readonly printer: PrinterView }) {
   const words = useWords();
   const { language } = words;
   const toners = listToners(printer);
-  const levels = toners.map((toner) => `${supplyName(language, toner.name)} ${supplyLevelText(language, toner)}`).join(", ");
+  const levels = toners
+    .map((toner) => `${supplyName(language, toner.name)} ${supplyLevelText(language, toner)}`)
+    .join(", ");
   const [alert] = printer.alerts ?? [];
   return (
-    <Link href={printerUrl(printer.name)} className={classes.tile} data-tone={describePrinter(words, printer).tone}>
+    <Link
+      href={printerUrl(printer.name)}
+      className={classes.tile}
+      data-tone={describePrinter(words, printer).tone}
+    >
       <PrinterDrawing printer={printer} size={72} />
       <Text fz={14} fw={600} truncate>
         {printer.title ?? printer.name}

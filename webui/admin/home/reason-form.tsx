@@ -17,11 +17,20 @@ interface Props {
 export function ReasonForm({ label, submit, send, done }: Props) {
   const { say } = useWords();
   const showToast = useToast();
-  const form = useForm({ initialValues: { reason: "" }, validate: { reason: isNotEmpty(say("home.reason.missing")) } });
+  const form = useForm({
+    initialValues: { reason: "" },
+    validate: { reason: isNotEmpty(say("home.reason.missing")) },
+  });
   const { mutate, error, isPending } = useAction(send, () => showToast({ sentence: done }));
   return (
     <form onSubmit={form.onSubmit(({ reason }) => mutate(reason))}>
-      <TextInput label={label} maxLength={200} autoComplete="off" autoFocus {...form.getInputProps("reason")} />
+      <TextInput
+        label={label}
+        maxLength={200}
+        autoComplete="off"
+        autoFocus
+        {...form.getInputProps("reason")}
+      />
       <Group my="xs">
         <Button type="submit" variant="default" size="xs" loading={isPending}>
           {submit}

@@ -1,6 +1,7 @@
 // Searches the network for printers on request, and keeps searching while the page is open. A printer that is
 // not found can be entered by address.
 import { Button, Group, Loader, Stack, Text, TextInput, UnstyledButton } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCircleCheck, IconCircleCheckFilled, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -103,7 +104,8 @@ export function PrinterSearch({ chosen, choose }: Props) {
  */
 function AddressLookup({ found }: { readonly found: (printers: readonly FoundPrinter[]) => void }) {
   const { say } = useWords();
-  const [address, setAddress] = useState("");
+  const form = useForm({ initialValues: { address: "" } });
+  const { address } = form.values;
   const { mutate, data, error, isPending } = useMutation({
     mutationFn: () => callApi("POST /api/v1/discovery/printers", { body: { address } }),
     onSuccess: ({ printers }) => found(printers),
@@ -115,8 +117,7 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
           flex={1}
           label={say("discovery.address")}
           description={say("discovery.address.hint")}
-          value={address}
-          onChange={(event) => setAddress(event.currentTarget.value)}
+          {...form.getInputProps("address")}
           onKeyDown={(event) => {
             if (event.key !== "Enter" || address.trim() === "") return;
             event.preventDefault();

@@ -25,7 +25,10 @@ export function usePrinterActions(printer: PrinterView) {
     () => callApi("DELETE /api/v1/printers/{printer}", { params }),
     ({ kept }) => {
       navigate("/admin/printers");
-      showToast({ sentence: say("admin.printer.removed", { name: title || name }), undo: () => savePrinter({ kept }) });
+      showToast({
+        sentence: say("admin.printer.removed", { name: title || name }),
+        undo: () => savePrinter({ kept }),
+      });
     },
   );
   /** Clear the previous action's result, so that it is not mistaken for this one's. */
@@ -34,7 +37,9 @@ export function usePrinterActions(printer: PrinterView) {
     act.mutate();
   };
   const mayCalibrate = !printer.passesOn;
-  const needsCalibration = mayCalibrate && (printer.evidence ? printer.singleCopies : !printer.countsNothing && !uri.startsWith("folder:"));
+  const needsCalibration =
+    mayCalibrate &&
+    (printer.evidence ? printer.singleCopies : !printer.countsNothing && !uri.startsWith("folder:"));
   const buttons = (
     <>
       {needsCalibration && (

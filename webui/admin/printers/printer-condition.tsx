@@ -38,13 +38,21 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
               {say(`printer.remedy.${alert.cause}`)}
             </Text>
             <Text fz={13} c="dimmed">
-              {[describeStopReasons(words, alert), alert.cause !== "supply" && waiting > 0 && say("printer.waiting", { n: waiting })]
+              {[
+                describeStopReasons(words, alert),
+                alert.cause !== "supply" && waiting > 0 && say("printer.waiting", { n: waiting }),
+              ]
                 .filter(Boolean)
                 .join(" · ")}
             </Text>
             {alert.cause === "offline" && (
               <Allowed to="printers.change">
-                <Anchor component={Link} href={`${printerUrl(printer.name)}?tab=settings&edit=uri`} fz={13} fw={500}>
+                <Anchor
+                  component={Link}
+                  href={`${printerUrl(printer.name)}?tab=settings&edit=uri`}
+                  fz={13}
+                  fw={500}
+                >
                   {say("printer.change-address")}
                 </Anchor>
               </Allowed>
@@ -61,8 +69,14 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
           <Section title={say("printer.counter")}>
             <Facts
               facts={[
-                [say(`printer.counter.${counter?.unit ?? "impressions"}`), counter ? count(counter.count) : say("printer.counter.unknown")],
-                [say("printer.counter.color"), counter?.color === undefined ? undefined : count(counter.color)],
+                [
+                  say(`printer.counter.${counter?.unit ?? "impressions"}`),
+                  counter ? count(counter.count) : say("printer.counter.unknown"),
+                ],
+                [
+                  say("printer.counter.color"),
+                  counter?.color === undefined ? undefined : count(counter.color),
+                ],
               ]}
             />
             <UnexplainedPages printer={printer.name} />
@@ -74,7 +88,11 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
           {history && history.total > 0 && (
             <Timeline name={say("printer.history")} isTight>
               {history.alerts.map((alert) => (
-                <HistoryLine key={`${alert.since} ${alert.cause} ${alert.supply}`} alert={alert} printer={printer} />
+                <HistoryLine
+                  key={`${alert.since} ${alert.cause} ${alert.supply}`}
+                  alert={alert}
+                  printer={printer}
+                />
               ))}
             </Timeline>
           )}
@@ -90,7 +108,13 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
 }
 
 /** The end of an alert is recorded some minutes late. Until then, the line says that the fault is over. */
-function HistoryLine({ alert, printer }: { readonly alert: RecordedAlertView; readonly printer: PrinterView }) {
+function HistoryLine({
+  alert,
+  printer,
+}: {
+  readonly alert: RecordedAlertView;
+  readonly printer: PrinterView;
+}) {
   const words = useWords();
   const { say, language } = words;
   const { since, until } = alert;
@@ -102,7 +126,11 @@ function HistoryLine({ alert, printer }: { readonly alert: RecordedAlertView; re
       tone={isOngoing ? toneOfAlert(alert) : "held"}
       title={describeAlert(words, alert).replace(/^./, (letter) => letter.toUpperCase())}
       detail={describeStopReasons(words, alert)}
-      end={until === undefined ? say(isOngoing ? "printer.history.ongoing" : "printer.history.over") : formatDuration(language, until - since)}
+      end={
+        until === undefined
+          ? say(isOngoing ? "printer.history.ongoing" : "printer.history.over")
+          : formatDuration(language, until - since)
+      }
     />
   );
 }

@@ -7,7 +7,8 @@ import { listToners, tonerColorOf } from "./printer-state.tsx";
 /** `x` runs along the front, `y` towards the back, and `z` upwards. */
 type Corner = readonly [x: number, y: number, z: number];
 
-const project = ([x, y, z]: Corner): string => `${(x * 0.98 + y * 0.87).toFixed(1)},${(x * 0.18 - y * 0.49 - z).toFixed(1)}`;
+const project = ([x, y, z]: Corner): string =>
+  `${(x * 0.98 + y * 0.87).toFixed(1)},${(x * 0.18 - y * 0.49 - z).toFixed(1)}`;
 
 const Face = ({ kind, corners }: { readonly kind: string; readonly corners: readonly Corner[] }) => (
   <polygon className={classes[kind]} points={corners.map(project).join(" ")} />
@@ -54,7 +55,8 @@ const maxTrays = 4;
 export function PrinterDrawing({ printer, size }: { readonly printer: PrinterView; readonly size: number }) {
   const { paperLevels = [], alerts = [] } = printer;
   const reported = paperLevels.filter(({ state }) => state !== "other").slice(0, maxTrays);
-  const emptyTrays = reported.length === 0 ? [false] : reported.map(({ state, level }) => state === "empty" || level === 0);
+  const emptyTrays =
+    reported.length === 0 ? [false] : reported.map(({ state, level }) => state === "empty" || level === 0);
   const reasons = [...printer.reasons, ...alerts.flatMap((alert) => alert.reasons)];
   const isCopier = reported.length > 1;
   const height = emptyTrays.length * trayHeight + 13;
@@ -84,7 +86,9 @@ export function PrinterDrawing({ printer, size }: { readonly printer: PrinterVie
           </g>
         ))}
       {listToners(printer).map((toner, index) => {
-        const points = frontOf(3 + index * 2.2, height - 5, 1.6, 1.4).map(project).join(" ");
+        const points = frontOf(3 + index * 2.2, height - 5, 1.6, 1.4)
+          .map(project)
+          .join(" ");
         return <polygon key={points} points={points} stroke="none" style={{ fill: tonerColorOf(toner) }} />;
       })}
       {isCopier ? (

@@ -12,36 +12,36 @@ export function PrinterFacts({ printer }: { readonly printer: PrinterView }) {
     duplex ? say("portal.two-sided") : undefined,
   ].filter((part) => part !== undefined);
   return (
-      <Facts
-        facts={[
-          [say("admin.printer.model"), makeModel],
-          [
-            say("admin.printer.can"),
-            capabilities.length === 0 || reportsNoCapabilities(printer) ? undefined : capabilities.join(", "),
-          ],
-          // Show the "asked" entry only to say that the printer was never queried. Do not show the time in
-          // `askedAt`, which would mislead: it is when the printer's data first arrived, not when the printer
-          // last responded. The printer's state already shows whether it responds.
-          [
-            say("admin.printer.asked"),
-            askedAt === undefined && !reportsNoCapabilities(printer)
-              ? say("admin.printer.never-asked")
-              : undefined,
-          ],
-          [
-            say("admin.printer.counts"),
-            evidence
-              ? say("admin.printer.calibrated", { at: when(evidence.calibratedAt) })
-              : say(
-                  passesOn
-                    ? "admin.printer.passes-on"
-                    : countsNothing
-                      ? "admin.printer.counts-nothing"
-                      : "admin.printer.uncalibrated",
-                ),
-          ],
-          [say("admin.printer.copies"), printer.singleCopies && say("admin.printer.copies.by-box")],
-        ]}
-      />
+    <Facts
+      facts={[
+        [say("admin.printer.model"), makeModel],
+        [
+          say("admin.printer.can"),
+          capabilities.length === 0 || reportsNoCapabilities(printer) ? undefined : capabilities.join(", "),
+        ],
+        // Show the "asked" entry only to say that the printer was never queried. Do not show the time in
+        // `askedAt`, which would mislead: it is when the printer's data first arrived, not when the printer
+        // last responded. The printer's state already shows whether it responds.
+        [
+          say("admin.printer.asked"),
+          askedAt === undefined && !reportsNoCapabilities(printer)
+            ? say("admin.printer.never-asked")
+            : undefined,
+        ],
+        [
+          say("admin.printer.counts"),
+          evidence
+            ? say("admin.printer.calibrated", { at: when(evidence.calibratedAt) })
+            : say(
+                passesOn
+                  ? "admin.printer.passes-on"
+                  : countsNothing
+                    ? "admin.printer.counts-nothing"
+                    : "admin.printer.uncalibrated",
+              ),
+        ],
+        [say("admin.printer.copies"), printer.singleCopies && say("admin.printer.copies.by-box")],
+      ]}
+    />
   );
 }

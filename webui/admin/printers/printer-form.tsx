@@ -16,6 +16,7 @@ import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-
 import { usePermissions } from "../parts/permissions.tsx";
 import { reportsNoCapabilities } from "./capability-fields.tsx";
 import { PrinterSearch } from "./find-printer.tsx";
+import { setterOf } from "./form-setter.ts";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
 import { SiteInput, useDefaultSite } from "./printer-site.tsx";
@@ -64,10 +65,17 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
   const { say } = useWords();
   const defaultSite = useDefaultSite();
   const form = useForm<PrinterValues>({
-    initialValues: { naming: { name: "", title: "" }, uri: "", price: null, comment: "", usage: usageRulesOf(undefined), version: 0 },
+    initialValues: {
+      naming: { name: "", title: "" },
+      uri: "",
+      price: null,
+      comment: "",
+      usage: usageRulesOf(undefined),
+      version: 0,
+    },
   });
   const { naming, uri, price, comment, usage, site = defaultSite, snmp, accounting, version } = form.values;
-  const set = <Field extends keyof PrinterValues>(field: Field) => (value: PrinterValues[Field]) => form.setValues({ [field]: value });
+  const set = setterOf(form);
   const queueChoice = useQueueToJoin(form.values.queue, set("queue"));
   const { mutate, data, error, isPending } = useAction(
     async () => {
@@ -98,7 +106,12 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
       <Stack>
         <PrinterSearch
           chosen={uri}
-          choose={(found) => form.setValues({ uri: found.uri, naming: { name: found.suggested, title: found.suggestedTitle ?? found.suggested } })}
+          choose={(found) =>
+            form.setValues({
+              uri: found.uri,
+              naming: { name: found.suggested, title: found.suggestedTitle ?? found.suggested },
+            })
+          }
         />
         <TitledNameInput value={naming} change={set("naming")} hint={say("place.title.hint")} />
         <UriField uri={uri} change={set("uri")} />

@@ -22,11 +22,16 @@ import { describePrinter, formatSince } from "./printer-state.tsx";
 
 export function PrinterPage() {
   const { name = "" } = useParams<{ name: string }>();
-  const { data: printer, error, refetch } = useQuery({
+  const {
+    data: printer,
+    error,
+    refetch,
+  } = useQuery({
     queryKey: ["printers", name],
     queryFn: () => callApi("GET /api/v1/printers/{printer}", { params: { printer: name } }),
   });
-  if (!printer) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={480} />;
+  if (!printer)
+    return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={480} />;
   return <PrinterRecord key={name} printer={printer} />;
 }
 
@@ -57,7 +62,11 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
         subtitle={[makeModel, comment].filter(Boolean).join(" · ")}
       >
         {may("jobs.see") && (
-          <Button component={Link} href={`/admin/jobs/ended?${new URLSearchParams({ printer: name })}`} variant="subtle">
+          <Button
+            component={Link}
+            href={`/admin/jobs/ended?${new URLSearchParams({ printer: name })}`}
+            variant="subtle"
+          >
             {say("printer.jobs")}
           </Button>
         )}
@@ -68,11 +77,27 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
         name={title}
         tabs={[
           { key: "state", label: say("printer.tab.state"), panel: <PrinterCondition printer={printer} /> },
-          { key: "settings", label: say("printer.tab.settings"), panel: <PrinterSettings printer={printer} /> },
-          mayPrice && { key: "cost", label: say("printer.tab.cost"), panel: <PrinterCost key={printer.price} printer={printer} /> },
-          may("printers.change") && { key: "compatibility", label: say("printer.tab.compatibility"), panel: <PrinterQueues printer={printer} /> },
+          {
+            key: "settings",
+            label: say("printer.tab.settings"),
+            panel: <PrinterSettings printer={printer} />,
+          },
+          mayPrice && {
+            key: "cost",
+            label: say("printer.tab.cost"),
+            panel: <PrinterCost key={printer.price} printer={printer} />,
+          },
+          may("printers.change") && {
+            key: "compatibility",
+            label: say("printer.tab.compatibility"),
+            panel: <PrinterQueues printer={printer} />,
+          },
           mayPrice && { key: "rights", label: say("printer.tab.rights"), panel: rights },
-          mayPrice && { key: "rules", label: say("printer.tab.rules"), panel: <PrinterRules printer={name} /> },
+          mayPrice && {
+            key: "rules",
+            label: say("printer.tab.rules"),
+            panel: <PrinterRules printer={name} />,
+          },
         ]}
       />
     </>

@@ -14,6 +14,7 @@ import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { UnitInput, useUnitNames } from "../parts/unit-input.tsx";
 import { CapabilityFields, reportsNoCapabilities } from "./capability-fields.tsx";
 import { PrinterSearch } from "./find-printer.tsx";
+import { setterOf } from "./form-setter.ts";
 import { OpenPorts } from "./open-ports.tsx";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { PrinterFacts } from "./printer-facts.tsx";
@@ -93,7 +94,11 @@ const initialValuesOf = (printer: PrinterView) => ({
 type Values = ReturnType<typeof initialValuesOf>;
 
 /** Returns the part of the request that changes one setting. The box keeps every field that is left out. */
-function toChange(printer: PrinterView, setting: Setting, { title, usage, accounting, snmp, ...values }: Values) {
+function toChange(
+  printer: PrinterView,
+  setting: Setting,
+  { title, usage, accounting, snmp, ...values }: Values,
+) {
   if (setting === "title") return { title: titleToStore({ name: printer.name, title }) };
   if (setting === "usage") return findChangedUsageRules(printer, usage);
   if (setting === "accounting") return accounting ? { accounting } : {};
@@ -111,7 +116,7 @@ function SettingForm({ printer, setting, close }: FormProps) {
   const { say } = useWords();
   const form = useForm({ initialValues: initialValuesOf(printer) });
   const { values } = form;
-  const set = <Field extends keyof Values>(field: Field) => (value: Values[Field]) => form.setValues({ [field]: value });
+  const set = setterOf(form);
   const concernsConnection = setting === "uri" || setting === "snmp";
   const { mutate, data, error, isPending } = useAction(
     (version: number) =>
@@ -138,7 +143,9 @@ function SettingForm({ printer, setting, close }: FormProps) {
       />
     ),
     usage: <HoursAndClearance {...values.usage} change={set("usage")} />,
-    accounting: <PrinterAccounting saved={printer.accounting} fields={values.accounting} change={set("accounting")} />,
+    accounting: (
+      <PrinterAccounting saved={printer.accounting} fields={values.accounting} change={set("accounting")} />
+    ),
     snmp: <PrinterSnmp known={printer.snmp} typed={values.snmp} type={set("snmp")} />,
   };
   const mine = values[setting];
@@ -178,7 +185,9 @@ interface AddressProps {
 function AddressFields({ printer, uri, change }: AddressProps) {
   const { say } = useWords();
   const isLost =
-    printer.state === "unreachable" && printer.reasons.length === 0 && /^(?:ipps?|socket|lpd):/.test(printer.uri);
+    printer.state === "unreachable" &&
+    printer.reasons.length === 0 &&
+    /^(?:ipps?|socket|lpd):/.test(printer.uri);
   return (
     <>
       {isLost && <Text>{say("admin.printer.lost")}</Text>}

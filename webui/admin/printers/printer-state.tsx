@@ -1,5 +1,9 @@
 // Says how a printer is and since when, in the same words on the home page, in the list and on its own page.
-import type { CurrentAlertView, PrinterView, SupplyView } from "../../../daemon/features/printers/routes/printers.ts";
+import type {
+  CurrentAlertView,
+  PrinterView,
+  SupplyView,
+} from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
 import { stopReasonsSentence } from "../../../daemon/words/reasons.ts";
 import { supplyName } from "../../../daemon/words/supplies.ts";
@@ -12,10 +16,14 @@ export const toneOfAlert = ({ cause }: CurrentAlertView): Tone =>
   cause === "supply" ? "waiting" : cause === "offline" ? "cutoff" : "needs";
 
 /** Names an alert in a word or two, in lower case. */
-export const describeAlert = ({ say }: Words, { cause }: CurrentAlertView): string => say(`printer.alert.${cause}`);
+export const describeAlert = ({ say }: Words, { cause }: CurrentAlertView): string =>
+  say(`printer.alert.${cause}`);
 
 /** Returns what the printer said beyond the cause of an alert, or which supply is low. */
-export function describeStopReasons({ language }: Words, { cause, reasons, supply }: CurrentAlertView): string {
+export function describeStopReasons(
+  { language }: Words,
+  { cause, reasons, supply }: CurrentAlertView,
+): string {
   if (supply) return supplyName(language, supply);
   return cause === "stopped" || cause === "offline" ? stopReasonsSentence(language, reasons.join(", ")) : "";
 }
@@ -24,14 +32,20 @@ export function describeStopReasons({ language }: Words, { cause, reasons, suppl
 export function formatSince({ say, language }: Words, { since }: CurrentAlertView): string {
   if (since === undefined) return "";
   const ms = Date.now() - since;
-  return ms < 2 * minuteMs ? say("printer.just-now") : say("printer.since", { duration: formatDuration(language, ms) });
+  return ms < 2 * minuteMs
+    ? say("printer.just-now")
+    : say("printer.since", { duration: formatDuration(language, ms) });
 }
 
-export function describePrinter(words: Words, { alerts, state, uri }: PrinterView): { tone: Tone; label: string } {
+export function describePrinter(
+  words: Words,
+  { alerts, state, uri }: PrinterView,
+): { tone: Tone; label: string } {
   const [alert] = alerts ?? [];
   if (uri.startsWith("counted:")) return { tone: "unknown", label: words.say("printer.counted") };
   if (alert) return { tone: toneOfAlert(alert), label: describeAlert(words, alert) };
-  if (state === "idle" || state === "processing") return { tone: "ready", label: words.say(`printer.${state}`) };
+  if (state === "idle" || state === "processing")
+    return { tone: "ready", label: words.say(`printer.${state}`) };
   return { tone: "unknown", label: words.say(state === "unknown" ? "printer.unknown" : "printer.elsewhere") };
 }
 
@@ -45,9 +59,13 @@ const maxToners = 6;
 
 /** Lists the toners and inks whose level the printer measures, in the order black, cyan, magenta, yellow. */
 export function listToners({ supplies }: PrinterView): SupplyView[] {
-  const rankOf = ({ colors: [color = ""] }: SupplyView): number => tonerOrder.indexOf(color.toLowerCase()) + 1 || 9;
+  const rankOf = ({ colors: [color = ""] }: SupplyView): number =>
+    tonerOrder.indexOf(color.toLowerCase()) + 1 || 9;
   return supplies
-    .filter(({ level, waste, colors }) => level !== undefined && !waste && (colors.length > 0 || supplies.length === 1))
+    .filter(
+      ({ level, waste, colors }) =>
+        level !== undefined && !waste && (colors.length > 0 || supplies.length === 1),
+    )
     .sort((a, b) => rankOf(a) - rankOf(b))
     .slice(0, maxToners);
 }

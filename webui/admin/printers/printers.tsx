@@ -41,7 +41,9 @@ export function PrintersPage() {
   );
   if (aside.open !== undefined) {
     const tab = search.get("tab");
-    return <Redirect to={`${printerUrl(aside.open)}${tab ? `?${new URLSearchParams({ tab })}` : ""}`} replace />;
+    return (
+      <Redirect to={`${printerUrl(aside.open)}${tab ? `?${new URLSearchParams({ tab })}` : ""}`} replace />
+    );
   }
   if (error && !printers) return <LoadError error={error} again={() => void refetch()} />;
   const addButton = (
@@ -113,7 +115,8 @@ function buildColumns({
     {
       key: "state",
       head: say("admin.printer.state"),
-      text: (printer) => [describePrinter(words, printer).label, reasonsOf(printer)].filter(Boolean).join(", "),
+      text: (printer) =>
+        [describePrinter(words, printer).label, reasonsOf(printer)].filter(Boolean).join(", "),
       show: (printer) => (
         <Group gap="xs" wrap="nowrap">
           <PrinterState printer={printer} />

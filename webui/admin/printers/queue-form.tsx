@@ -1,6 +1,7 @@
 // Form for a queue: when and where its jobs print, and how reliably their senders must be identified.
 import { Button, Group, Radio, Select, Stack, Switch } from "@mantine/core";
-import { type ReactNode, useState } from "react";
+import { useForm } from "@mantine/form";
+import type { ReactNode } from "react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -12,6 +13,7 @@ import { AdvancedSection } from "../parts/advanced.tsx";
 import { type ConflictField, ProblemOrConflict } from "../parts/conflict.tsx";
 import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
+import { setterOf } from "./form-setter.ts";
 import { PrintersSelect } from "./printers-select.tsx";
 import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
 import { DriverFields, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
@@ -91,21 +93,29 @@ function DefaultQueueSwitch(props: {
   );
 }
 
+const initialValuesOf = (queue: QueueView | undefined, first: boolean) => ({
+  naming: { name: queue?.name ?? "", title: queue?.title ?? "" },
+  mode: queue?.mode ?? "pull",
+  release: queue?.release ?? "manual",
+  printers: queue?.printers ?? [],
+  minStrength: queue?.least ?? "named",
+  trustedComputers: queue?.trustedComputers ?? [],
+  isDefault: queue?.default ?? first,
+  closed: queue?.closed ?? false,
+  paused: queue?.paused ?? false,
+  defaults: queue?.defaults ?? {},
+  driverChoice: driverChoiceOf(queue),
+  version: queue?.version ?? 0,
+});
+
 /** Form that adds a queue, or changes the given one. */
 export function QueueForm({ queue, first = false, done, anew }: Props) {
   const words = useWords();
   const { say } = words;
-  const [naming, setNaming] = useState({ name: queue?.name ?? "", title: queue?.title ?? "" });
-  const [mode, setMode] = useState<QueueView["mode"]>(queue?.mode ?? "pull");
-  const [release, setRelease] = useState<QueueView["release"]>(queue?.release ?? "manual");
-  const [printers, setPrinters] = useState(queue?.printers ?? []);
-  const [minStrength, setMinStrength] = useState<QueueView["least"]>(queue?.least ?? "named");
-  const [trustedComputers, setTrusted] = useState(queue?.trustedComputers ?? []);
-  const [isDefault, setDefault] = useState(queue?.default ?? first);
-  const [closed, setClosed] = useState(queue?.closed ?? false);
-  const [paused, setPaused] = useState(queue?.paused ?? false);
-  const [defaults, setDefaults] = useState(queue?.defaults ?? {});
-  const [driverChoice, setDriverChoice] = useState(driverChoiceOf(queue));
+  const form = useForm({ initialValues: initialValuesOf(queue, first) });
+  const { naming, mode, release, printers, minStrength, trustedComputers } = form.values;
+  const { isDefault, closed, paused, defaults, driverChoice } = form.values;
+  const set = setterOf(form);
   const { mutate, error, isPending } = useAction((baseVersion: number) => {
     const accessFields = {
       name: naming.name,
@@ -129,47 +139,43 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
       version: baseVersion,
     });
   }, done);
-  const [version] = useState(queue?.version ?? 0);
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
+      onSubmit={form.onSubmit(({ version }) => mutate(version))}
     >
       <Stack>
         {queue ? (
           <>
             <CopyField label={say("admin.queue.uri")} value={queue.secureUri ?? queue.uri} />
-            <TitleInput value={naming.title} change={(title) => setNaming({ ...naming, title })} />
+            <TitleInput value={naming.title} change={(title) => set("naming")({ ...naming, title })} />
           </>
         ) : (
-          <TitledNameInput value={naming} change={setNaming} hint={say("place.title.hint")} />
+          <TitledNameInput value={naming} change={set("naming")} hint={say("place.title.hint")} />
         )}
         <ModeField
           mode={mode}
-          change={setMode}
-          atCard={<ReleaseModeSelect release={release} change={setRelease} />}
+          change={set("mode")}
+          atCard={<ReleaseModeSelect release={release} change={set("release")} />}
         />
         <PrintersSelect
           hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
           most={64}
           printers={printers}
-          change={setPrinters}
+          change={set("printers")}
         />
         <SenderFields
           least={minStrength}
-          setLeast={setMinStrength}
+          setLeast={set("minStrength")}
           trusted={trustedComputers}
-          setTrusted={setTrusted}
+          setTrusted={set("trustedComputers")}
         />
-        <QueueDefaults printers={printers} defaults={defaults} onChange={setDefaults} />
+        <QueueDefaults printers={printers} defaults={defaults} onChange={set("defaults")} />
         <AdvancedSection>
-          <DefaultQueueSwitch checked={isDefault} change={setDefault} isAlready={queue?.default ?? false} />
-          <DriverFields value={driverChoice} change={setDriverChoice} printers={printers} />
+          <DefaultQueueSwitch checked={isDefault} change={set("isDefault")} isAlready={queue?.default ?? false} />
+          <DriverFields value={driverChoice} change={set("driverChoice")} printers={printers} />
         </AdvancedSection>
         {queue && (
-          <QueueStateSwitches closed={closed} setClosed={setClosed} paused={paused} setPaused={setPaused} />
+          <QueueStateSwitches closed={closed} setClosed={set("closed")} paused={paused} setPaused={set("paused")} />
         )}
         <ProblemOrConflict
           error={error}

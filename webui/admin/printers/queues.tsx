@@ -1,5 +1,6 @@
 // Queues page: lists the queues with their modes and the URIs that users print to.
 import { Anchor, Badge, Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconAlertTriangle, IconCircleCheck, IconPlus } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
@@ -106,7 +107,8 @@ function DnsZone() {
  */
 function ZoneCheck() {
   const { say } = useWords();
-  const [domain, setDomain] = useState("");
+  const form = useForm({ initialValues: { domain: "" } });
+  const { domain } = form.values;
   const { mutate, data, error, isPending } = useMutation({
     mutationFn: () => callApi("POST /api/v1/queues/zone/check", { body: { domain } }),
   });
@@ -123,8 +125,7 @@ function ZoneCheck() {
             flex={1}
             label={say("admin.queues.zone.domain")}
             description={say("admin.queues.zone.domain.hint")}
-            value={domain}
-            onChange={(event) => setDomain(event.currentTarget.value)}
+            {...form.getInputProps("domain")}
             autoCapitalize="none"
             spellCheck={false}
           />

@@ -31,7 +31,10 @@ export const overview = {
   "home.shortage.save": "Save the explanation",
   "home.shortage.done": "Explanation saved.",
   "home.oldest": "Oldest: {when}",
-  "home.approvals": { one: "{n} request needs a second administrator", other: "{n} requests need a second administrator" },
+  "home.approvals": {
+    one: "{n} request needs a second administrator",
+    other: "{n} requests need a second administrator",
+  },
   "home.approvals.fix": "See the requests",
   "home.print-approvals": { one: "{n} print needs your approval", other: "{n} prints need your approval" },
   "home.print-approvals.fix": "Answer",
