@@ -127,6 +127,8 @@ export function createLedgerReader({
     use: (...args) => reading.query("use", ...args),
     budgetUse: shareConcurrentCalls((...args) => reporting.query("budgetUse", ...args)),
     report: shareConcurrentCalls((...args) => reporting.query("report", ...args)),
+    periodSums: shareConcurrentCalls((query) => reporting.query("periodSums", query)),
+    budgetSpending: shareConcurrentCalls((period) => reporting.query("budgetSpending", period)),
     transactions: shareConcurrentCalls((...args) => reporting.query("transactions", ...args)),
     alerts: (...args) => reporting.query("alerts", ...args),
     changes: (query) => reporting.query("changes", query),

@@ -3,11 +3,19 @@
 import { readBudgetUse } from "./budget-use.ts";
 import { dirname, join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import type { ReportResult, SumsQuery, TransactionsQuery } from "../domain/report.ts";
+import type {
+  PeriodSums,
+  PeriodsQuery,
+  ReportLine,
+  ReportResult,
+  SumsQuery,
+  TransactionsQuery,
+} from "../domain/report.ts";
 import { isFault } from "../runtime/faults.ts";
 import { listAlerts, sumDeviceAlerts } from "./alerts.ts";
 import { findChanges } from "./change-search.ts";
 import { readClosedMonth } from "./closed-months.ts";
+import { computePeriodSums, listBudgetLines } from "./cost-queries.ts";
 import { BooksFile } from "./ledger-database.ts";
 import { listPrintedPaper, sumTakings } from "./period-totals.ts";
 import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./person-rows.ts";
@@ -20,6 +28,7 @@ import {
   findLastPrintTimes,
   sumLateJobs,
   sumLateTransactions,
+  toRowRange,
 } from "./report-queries.ts";
 import { runRuleTrial } from "./rule-trial.ts";
 import { readTimeline } from "./timeline.ts";
@@ -28,9 +37,14 @@ const report = (books: BooksFile, query: SumsQuery): ReportResult =>
   readCachedSums((cache) => cache.report(query)) ?? computeReport(books, query);
 const transactions = (books: BooksFile, query: TransactionsQuery): ReportResult =>
   readCachedSums((cache) => cache.transactions(query)) ?? computeTransactionsReport(books, query);
+const periodSums = (books: BooksFile, query: PeriodsQuery): PeriodSums =>
+  readCachedSums((cache) => cache.periodSums(query)) ?? computePeriodSums(books, query);
+const budgetSpending = (books: BooksFile, period: Pick<SumsQuery, "from" | "to">): ReportLine[] =>
+  readCachedSums((cache) => cache.budgetSpending(period)) ?? listBudgetLines(books, toRowRange(period));
 
 const queries = {
   alerts: listAlerts,
+  budgetSpending,
   budgetUse: readBudgetUse,
   changes: findChanges,
   clearRows: countUnsaltedRows,
@@ -41,6 +55,7 @@ const queries = {
   lastPrints: findLastPrintTimes,
   lateJobs: sumLateJobs,
   lateMovements: sumLateTransactions,
+  periodSums,
   personRows: listPersonRows,
   printed: listPrintedPaper,
   receiptRows: listReceiptRows,

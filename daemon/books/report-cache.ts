@@ -1,10 +1,11 @@
-// Caches monthly and quarterly sums in a file beside the ledger, so that a yearly report reads thousands of
+// Caches daily, monthly and quarterly sums in a file beside the ledger, so that a yearly report reads thousands of
 // lines instead of millions. The cache is updated before each report, and rebuilt if it is missing or belongs
 // to another ledger.
 import { DatabaseSync } from "node:sqlite";
 import {
   noSums,
-  type ReportKey,
+  type PeriodSums,
+  type PeriodsQuery,
   type ReportLine,
   type ReportResult,
   type ReportSums,
@@ -12,9 +13,11 @@ import {
   type SumsQuery,
   type TransactionsQuery,
 } from "../domain/report.ts";
-import { dateOf, parseTimestamp } from "../runtime/clock.ts";
+import { dayMs } from "../domain/time-units.ts";
+import { findFirstJob, listBudgetLines } from "./cost-queries.ts";
 import {
   addReportSums,
+  buildGroupingSql,
   hasNonZeroSum,
   isReportFiltered,
   iterateJobLines,
@@ -31,17 +34,28 @@ import {
   toRowRange,
   withFacts,
 } from "./report-queries.ts";
+import {
+  type CacheKey,
+  type CacheSelection,
+  dailyKeys,
+  selectAll,
+  selectCachedSums,
+} from "./report-selection.ts";
+import {
+  coverWithDays,
+  coverWithMonths,
+  firstDay,
+  monthOf,
+  quarterOf,
+  startOfMonth,
+} from "./report-spans.ts";
 
-/**
- * What the cached sums are grouped by: any grouping of a job report, the total of all jobs, jobs without
- * report data, or money transactions.
- */
-type CacheKey = ReportKey | "total" | "unknown" | "transaction";
-
+const addToSumsSql = `ON CONFLICT (key, span, value, department)
+  DO UPDATE SET ${sumFields.map((field) => `${field} = ${field} + excluded.${field}`).join(", ")}`;
 const totalSavedSql = "(savedNotReleased + savedBlack + savedTwoSided + savedCheaper)";
 
 /** Increase this when the way of summing changes, so that existing caches are rebuilt. */
-const countingVersion = 1;
+const countingVersion = 2;
 
 /** Ledger rows summed per transaction: a few seconds on a small box. */
 const rowsPerTransaction = 250_000;
@@ -59,15 +73,15 @@ export class ReportSumsFile {
     const existingColumns = database.prepare("SELECT name FROM pragma_table_info('span_sum')").all();
     const hasOtherFields =
       existingColumns
-        .slice(3)
+        .slice(4)
         .map(({ name }) => name)
         .join() !== sumFields.join();
     if (hasOtherFields || database.prepare("PRAGMA user_version").get()?.["user_version"] !== countingVersion)
       database.exec(`BEGIN IMMEDIATE; DROP TABLE IF EXISTS month_sum; DROP TABLE IF EXISTS span_sum; DROP TABLE IF EXISTS counted;
         PRAGMA user_version = ${countingVersion}; COMMIT`);
     database.exec(`CREATE TABLE IF NOT EXISTS span_sum (
-        key TEXT NOT NULL, span INTEGER NOT NULL, value TEXT NOT NULL, ${sumFields.map((field) => `${field} INTEGER NOT NULL`).join(", ")},
-        PRIMARY KEY (key, span, value)
+        key TEXT NOT NULL, span INTEGER NOT NULL, value TEXT NOT NULL, department TEXT NOT NULL, ${sumFields.map((field) => `${field} INTEGER NOT NULL`).join(", ")},
+        PRIMARY KEY (key, span, value, department)
       ) WITHOUT ROWID;
       CREATE TABLE IF NOT EXISTS counted (one INTEGER PRIMARY KEY CHECK (one = 1), seq INTEGER NOT NULL, hash BLOB);`);
     const columns = sumFields.map((field) => `${field} INTEGER`).join(", ");
@@ -114,7 +128,7 @@ export class ReportSumsFile {
    * Returns one page of a report. The last report's sorted lines stay in a temporary table so that an export
    * can page through them.
    */
-  report({ most: maxLines, skip = 0, ...query }: SumsQuery): ReportResult {
+  report({ most: maxLines, skip = 0, keys, ...query }: SumsQuery): ReportResult {
     const last = this.catchUp();
     const upTo = Math.min(last, query.upTo ?? last);
     const id = JSON.stringify({ ...query, upTo });
@@ -122,34 +136,56 @@ export class ReportSumsFile {
       this.#report = undefined;
       this.#report = {
         id,
-        ...this.#computeLines({ ...query, upTo }, upTo === last && !isReportFiltered(query)),
+        ...this.#computeLines({ ...query, upTo }, upTo === last),
       };
     }
     const { total, unknown: notKnown } = this.#report;
-    return { ...this.#readPage(maxLines, skip), total, unknown: notKnown, upTo };
+    return { ...this.#readPage(maxLines, skip, keys), total, unknown: notKnown, upTo };
   }
 
   transactions(query: TransactionsQuery): ReportResult {
     const last = this.catchUp();
     const upTo = Math.min(last, query.upTo ?? last);
     const useCache = upTo === last && query.users === undefined && query.department === undefined;
-    this.#fillPart(useCache ? "transaction" : undefined, toRowRange({ ...query, upTo }), (edge) =>
+    this.#fillPart(useCache ? selectAll("transaction") : undefined, toRowRange({ ...query, upTo }), (edge) =>
       listTransactionLines(this.#books, query, edge),
     );
-    const found = this.#books.database
-      .prepare(`SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key ORDER BY key`)
-      .all();
-    const lines = found.map(toReportLine).filter(hasNonZeroSum);
+    const lines = this.#readPartLines();
     return { lines, total: addReportSums(lines), unknown: noSums, upTo };
   }
 
-  /**
-   * Computes the report's lines into the table `found`. With `useCache`, the cached monthly sums are used.
-   */
+  periodSums({ periods, ...query }: PeriodsQuery): PeriodSums {
+    const last = this.catchUp();
+    const upTo = Math.min(last, query.upTo ?? last);
+    const sums = periods.map((period) => {
+      const range = toRowRange({ ...period, upTo });
+      const useCache = upTo === last;
+      return addReportSums([
+        this.#sumTotal(query, range, useCache),
+        this.#sumUnknown(query, range, useCache),
+      ]);
+    });
+    return { sums, ...findFirstJob(this.#books) };
+  }
+
+  budgetSpending(period: Pick<SumsQuery, "from" | "to">): ReportLine[] {
+    const range = toRowRange({ ...period, upTo: this.catchUp() });
+    this.#fillPart(selectAll("budget"), range, (edge) => listBudgetLines(this.#books, edge));
+    return this.#readPartLines();
+  }
+
+  #readPartLines = (): ReportLine[] =>
+    this.#books.database
+      .prepare(`SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key ORDER BY key`)
+      .all()
+      .map(toReportLine)
+      .filter(hasNonZeroSum);
+
+  /** Computes the report's lines into the table `found`. With `useCache`, cached sums are used if they fit. */
   #computeLines(query: SumsQuery, useCache: boolean): Pick<ReportResult, "total" | "unknown"> {
     const { database } = this.#books;
     const range = toRowRange(query);
-    this.#fillPart(useCache ? query.by : undefined, range, (edge) =>
+    this.#fillPart(useCache ? selectCachedSums(query, query.by) : undefined, range, (edge) =>
       iterateJobLines(this.#books, query, edge),
     );
     const columns = sumFields.join(", ");
@@ -157,31 +193,43 @@ export class ReportSumsFile {
       INSERT INTO temp.found (key, isShown, ${columns})
       SELECT key, mono + color > 0 OR scans > 0 OR charged <> 0 OR budgets <> 0 OR establishment <> 0 OR unprinted > 0 OR ${totalSavedSql} > 0 AS isShown, ${columns}
       FROM (SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key) WHERE ${sumFields.map((field) => `${field} <> 0`).join(" OR ")}
-      ORDER BY isShown DESC, mono + color DESC, ${totalSavedSql} DESC, key`);
+      ORDER BY isShown DESC, ${query.order === "cost" ? "charged + establishment DESC," : ""} mono + color DESC, ${totalSavedSql} DESC, key`);
     // In a report by group, a user in two groups counts in both, so adding up the groups would count that
     // user's jobs twice. The total therefore needs its own query. Other reports count each job once.
-    if (query.by === "group")
-      this.#fillPart(useCache ? "total" : undefined, range, (edge) => [
-        { key: "", ...sumJobs(this.#books, query, edge) },
-      ]);
-    const total = this.#sum();
-    if (!useCache)
-      return { total, unknown: isReportFiltered(query) ? noSums : sumJobsWithoutReport(this.#books, range) };
-    this.#fillPart("unknown", range, (edge) =>
-      this.#hasUnknown() ? [{ key: "", ...sumJobsWithoutReport(this.#books, edge) }] : [],
-    );
-    return { total, unknown: this.#sum() };
+    const total = query.by === "group" ? this.#sumTotal(query, range, useCache) : this.#sum();
+    return { total, unknown: this.#sumUnknown(query, range, useCache) };
+  }
+
+  #sumTotal(query: Omit<PeriodsQuery, "periods">, range: RowRange, useCache: boolean): ReportSums {
+    this.#fillPart(useCache ? selectCachedSums(query) : undefined, range, (edge) => [
+      { key: "", ...sumJobs(this.#books, query, edge) },
+    ]);
+    return this.#sum();
+  }
+
+  #sumUnknown(query: Omit<PeriodsQuery, "periods">, range: RowRange, useCache: boolean): ReportSums {
+    if (isReportFiltered(query) || !this.#hasUnknown()) return noSums;
+    this.#fillPart(useCache ? selectAll("unknown") : undefined, range, (edge) => [
+      { key: "", ...sumJobsWithoutReport(this.#books, edge) },
+    ]);
+    return this.#sum();
   }
 
   #sum = (): ReportSums =>
     toReportSums(this.#books.database.prepare(`SELECT ${sumColumnsSql} FROM temp.part`).get());
 
-  #readPage(maxLines: number | undefined, skip: number): Pick<ReportResult, "lines" | "others"> {
+  #readPage(
+    maxLines: number | undefined,
+    skip: number,
+    keys?: readonly string[],
+  ): Pick<ReportResult, "lines" | "others"> {
     const { database } = this.#books;
     const lines: ReportLine[] = [];
     const [where, parameters] =
       maxLines === undefined
-        ? ["ORDER BY key", []]
+        ? keys
+          ? ["WHERE key IN (SELECT value FROM json_each(?)) ORDER BY key", [JSON.stringify(keys)]]
+          : ["ORDER BY key", []]
         : ["WHERE place > ? AND place <= ? AND isShown ORDER BY place", [skip, skip + maxLines]];
     for (const row of database
       .prepare(`SELECT key, ${sumFields.join(", ")} FROM temp.found ${where}`)
@@ -196,13 +244,13 @@ export class ReportSumsFile {
   }
 
   /**
-   * Fills the table `part` with the sums of a period. Starts from the cached sums of whole months, then adds
-   * or subtracts single ledger rows to match the period's exact start and end. That reads at most half a
-   * month of rows at each end, and only a few hours' worth if the period starts on the first of a month in
-   * local time. Without `key`, the cache is not used.
+   * Fills the table `part` with the sums of a period. Starts from the cached sums, then adds or subtracts single
+   * ledger rows to match the period's exact start and end. With daily sums, that reads only the hours between
+   * local midnight and midnight UTC; with monthly sums, at most half a month at each end. Without `selection`,
+   * the cache is not used.
    */
   #fillPart(
-    key: CacheKey | undefined,
+    selection: CacheSelection | undefined,
     { from, to, ...rows }: RowRange,
     read: (edge: RowRange) => Iterable<ReportLine>,
   ): void {
@@ -215,17 +263,16 @@ export class ReportSumsFile {
       for (const line of read({ ...edge, ...rows }))
         insert.run(line.key, ...sumFields.map((field) => sign * line[field]));
     };
-    // If the period ends after the newest ledger row, the current month has no rows outside the period to
-    // subtract. Its cached sums can then be used whole.
-    const first = nearestMonth(from);
-    const end = this.#isPastEnd(to) ? monthOf(to) + 1 : nearestMonth(to);
-    if (key === undefined || first >= end) return add({ from, to }, 1);
+    if (selection === undefined) return add({ from, to }, 1);
+    const { key, line, conditions, parameters } = selection;
+    const cover = dailyKeys.has(key) ? coverWithDays : coverWithMonths;
+    const { spans, begins, ends } = cover(from, to, this.#isPastEnd(to));
+    if (!(begins < ends)) return add({ from, to }, 1);
     const whole = database.prepare(
-      `INSERT INTO temp.part SELECT value, ${sumFields.join(", ")} FROM span_sum WHERE key = ? AND span >= ? AND span < ?`,
+      `INSERT INTO temp.part SELECT ${line}, ${sumFields.join(", ")} FROM span_sum
+       WHERE ${["key = ?", "span >= ?", "span < ?", ...conditions].join(" AND ")}`,
     );
-    for (const [begin, after] of splitIntoSpans(first, end)) whole.run(key, begin, after);
-    const begins = startOfMonth(first);
-    const ends = startOfMonth(end);
+    for (const [begin, after] of spans) whole.run(key, begin, after, ...parameters);
     if (from < begins) add({ from, to: begins }, 1);
     if (from > begins) add({ from: begins, to: from }, -1);
     if (to > ends) add({ from: ends, to }, 1);
@@ -246,8 +293,7 @@ export class ReportSumsFile {
       .prepare("SELECT min(at) AS first, max(at) AS last FROM row WHERE seq > ? AND seq <= ?")
       .get(after, upTo);
     const insert = this.#books.database.prepare(
-      `INSERT INTO span_sum VALUES (?, ?, ?, ${sumFields.map(() => "?").join(", ")})
-       ON CONFLICT (key, span, value) DO UPDATE SET ${sumFields.map((field) => `${field} = ${field} + excluded.${field}`).join(", ")}`,
+      `INSERT INTO span_sum VALUES (?, ?, ?, '', ${sumFields.map(() => "?").join(", ")}) ${addToSumsSql}`,
     );
     for (let month = monthOf(Number(found?.["first"])); month <= monthOf(Number(found?.["last"])); month++) {
       const range = { from: startOfMonth(month), to: startOfMonth(month + 1), after, upTo };
@@ -256,15 +302,28 @@ export class ReportSumsFile {
           for (const span of [month, quarterOf(month)])
             insert.run(key, span, line.key, ...sumFields.map((field) => line[field]));
       };
-      withFacts(this.#books, range, () => {
-        for (const by of reportKeys) keep(by, iterateJobLines(this.#books, { by }));
-        keep("total", [{ key: "", ...sumJobs(this.#books, {}) }].filter(hasNonZeroSum));
-      });
+      withFacts(this.#books, range, () => this.#countFacts(month));
       keep(
         "unknown",
         [{ key: "", ...sumJobsWithoutReport(this.#books, range, "seq") }].filter(hasNonZeroSum),
       );
       keep("transaction", listTransactionLines(this.#books, {}, range, "seq"));
+      keep("budget", listBudgetLines(this.#books, range, "seq"));
+    }
+  }
+
+  /** Adds the table `facts`, which holds rows of one month, to the sums of each job attribute. */
+  #countFacts(month: number): void {
+    for (const by of reportKeys) {
+      const [column, table] = buildGroupingSql(by);
+      const day = dailyKeys.has(by) ? `${firstDay} + CAST(at / ${dayMs} AS INTEGER)` : "NULL";
+      const addSpan = (span: number | "day"): string =>
+        `INSERT INTO span_sum SELECT '${by}', ${span}, line, unit, ${sumColumnsSql} FROM temp.grouped
+         WHERE true GROUP BY ${span === "day" ? "day, " : ""}line, unit ${addToSumsSql};`;
+      this.#books.database.exec(`CREATE TEMP TABLE grouped AS
+          SELECT ${day} AS day, ${column} AS line, coalesce(department, '') AS unit, ${sumColumnsSql} FROM ${table} GROUP BY 1, 2, 3;
+        ${addSpan(month)} ${addSpan(quarterOf(month))} ${dailyKeys.has(by) ? addSpan("day") : ""}
+        DROP TABLE temp.grouped`);
     }
   }
 
@@ -292,37 +351,4 @@ export class ReportSumsFile {
     const row = this.#books.database.prepare("SELECT hash FROM row WHERE seq = ?").get(seq);
     return (row?.["hash"] as Uint8Array | undefined) ?? null;
   }
-}
-
-/** Months since the year 0, in UTC, because the ledger has no time zone and sites may differ in theirs. */
-const monthOf = (at: number): number => dateOf(at).getUTCFullYear() * 12 + dateOf(at).getUTCMonth();
-const startOfMonth = (month: number): number =>
-  parseTimestamp(
-    `${String(Math.floor(month / 12)).padStart(4, "0")}-${String((month % 12) + 1).padStart(2, "0")}-01T00:00:00Z`,
-  );
-const nearestMonth = (at: number): number => {
-  const month = monthOf(at);
-  return at - startOfMonth(month) <= startOfMonth(month + 1) - at ? month : month + 1;
-};
-
-/**
- * Cached sums are stored under a number that stands for a month or a quarter. The numbers of quarters start
- * at this value, so that they never collide with those of months.
- */
-const firstQuarter = 1_000_000;
-const quarterOf = (month: number): number => firstQuarter + Math.floor(month / 3);
-
-/**
- * Splits a range of months into leading months, whole quarters and trailing months. Each part is a half-open
- * range of the month or quarter numbers under which sums are cached.
- */
-function splitIntoSpans(first: number, end: number): (readonly [number, number])[] {
-  const begins = Math.ceil(first / 3);
-  const ends = Math.floor(end / 3);
-  if (begins >= ends) return [[first, end]];
-  return [
-    [first, begins * 3],
-    [firstQuarter + begins, firstQuarter + ends],
-    [ends * 3, end],
-  ];
 }

@@ -4,6 +4,7 @@ import { defined } from "../domain/defined.ts";
 import type { PrinterName } from "../domain/ids.ts";
 import {
   compareByPages,
+  costOf,
   isReportLineShown,
   type LateRowsQuery,
   noSums,
@@ -38,7 +39,7 @@ const buildSavingSql = (cause: SavingCause, part: "amount" | "sheets" = "amount"
  * hides the other index from SQLite.
  */
 export type IndexColumn = "at" | "seq";
-const buildRangeSql = (table: string, by: IndexColumn): string => {
+export const buildRangeSql = (table: string, by: IndexColumn): string => {
   const [at, seq] = by === "at" ? [`${table}.at`, `+${table}.seq`] : [`+${table}.at`, `${table}.seq`];
   return `${at} >= :from AND ${at} < :to AND ${seq} > :after AND ${seq} <= :upTo`;
 };
@@ -80,29 +81,30 @@ const unchargedRefundSql = `iif(json_extract(refund.json, '$.purse') = 'establis
  * original charge.
  */
 const buildFactsSql = (by: IndexColumn): string => `WITH facts AS (
-  SELECT user, printer, department, activity, format, source, groups, mono + color > 0 AS jobs, ${buildPaperOnlySql("mono")} AS mono,
+  SELECT at, user, printer, department, activity, format, source, groups, mono + color > 0 AS jobs, ${buildPaperOnlySql("mono")} AS mono,
     ${buildPaperOnlySql("color")} AS color, ${buildPaperOnlySql(`${buildA4SidesSql(0)} + ${buildA4SidesSql(1)}`)} AS a4, ${buildPaperOnlySql("2 * two_sided")} AS twoSided,
     ${buildPaperOnlySql("sheets")} AS sheets, iif(service = 'copy', mono + color, 0) AS copies, iif(service = 'scan', mono + color, 0) AS scans,
     charged, budgets, establishment, saved LIKE '%"not-released"%' AS unprinted,
     ${buildSavingSql("not-released")} AS savedNotReleased, ${buildSavingSql("black")} AS savedBlack, ${buildSavingSql("two-sided")} AS savedTwoSided,
     ${buildSavingSql("cheaper")} AS savedCheaper, ${savingCauses.map((cause) => buildSavingSql(cause, "sheets")).join(" + ")} AS savedSheets,
+    ${buildSavingSql("not-released", "sheets")} AS sheetsNotReleased, ${buildSavingSql("two-sided", "sheets")} AS sheetsTwoSided,
     saved LIKE '%"declined"%' AS declined
   FROM job_report WHERE ${buildRangeSql("job_report", by)}
   UNION ALL
-  SELECT ${chargeColumnsSql}, -json_extract(refund.json, '$.legs[0].amount'),
-    -${buildBudgetPartSql("refund", "legs[0]")}, -${buildOfferedSql("refund", "offered")}, 0, 0, 0, 0, 0, 0, 0
+  SELECT refund.at, ${chargeColumnsSql}, -json_extract(refund.json, '$.legs[0].amount'),
+    -${buildBudgetPartSql("refund", "legs[0]")}, -${buildOfferedSql("refund", "offered")}, 0, 0, 0, 0, 0, 0, 0, 0, 0
   FROM row AS refund
   JOIN row AS charge ON charge.id = json_extract(refund.json, '$.corrects') AND +charge.kind = 'charge' ${joinJobOfChargeSql}
   WHERE refund.kind = 'refund' AND ${buildRangeSql("refund", by)}
     AND iif(${isInJobRow}, job_report.seq IS NOT NULL, charge.id LIKE 'order.%' OR json_extract(charge.json, '$.standalone'))
   UNION ALL
-  SELECT user, printer, department, activity, format, source, groups, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -${unchargedRefundSql}, 0, 0, 0, 0, 0, 0, 0
+  SELECT refund.at, user, printer, department, activity, format, source, groups, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -${unchargedRefundSql}, 0, 0, 0, 0, 0, 0, 0, 0, 0
   FROM row AS refund
   CROSS JOIN row AS job ON job.id = json_extract(refund.json, '$.corrects') CROSS JOIN job_report ON job_report.seq = job.seq
   WHERE refund.kind = 'refund' AND ${buildRangeSql("refund", by)} AND establishment > 0
   UNION ALL
-  SELECT ${chargeColumnsSql}, json_extract(charge.json, '$.legs[#-1].amount'),
-    ${buildBudgetPartSql("charge", "legs[#-1]")}, ${buildOfferedSql("charge", "counted.offered")}, 0, 0, 0, 0, 0, 0, 0
+  SELECT charge.at, ${chargeColumnsSql}, json_extract(charge.json, '$.legs[#-1].amount'),
+    ${buildBudgetPartSql("charge", "legs[#-1]")}, ${buildOfferedSql("charge", "counted.offered")}, 0, 0, 0, 0, 0, 0, 0, 0, 0
   FROM (SELECT * FROM row WHERE ${mayBeStandaloneChargeSql} AND ${buildRangeSql("row", by)}) AS charge ${joinJobOfChargeSql}
   WHERE NOT ${isInJobRow}
 )`;
@@ -135,24 +137,23 @@ export function withFacts(books: LedgerTables, range: RowRange, operation: () =>
   books.database.exec("DROP TABLE temp.facts");
 }
 
-/**
- * Yields a report's lines one by one, because the lines of 50,000 users would exhaust the thread's memory.
- * Without `range`, reads the table created by {@link withFacts}.
- */
+/** Returns the SQL for the key of a report's lines, and the table from which they are summed. */
+export const buildGroupingSql = (by: SumsQuery["by"]): readonly [column: string, table: string] =>
+  by === "group"
+    ? ["coalesce(each.value, '')", "facts LEFT JOIN json_each(groups) AS each"]
+    : [`coalesce(${by}, '')`, "facts"];
+
+/** Yields a report's lines one by one, because the lines of 50,000 users would exhaust the thread's memory. */
 export function* iterateJobLines(
   books: LedgerTables,
   query: ReportFilter & Pick<SumsQuery, "by">,
-  range?: RowRange,
+  range: RowRange,
 ): Generator<ReportLine> {
-  const { by } = query;
   const { where, given: parameters } = buildFilter(query);
-  const [column, table] =
-    by === "group"
-      ? ["coalesce(each.value, '')", "facts LEFT JOIN json_each(groups) AS each"]
-      : [`coalesce(${by}, '')`, "facts"];
+  const [column, table] = buildGroupingSql(query.by);
   const lines = books.database
     .prepare(
-      `${range ? buildFactsSql("at") : ""} SELECT ${column} AS key, ${sumColumnsSql} FROM ${table} ${where} GROUP BY 1 ORDER BY 1`,
+      `${buildFactsSql("at")} SELECT ${column} AS key, ${sumColumnsSql} FROM ${table} ${where} GROUP BY 1 ORDER BY 1`,
     )
     .iterate({ ...range, ...parameters });
   for (const line of lines) {
@@ -171,13 +172,13 @@ export const toReportLine = (row: Record<string, unknown>): ReportLine => ({
 export function sumJobs(
   books: LedgerTables,
   query: ReportFilter,
-  range?: RowRange,
+  range: RowRange,
   by: IndexColumn = "at",
 ): ReportSums {
   const { where, given: parameters } = buildFilter(query);
   return toReportSums(
     books.database
-      .prepare(`${range ? buildFactsSql(by) : ""} SELECT ${sumColumnsSql} FROM facts ${where}`)
+      .prepare(`${buildFactsSql(by)} SELECT ${sumColumnsSql} FROM facts ${where}`)
       .get({ ...range, ...parameters }),
   );
 }
@@ -242,10 +243,12 @@ export const computeReport = (books: BooksFile, query: SumsQuery): ReportResult 
  */
 function paginateLines(
   lines: readonly ReportLine[],
-  { most: maxLines, skip = 0 }: Pick<SumsQuery, "most" | "skip">,
+  { most: maxLines, skip = 0, order, keys }: SumsQuery,
 ): Pick<ReportResult, "lines" | "others"> {
-  if (maxLines === undefined) return { lines };
-  const sorted = lines.filter(isReportLineShown).toSorted(compareByPages);
+  if (maxLines === undefined) return { lines: keys ? lines.filter(({ key }) => keys.includes(key)) : lines };
+  const sorted = lines
+    .filter(isReportLineShown)
+    .toSorted((a, b) => (order === "cost" ? costOf(b) - costOf(a) : 0) || compareByPages(a, b));
   const others = sorted.slice(skip + maxLines);
   return {
     lines: sorted.slice(skip, skip + maxLines),

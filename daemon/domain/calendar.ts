@@ -98,6 +98,15 @@ export interface Period {
   readonly to: string;
 }
 
+/** Returns the same days one year earlier. A period that ends with February does so in both years. */
+export function periodOneYearEarlier({ from, to }: Period): Period {
+  const next = addDays(to, 1);
+  return {
+    from: subtractMonths(from, 12),
+    to: next.endsWith("-01") ? addDays(subtractMonths(next, 12), -1) : subtractMonths(to, 12),
+  };
+}
+
 /**
  * Returns the preceding period, for comparisons. If the period starts on the 1st of a month, the result
  * covers the same days of the preceding months: 1–15 March gives 1–15 February. Otherwise the result is the

@@ -40,6 +40,9 @@ export interface ReportSums {
   readonly savedTwoSided: number;
   readonly savedCheaper: number;
   readonly savedSheets: number;
+  /** The parts of `savedSheets` from documents that were never released, and from two-sided printing. */
+  readonly sheetsNotReleased: number;
+  readonly sheetsTwoSided: number;
   /** Prints for which a cheaper printer was suggested, and not taken. */
   readonly declined: number;
 }
@@ -62,6 +65,8 @@ export const noSums: ReportSums = {
   savedTwoSided: 0,
   savedCheaper: 0,
   savedSheets: 0,
+  sheetsNotReleased: 0,
+  sheetsTwoSided: 0,
   declined: 0,
 };
 
@@ -137,6 +142,22 @@ export interface SumsQuery {
   readonly most?: number;
   /** Number of lines to skip, for paging. Use the same `upTo` for all pages. */
   readonly skip?: number;
+  /** Puts the lines that cost most first, instead of those with the most pages. */
+  readonly order?: "cost";
+  /** Returns only the lines with these keys. The total still covers all lines. Not for use with `most`. */
+  readonly keys?: readonly string[];
+}
+
+/** Query for the totals of several periods, such as the months or days of a chart. */
+export interface PeriodsQuery extends Pick<SumsQuery, "only" | "users" | "departments" | "upTo"> {
+  readonly periods: readonly Pick<SumsQuery, "from" | "to">[];
+}
+
+export interface PeriodSums {
+  /** One total for each period of the query. */
+  readonly sums: readonly ReportSums[];
+  /** The time of the ledger's first job. What was printed before it is unknown. */
+  readonly firstJobAt?: number;
 }
 
 /**
@@ -180,11 +201,11 @@ export type JobReportName = (typeof jobReports)[number];
 /** The reports about printers and boxes. They contain no personal data. */
 export const deviceReports = ["operations", "alerts"] as const;
 export type DeviceReportName = (typeof deviceReports)[number];
-export const reportNames = [...jobReports, "transactions", "statement", ...deviceReports] as const;
+export const reportNames = [...jobReports, "transactions", "statement", ...deviceReports, "costs"] as const;
 export type ReportName = (typeof reportNames)[number];
 
 /** The reports that can be mailed. Statements are excluded because they need a user to be chosen. */
-export const mailedReports = [...jobReports, "transactions", ...deviceReports] as const;
+export const mailedReports = [...jobReports, "transactions", ...deviceReports, "costs"] as const;
 
 /** Says whether a report sums jobs. */
 export const isJobReport = (name: ReportName): name is JobReportName =>

@@ -31,7 +31,20 @@ export function findReach(
   const managedDepartments = accounting
     .query({ name: "units-led-by", user: user.id })
     .flatMap(({ kind, name }) => (kind === "department" ? [name] : []));
-  return reachOf(user, permission, managedDepartments);
+  const readsOwnReports = permission === "reports.see" && managedDepartments.length === 0;
+  return reachOf(user, permission, readsOwnReports ? listOwnUnmanaged(accounting, user) : managedDepartments);
+}
+
+/**
+ * A department head whom no department names as manager still reads the reports of the department that they
+ * belong to, unless it has a manager or their role has a scope.
+ */
+function listOwnUnmanaged(accounting: Accounting, { department, scope, roles }: User): string[] {
+  if (department === undefined || scope !== undefined || !roles?.includes("department-head")) return [];
+  const isManaged = accounting
+    .query({ name: "units", kind: "department" })
+    .some(({ unit }) => unit.name === department && unit.manager !== undefined);
+  return isManaged ? [] : [department];
 }
 
 /** Tells whether a user exists and belongs to one of these sites or departments. */
@@ -157,6 +170,13 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
         : { spenders: [], movements: [] },
     timeline: async (query) => (includesUser(query.user) ? books.timeline(query) : []),
     report: (query) => books.report({ ...query, ...reportScope() }),
+    periodSums: (query) => books.periodSums({ ...query, ...reportScope() }),
+    budgetSpending: async (period) => {
+      const visible = accounting
+        .query({ name: "budgets" })
+        .flatMap(({ budget, account }): string[] => (isBudgetInScope(budget.owner, scope) ? [account] : []));
+      return (await books.budgetSpending(period)).filter(({ key }) => visible.includes(key));
+    },
     transactions: (query) => books.transactions({ ...query, ...reportScope() }),
     changes: (query) => {
       const people = users().flatMap((id) => accounting.query({ name: "user", id }) ?? []);

@@ -30,22 +30,49 @@ test("a department's pages stand in the report after a print, and in no other pe
   skip,
   timeout,
 }, async () => {
-  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/reports/departments");
+  const { page, picture, assertAccessible: accessible } = await consoleOn("/admin");
+  await page.getByRole("link", { name: "Rapports", exact: true }).click();
+  await page.getByRole("heading", { name: "Coût depuis la rentrée" }).waitFor();
+  await page.getByRole("row", { name: /^Physique \d+,\d\d\s€/ }).waitFor();
+  assert.equal(await page.getByText(/l'an dernier/).count(), 0, "a first year is compared with nothing");
+  await page.getByRole("slider", { name: "Mois par mois" }).focus();
+  await page
+    .locator("[data-tip]")
+    .getByText(/^Septembre/)
+    .waitFor();
+  await picture("admin-costs");
+  await accessible();
+  await page.getByRole("combobox", { name: "Rapport" }).selectOption("departments");
   const line = page.getByRole("row", { name: /^Physique/ });
   await line.getByText("33,33 %").waitFor();
   await picture("admin-report");
   await accessible();
+  await page.getByRole("button", { name: "Exporter" }).click();
   const [file] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("link", { name: "CSV" }).click(),
+    page.getByRole("menuitem", { name: "CSV" }).click(),
   ]);
   assert.match(await readDownloadText(file), /\r\nPhysique;2;1;3;0;0,3333;/);
   const paper = await readPrintedText(page, "report-on-paper");
-  assert.match(paper, /^Volume par département\s+.* · Du .* au .*/);
+  assert.match(paper, /Volume par département\s+.* · Du .* au .*/);
   assert.match(paper, /Physique\s+2\s+1\s+3\s+0\s+33,33\s%.*\s100,00\s%/, "the whole width of the table");
   assert.doesNotMatch(paper, /Imprimantes|Excel|Envoyer/, "nothing to press");
-  await page.getByRole("button", { name: "Le mois dernier" }).click();
+  await page.getByRole("button", { name: /20\d\d$/ }).click();
+  await page.getByLabel("Du", { exact: true }).fill("2020-01-01");
+  await page.getByLabel("Au", { exact: true }).fill("2020-01-31");
+  await page.getByRole("button", { name: "Afficher la période" }).click();
   await page.getByText("Rien n'a été imprimé sur cette période.").waitFor();
+});
+
+test("who changed a price is two clicks from home", { skip, timeout }, async () => {
+  const { page } = await consoleOn("/admin");
+  await page.getByRole("link", { name: "Rapports", exact: true }).click();
+  await page.getByRole("link", { name: "Qui a modifié quoi" }).click();
+  await page
+    .getByRole("list", { name: "Modifications" })
+    .getByText(/ a .* tarif/)
+    .first()
+    .waitFor();
 });
 
 test("a report goes to an address every month, and at once when asked", { skip, timeout }, async () => {
@@ -59,6 +86,7 @@ test("a report goes to an address every month, and at once when asked", { skip, 
   };
   await box.client.call("PATCH /api/v1/settings", { body: { values } });
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/reports/people");
+  await page.getByRole("link", { name: "Envoyer chaque mois" }).click();
   await page.getByRole("combobox", { name: "À", exact: true }).fill("head@school.example");
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Envoyer par e-mail" }).click();
@@ -96,7 +124,7 @@ test("a report leads to the jobs behind a line, and the newer reports show what 
     transactions: "débit",
     environment: "Physique",
     operations: "hall",
-    people: "amelie",
+    users: "amelie",
   } as const;
   for (const [report, text] of Object.entries(shown)) {
     await moveTo(page, `/admin/reports/${report}`);

@@ -92,7 +92,7 @@ test("a closed month has a numbered statement for each budget, and a journal wit
   await assertAccessible();
   await form.getByRole("button", { name: /^Réimputer/ }).click();
   await page.getByText(/Lettres.*réimputé.*pour la classe/).waitFor();
-  await page.goto(new URL("/admin/reports/departments", first.ready.http).href);
+  await page.goto(new URL("/admin/reports/departments?report=departments", first.ready.http).href);
   await page.getByRole("columnheader", { name: "Payé par les budgets" }).waitFor();
   await picture("report-payers");
   assert.equal(await first.stop(), 0);

@@ -163,6 +163,8 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       file.close();
       return found;
     },
+    periodSums: async ({ periods }) => ({ sums: periods.map(() => noSums) }),
+    budgetSpending: async () => [],
     lastPrints: async () => ({}),
     lateJobs: async () => noSums,
     lateMovements: async () => noSums,

@@ -109,7 +109,7 @@ export const consoleShots: readonly Shot[] = [
     as: "administrator",
     at: "/admin/reports/departments",
     see: async ({ page, say }) => {
-      await page.getByRole("button", { name: say("report.year") }).click();
+      await page.getByText(say("costs.period.school-year")).click();
       await page.getByRole("row", { name: new RegExp(`^${say("report.total")}`) }).waitFor();
     },
     says: (page) => page.getByRole("main"),
@@ -119,7 +119,7 @@ export const consoleShots: readonly Shot[] = [
     as: "administrator",
     at: "/admin/reports/operations",
     see: async ({ page, say }) => {
-      await page.getByRole("button", { name: say("report.year") }).click();
+      await page.getByText(say("costs.period.school-year")).click();
       await page.getByRole("row", { name: new RegExp(`^${say("report.total")}`) }).waitFor();
     },
     says: (page) => page.getByRole("main"),

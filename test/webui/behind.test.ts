@@ -54,7 +54,7 @@ test("a sum of what stands in no line leads nowhere; a movement leads to the led
 test("a number of faults leads to these faults of this printer", () => {
   const query = { from: "2026-12-01" };
   const list = buildDrillDownUrl(report("device"), query, row("printer hall"), { cause: "jam" });
-  assert.match(list ?? "", /^\/admin\/reports\/alerts\?/);
+  assert.match(list ?? "", /^\/admin\/reports\/printers\?.*report=alerts/);
   assert.deepEqual(queryOf(list), { printer: "hall", cause: "jam", ...days });
   assert.deepEqual(queryOf(buildDrillDownUrl(report("device"), query, row("box lycée nord"))), {
     box: "lycée nord",

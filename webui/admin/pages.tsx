@@ -31,7 +31,7 @@ import { printRoomPages } from "./print-room/pages.tsx";
 import { printServerPages } from "./print-servers/pages.tsx";
 import { pricePages, printerPages, printerRecords, queuePages } from "./printers/pages.tsx";
 import { privacyPages } from "./privacy/pages.tsx";
-import { reportEntries } from "./reports/pages.tsx";
+import { closedMonthPages, movedReportPages, reportEntries } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
 import { signInPages } from "./sign-in/pages.tsx";
 import { aboutPages, advancedPages, establishmentPages, logPages, settingsPages } from "./system/pages.tsx";
@@ -74,7 +74,7 @@ const menu: readonly MenuHead[] = [
       ...asTabs(budgetPages, voucherPages),
       asOneTab("menu.online", paymentPages),
       asOneTab("menu.refunds", refundPages),
-      ...asTabs(ledgerPages),
+      ...asTabs(ledgerPages, closedMonthPages),
     ],
   },
   { key: "menu.reports", Icon: IconChartLine, tabs: reportEntries },
@@ -100,7 +100,13 @@ export const consolePages: readonly ConsolePage[] = menu
   .flatMap((head) => head.tabs)
   .flatMap((tab) => tab.pages);
 
-export const recordPages: readonly RecordPage[] = [...peopleRecords, ...budgetRecords, ...printerRecords, ...boxRecords];
+export const recordPages: readonly RecordPage[] = [
+  ...peopleRecords,
+  ...budgetRecords,
+  ...printerRecords,
+  ...boxRecords,
+  ...movedReportPages,
+];
 
 type HasPermission = (permission: Permission) => boolean;
 

@@ -1,6 +1,6 @@
 // Builds a report's table from the ledger and the box's current data.
 import type { Core } from "../../core.ts";
-import { addDays, type Period, previousPeriod } from "../../domain/calendar.ts";
+import { addDays, firstDayOfSpan, type Period, previousPeriod } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import { type PrinterName, type RowId, type UserId, userAccount } from "../../domain/ids.ts";
 import type { UnitKind } from "../../domain/organisational-unit.ts";
@@ -15,17 +15,18 @@ import {
   type ReportName,
   type SumsQuery,
 } from "../../domain/report.ts";
-import { dayMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/user.ts";
 import { withCurrentOrFormerUser } from "../../http/find-user.ts";
 import { parseTimestamp } from "../../runtime/clock.ts";
-import { beginningOf, dayAt } from "../../runtime/days.ts";
+import { dayAt } from "../../runtime/days.ts";
 import { formatWhen } from "../../words/format.ts";
 import { fill, isKey, type Language, say } from "../../words/index.ts";
 import { jobDetailsOf, toStatementRows } from "../credit/index.ts";
+import { buildCostTable } from "./cost-report.ts";
 import { buildDeviceReport, type DeviceReportQuery } from "./device-reports.ts";
 import { jobReportDefinitions } from "./job-report-definitions.ts";
 import { statementTable, transactionsTable } from "./money-tables.ts";
+import { toTimeRange } from "./report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { listSilentBoxes } from "./silent-boxes.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";
@@ -102,11 +103,29 @@ export async function buildReportTable(
     const late = buildLateQuery(result.upTo);
     return transactionsTable(parts, result, late && (await context.books.lateMovements(late)));
   }
-  return buildJobTable(context, { ...parts, name, lateOf: buildLateQuery }, query, {
-    ...range,
-    only: { ...only, ...(reportUser ? { user: reportUser.id } : {}) },
-  });
+  const sumsQuery = { ...range, only: { ...only, ...(reportUser ? { user: reportUser.id } : {}) } };
+  if (name !== "costs")
+    return buildJobTable(context, { ...parts, name, lateOf: buildLateQuery }, query, sumsQuery);
+  // The comparison with the year before needs dates with years of four digits.
+  if (period.from < "1971" || period.to > "9000") return refuse("bad-input", { field: "from" });
+  const { by = "department", limit } = query;
+  const sumLateJobs = async (last: number) => {
+    const late = buildLateQuery(last);
+    return late ? context.books.lateJobs(late) : noSums;
+  };
+  const nameOf =
+    by === "user"
+      ? (id: string) => context.accounting.query({ name: "user", id: id as UserId })?.name ?? "–"
+      : createNameLookup(context, by, language);
+  const names = { nameOf, keyOf: createKeyLookup(context, by) };
+  return buildCostTable(context, { ...parts, ...names, by, limit, sumLateJobs }, sumsQuery);
 }
+
+/** Rows of users are keyed by login, or by user id if the user no longer exists. */
+const createKeyLookup =
+  ({ accounting }: Core, by: ReportKey) =>
+  (key: string): string =>
+    by === "user" ? (accounting.query({ name: "user", id: key as UserId })?.login ?? key) : key;
 
 async function buildDeviceTable(
   core: Core,
@@ -143,18 +162,13 @@ async function describeMissingBoxes(
 
 function resolvePeriod(core: Core, name: ReportName, { from, to }: ReportQuery): Period {
   const last = to ?? dayAt(core.clock.now(), core.zone);
+  if (name === "costs") return { from: from ?? firstDayOfSpan("year", last), to: last };
   const { days } = isJobReport(name) ? jobReportDefinitions[name] : {};
   return {
     from: from ?? (days === undefined ? `${last.slice(0, 7)}-01` : addDays(last, 1 - days)),
     to: last,
   };
 }
-
-const toTimeRange = ({ zone }: Core, { from, to }: Period): Pick<SumsQuery, "from" | "to"> => ({
-  from: beginningOf(from, zone),
-  // A day has at most 25 hours, so 36 hours after its start always falls in the next day.
-  to: beginningOf(dayAt(beginningOf(to, zone) + dayMs * 1.5, zone), zone),
-});
 
 /**
  * Returns a function that finds the local calendar day of a time, and returns that day as a timestamp at
@@ -206,10 +220,7 @@ async function buildJobTable(
     paper: core.config.paper,
     dayOf: createDayMapper(core),
     nameOf: createNameLookup(core, by, parts.language),
-    // Rows are keyed by login, or by user id if the user no longer exists.
-    ...(by === "user"
-      ? { keyOf: (id) => core.accounting.query({ name: "user", id: id as UserId })?.login ?? id }
-      : {}),
+    keyOf: createKeyLookup(core, by),
     ...(before ? { before } : {}),
     ...(late ? { late } : {}),
     ...(complete ? { complete } : {}),

@@ -71,7 +71,7 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
         table: report,
         as: format,
         language: context.language,
-        site: "",
+        site: value.site,
       });
       if (out === undefined)
         return {

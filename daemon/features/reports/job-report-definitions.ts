@@ -181,6 +181,18 @@ const savedSheets: ReportColumn = {
   saved: "any",
   value: (line) => line.savedSheets,
 };
+const sheetsNotReleased: ReportColumn = {
+  head: "report.column.sheets-not-released",
+  kind: "count",
+  saved: "not-released",
+  value: (line) => line.sheetsNotReleased,
+};
+const sheetsTwoSided: ReportColumn = {
+  head: "report.column.sheets-two-sided",
+  kind: "count",
+  saved: "two-sided",
+  value: (line) => line.sheetsTwoSided,
+};
 const sheetsSpared: ReportColumn = {
   head: "report.column.sheets-spared",
   kind: "count",
@@ -240,7 +252,18 @@ export const jobReportDefinitions: Readonly<Record<JobReportName, ReportDefiniti
   savings: {
     by: "department",
     byAny: true,
-    columns: [unprinted, notReleased, black, twoSided, cheaper, declined, saved, savedSheets],
+    columns: [
+      unprinted,
+      notReleased,
+      black,
+      twoSided,
+      cheaper,
+      declined,
+      saved,
+      savedSheets,
+      sheetsNotReleased,
+      sheetsTwoSided,
+    ],
     bars: [saved],
   },
   environment: {

@@ -7,6 +7,7 @@ import { accent, faint, ink, renderPdf } from "../../runtime/pdf.ts";
 import { formatDay } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { barLengthOf, formatReportCell, formatReportRow } from "./cells.ts";
+import { layOutCosts } from "./cost-pdf.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 
 const maxBars = 12;
@@ -32,6 +33,8 @@ export async function renderReportPdf(
       text: say(language, "report.period", { from: day(table.from), to: day(table.to) }),
       margin: [0, 2, 0, 14],
     },
+  ];
+  const details = (): Content[] => [
     ...renderBars(table, language),
     {
       table: {
@@ -53,7 +56,7 @@ export async function renderReportPdf(
   ];
   return renderPdf({
     pageSize: "A4",
-    pageOrientation: "landscape",
+    pageOrientation: table.trend ? "portrait" : "landscape",
     pageMargins: [36, 36, 36, 40],
     defaultStyle: { font: "Roboto", fontSize: 9, color: ink },
     info: { title: table.title, creationDate: dateOf(parseTimestamp(table.to)) },
@@ -64,7 +67,7 @@ export async function renderReportPdf(
       color: faint,
       margin: [0, 10, 0, 0],
     }),
-    content,
+    content: [...content, ...(table.trend ? layOutCosts(table, table.trend, language) : details())],
   });
 }
 

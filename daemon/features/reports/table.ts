@@ -23,6 +23,7 @@ import {
   payerColumns,
   type ReportDefinition,
 } from "./job-report-definitions.ts";
+import type { CostTrend } from "./routes/reports.ts";
 
 export interface ReportTable {
   readonly title: string;
@@ -47,6 +48,8 @@ export interface ReportTable {
   readonly currency: string;
   /** The number of the last ledger row that the report covers. */
   readonly upTo: number;
+  /** Only the report of costs has the months of its year. */
+  readonly trend?: CostTrend;
 }
 
 /** What a CSV or XLSX file is written from, besides its rows. */
@@ -77,6 +80,8 @@ export interface ReportTableRow {
   readonly name: string;
   /** The row's values. `null` is an empty cell. */
   readonly values: readonly (number | null)[];
+  /** The day on which the row's budget is empty at its pace so far. */
+  readonly runsOut?: string;
 }
 
 export interface TableParts {
@@ -230,7 +235,7 @@ function noteOf(
 
 const byKey = (a: ReportLine, b: ReportLine): number => (a.key < b.key ? -1 : 1);
 
-const addSums = (a: ReportSums, b: ReportSums): ReportSums =>
+export const addSums = (a: ReportSums, b: ReportSums): ReportSums =>
   Object.fromEntries(
     Object.keys(noSums).map((field) => [field, a[field as keyof ReportSums] + b[field as keyof ReportSums]]),
   ) as unknown as ReportSums;

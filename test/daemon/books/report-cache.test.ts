@@ -5,9 +5,15 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { computePeriodSums, listBudgetLines } from "../../../daemon/books/cost-queries.ts";
+import type { UserId } from "../../../daemon/domain/ids.ts";
 import { BooksFile } from "../../../daemon/books/ledger-database.ts";
 import { ReportSumsFile } from "../../../daemon/books/report-cache.ts";
-import { computeReport, computeTransactionsReport } from "../../../daemon/books/report-queries.ts";
+import {
+  computeReport,
+  computeTransactionsReport,
+  toRowRange,
+} from "../../../daemon/books/report-queries.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { reportKeys } from "../../../daemon/domain/report.ts";
 
@@ -32,6 +38,7 @@ function rowsOf(chance: (max: number) => number, n: number): Row[] {
   const [mono, color] = chance(8) === 0 ? [0, 0] : [chance(20), chance(3)];
   const common = { by: { kind: "box", name: "b" }, box: "b", user: `u${chance(30)}`, login: "x" };
   const amount = 100 * (mono + color);
+  const account = n % 3 === 0 ? `budget.department.d${n % 2}` : common.user;
   const charge = {
     ...common,
     kind: "charge",
@@ -40,7 +47,7 @@ function rowsOf(chance: (max: number) => number, n: number): Row[] {
     reservation: `r${n}`,
     job: `j${n}`,
     legs: [
-      { account: common.user, currency: "money", amount: -amount },
+      { account, currency: "money", amount: -amount },
       { account: "revenue", currency: "money", amount },
     ],
   };
@@ -82,7 +89,7 @@ function rowsOf(chance: (max: number) => number, n: number): Row[] {
     at: at + chance(60 * dayMs),
     corrects: charge.id,
     legs: [
-      { account: common.user, currency: "money", amount },
+      { account, currency: "money", amount },
       { account: "revenue", currency: "money", amount: -amount },
     ],
   };
@@ -126,12 +133,22 @@ test("kept sums give what the whole ledger gives, whatever the period and howeve
       { only: { department: "d1" } },
       { most: 3 },
       { most: 2, skip: 2 },
-    ])
+      { most: 3, order: "cost" as const },
+      { keys: ["d1", "p2", "u3"] },
+      { only: { printer: "p1", department: "d2" } },
+      { only: { group: "b" } },
+      { users: [], departments: ["d1", "d3"] },
+      { users: ["u1", "u2"] as UserId[], departments: ["d4"] },
+    ]) {
+      const periods = [period, { from, to: from + dayMs }];
+      assert.deepEqual(kept.periodSums({ periods, ...more }), computePeriodSums(books, { periods, ...more }));
       assert.deepEqual(
         kept.report({ by, ...period, ...more }),
         computeReport(books, { by, ...period, ...more }),
         `seed ${seed}, round ${round}`,
       );
+    }
+    assert.deepEqual(kept.budgetSpending(period), listBudgetLines(books, toRowRange(period)));
     assert.deepEqual(
       kept.transactions(period),
       computeTransactionsReport(books, period),
@@ -152,4 +169,21 @@ test("a ledger that took the place of another one is counted anew", async (t) =>
   assert.deepEqual(moved.report(year), computeReport(other.books, year));
   assert.notDeepEqual(before, computeReport(other.books, year));
   assert.deepEqual(before, computeReport(books, year));
+});
+
+test("days, departments and a head's reports come from the sums, without reading the jobs again", async (t) => {
+  const { kept, books, add } = await createLedger(t, 13);
+  add(300);
+  const period = { from: startTime + 10 * dayMs, to: startTime + 200 * dayMs };
+  const head = { users: [], departments: ["d1"] };
+  const byDepartment = { ...period, by: "department" } as const;
+  const byPrinter = { ...period, ...head, by: "printer" } as const;
+  const days = { ...head, periods: [period] };
+  const expected = [computeReport(books, byDepartment).lines, computeReport(books, byPrinter).lines];
+  const expectedDays = computePeriodSums(books, days);
+  kept.catchUp();
+  books.database.exec("UPDATE job_report SET mono = 0, color = 0, charged = 0");
+  assert.notDeepEqual(computeReport(books, byPrinter).lines, expected[1]);
+  assert.deepEqual([kept.report(byDepartment).lines, kept.report(byPrinter).lines], expected);
+  assert.deepEqual(kept.periodSums(days), expectedDays);
 });

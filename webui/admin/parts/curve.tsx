@@ -20,7 +20,7 @@ export interface CurvePoint extends ChartValues {
   readonly name: string;
   /** The name of the same point one year earlier. */
   readonly nameBefore?: string | undefined;
-  /** What an unfinished month has come to. The tip shows it, but the solid line does not. */
+  /** What an unfinished month has come to. It is never on the solid line; without a forecast it is a ring. */
   readonly soFar?: number | undefined;
 }
 
@@ -50,7 +50,7 @@ export function Curve({ title, points, unit, isCumulative = false, height = 208 
     unit === "money" ? formatRoundMoney(language, tick, currency) : count(tick);
 
   const ticks = listAxisTicks(
-    points.flatMap(({ value = 0, before = 0, forecast = 0 }) => [value, before, forecast]),
+    points.flatMap(({ value = 0, before = 0, forecast = 0, soFar = 0 }) => [value, before, forecast, soFar]),
     unit === "money" ? cent : 1,
   );
   const lowest = ticks[0] ?? 0;
@@ -135,8 +135,11 @@ export function Curve({ title, points, unit, isCumulative = false, height = 208 
             {(["before", "forecast", "value"] as const).map((line) => (
               <path key={line} data-line={line} d={buildCurvePath(lines[line])} />
             ))}
-            {points.map(({ name, value, before }, index) => (
+            {points.map(({ name, value, before, soFar, forecast }, index) => (
               <g key={name}>
+                {soFar !== undefined && forecast === undefined && (
+                  <circle className={classes.unfinished} cx={xOf(index)} cy={yOf(soFar)} r={3.5} />
+                )}
                 {before !== undefined && (index === active || lines.before.length === 1) && (
                   <circle className={classes.before} cx={xOf(index)} cy={yOf(before)} r={4.5} />
                 )}

@@ -1,4 +1,4 @@
-// Bar chart of a report's largest rows, used on the report page and in excerpts on other pages.
+// Bar chart of a report's largest rows, for the excerpts on other pages.
 import { Text } from "@mantine/core";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { useWords, type Words } from "../../shared/words.tsx";

@@ -32,7 +32,7 @@ export function buildDrillDownUrl(
   if (by === "device") {
     const [kind = "", ...name] = row.key.split(" ");
     const device = isTotal ? {} : { [kind]: name.join(" ") };
-    return `${reportUrl("alerts")}?${new URLSearchParams({ ...query, ...device, ...omitUndefined({ cause }), from, to })}`;
+    return reportUrl("alerts", { ...query, ...device, ...omitUndefined({ cause }), from, to });
   }
   if (by === "transaction") {
     const [kind = ""] = row.key.split(" ");

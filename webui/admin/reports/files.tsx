@@ -1,7 +1,7 @@
 // Report downloads. A short report downloads at once; a long one is generated in the background and kept for
 // a day.
-import { Anchor, Button, Group, Progress, Stack, Text } from "@mantine/core";
-import { IconDownload } from "@tabler/icons-react";
+import { Anchor, Button, Group, Menu, Progress, Stack, Text } from "@mantine/core";
+import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReportFileView } from "../../../daemon/features/reports/routes/report-files.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -12,39 +12,54 @@ import { Section } from "../parts/section.tsx";
 import type { ReportName } from "./report-address.ts";
 
 interface FileProps {
-  readonly as: "xlsx" | "csv" | "pdf";
   readonly name: ReportName;
   readonly query: Readonly<Record<string, string>>;
   readonly isLong: boolean;
 }
 
-/**
- * Download button for one format: a direct link for a short report, or a request to generate a long one in
- * the background.
- */
-export function ReportDownloadButton({ as, name, query, isLong }: FileProps) {
+const formats = ["pdf", "xlsx", "csv"] as const;
+
+/** Offers each format as a direct link for a short report, or as a request to generate a long one. */
+export function ExportMenu({ name, query, isLong }: FileProps) {
   const { say } = useWords();
-  const generate = useAction(() =>
+  const generate = useAction((as: (typeof formats)[number]) =>
     callApi("POST /api/v1/report-files", { body: { report: name, as, query } }),
   );
-  const buttonProps = { variant: "default", leftSection: <IconDownload size={18} aria-hidden /> } as const;
-  if (isLong)
-    return (
-      <>
-        <Button {...buttonProps} loading={generate.isPending} onClick={() => generate.mutate()}>
-          {say(`report.file.${as}`)}
-        </Button>
-        <ProblemNotice error={generate.error} />
-      </>
-    );
   return (
-    <Button
-      {...buttonProps}
-      component="a"
-      href={`/api/v1/reports/${name}/file?${new URLSearchParams({ ...query, as })}`}
-    >
-      {say(`report.file.${as}`)}
-    </Button>
+    <>
+      <Menu position="bottom-end">
+        <Menu.Target>
+          <Button
+            variant="default"
+            loading={generate.isPending}
+            leftSection={<IconDownload size={16} aria-hidden />}
+            rightSection={<IconChevronDown size={16} aria-hidden />}
+          >
+            {say("report.export")}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {formats.map((as) => {
+            const label = say(as === "pdf" && name === "costs" ? "costs.one-page" : `report.file.${as}`);
+            return isLong ? (
+              <Menu.Item key={as} onClick={() => generate.mutate(as)}>
+                {label}
+              </Menu.Item>
+            ) : (
+              <Menu.Item
+                key={as}
+                component="a"
+                href={`/api/v1/reports/${name}/file?${new URLSearchParams({ ...query, as })}`}
+              >
+                {label}
+              </Menu.Item>
+            );
+          })}
+          <Menu.Item onClick={() => window.print()}>{say("report.print")}</Menu.Item>
+        </Menu.Dropdown>
+      </Menu>
+      <ProblemNotice error={generate.error} />
+    </>
   );
 }
 

@@ -1,14 +1,18 @@
-// Lists a report's mail subscriptions, with a form that adds one.
-import { Button, Group, Select, SimpleGrid, Stack, Switch, TagsInput, Text } from "@mantine/core";
+// The page of scheduled mails: every report that is mailed, with a form that adds one.
+import { Button, Group, NativeSelect, SimpleGrid, Stack, Switch, TagsInput, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
+import { useSearchParams } from "wouter";
 import type { ReportMailView } from "../../../daemon/features/reports/routes/report-mails.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
+import { listReportsOf, tabNames } from "./report-address.ts";
 
 const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
 
@@ -27,31 +31,37 @@ function useRoleLabels() {
 const spans = ["day", "week", "month"] as const;
 const formats = ["xlsx", "csv", "pdf"] as const;
 
-export function ReportMails({ name }: { readonly name: ReportMailView["report"] }) {
+const mailedReports = [...new Set(tabNames.flatMap(listReportsOf))].filter((name) => name !== "statement");
+
+export function ScheduledMailsPage() {
   const { say } = useWords();
-  const { data } = useQuery({
+  const { data, error, refetch } = useQuery({
     queryKey: ["report-mails"],
     queryFn: () => callApi("GET /api/v1/report-mails"),
   });
-  if (!data) return null;
   return (
-    <Section title={say("report.mail.title")}>
-      {data.ready ? (
-        <Stack gap="sm">
-          {data.mails
-            .filter(({ report }) => report === name)
-            .map((mail) => (
-              <MailLine key={mail.id} mail={mail} />
-            ))}
-          <MailForm name={name} />
+    <>
+      <PageHead title={say("admin.page.report-mails")} />
+      {error && <LoadError error={error} again={() => void refetch()} />}
+      {data && (
+        <Stack>
+          {!data.ready && (
+            <Text>
+              {say("report.mail.set-up")}
+              <SettingLink after="report.mail.set-up" />
+            </Text>
+          )}
+          {data.mails.map((mail) => (
+            <MailLine key={mail.id} mail={mail} />
+          ))}
+          {data.ready && (
+            <Section title={say("report.mail.title")}>
+              <MailForm />
+            </Section>
+          )}
         </Stack>
-      ) : (
-        <Text size="sm" c="dimmed">
-          {say("report.mail.set-up")}
-          <SettingLink after="report.mail.set-up" />
-        </Text>
       )}
-    </Section>
+    </>
   );
 }
 
@@ -65,7 +75,8 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
   return (
     <Group justify="space-between" gap="xs">
       <Text size="sm" style={{ overflowWrap: "anywhere" }}>
-        {say(`report.mail.span.${mail.span}`)} · {say(`report.file.${mail.as}`)} · {to}
+        <b>{say(`report.${mail.report}`)}</b> · {say(`report.mail.span.${mail.span}`)} ·{" "}
+        {say(`report.file.${mail.as}`)} · {to}
       </Text>
       <Group gap="xs">
         <Button size="xs" variant="default" loading={send.isPending} onClick={() => send.mutate()}>
@@ -85,63 +96,56 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
   );
 }
 
-function MailForm({ name }: { readonly name: ReportMailView["report"] }) {
+function MailForm() {
   const { say } = useWords();
+  const [search] = useSearchParams();
   const { names, recipientOf } = useRoleLabels();
-  const [to, setTo] = useState<string[]>([]);
-  const [span, setSpan] = useState<ReportMailView["span"]>("month");
-  const [as, setAs] = useState<ReportMailView["as"]>("xlsx");
-  const [heads, setHeads] = useState(false);
-  const add = useAction(() =>
-    callApi("POST /api/v1/report-mails", {
-      body: { report: name, span, as, to: to.map(recipientOf), heads },
-    }),
+  const report = mailedReports.find((name) => name === search.get("add")) ?? "costs";
+  const form = useForm<Omit<ReportMailView, "id" | "sent">>({
+    initialValues: { report, span: "month", as: report === "costs" ? "pdf" : "xlsx", to: [], heads: false },
+    validate: { to: (to, { heads }) => (to.length === 0 && !heads ? say("report.mail.to.missing") : null) },
+  });
+  const add = useAction((values: typeof form.values) =>
+    callApi("POST /api/v1/report-mails", { body: { ...values, to: values.to.map(recipientOf) } }),
   );
-  const toOptions = <T extends string>(values: readonly T[], key: "report.mail.span" | "report.file") =>
-    values.map((value) => ({ value, label: say(`${key}.${value}` as "report.file.csv") }));
   return (
-    <Stack gap="sm">
-      <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
+    <form onSubmit={form.onSubmit((values) => add.mutate(values, { onSuccess: form.reset }))}>
+      <Stack gap="sm" maw={760}>
+        <SimpleGrid cols={{ base: 1, sm: 3 }}>
+          <NativeSelect
+            label={say("report.choose")}
+            data={mailedReports.map((value) => ({ value, label: say(`report.${value}`) }))}
+            {...form.getInputProps("report")}
+          />
+          <NativeSelect
+            label={say("report.mail.span")}
+            description={say("report.mail.hint")}
+            inputWrapperOrder={["label", "input", "description"]}
+            data={spans.map((value) => ({ value, label: say(`report.mail.span.${value}`) }))}
+            {...form.getInputProps("span")}
+          />
+          <NativeSelect
+            label={say("report.mail.as")}
+            data={formats.map((value) => ({ value, label: say(`report.file.${value}`) }))}
+            {...form.getInputProps("as")}
+          />
+        </SimpleGrid>
         <TagsInput
           label={say("report.mail.to")}
           description={say("report.mail.to.hint")}
           data={names}
-          value={to}
-          onChange={setTo}
           // Open the list upwards, or it would cover the button.
           comboboxProps={{ position: "top" }}
+          {...form.getInputProps("to")}
         />
-        <Select
-          label={say("report.mail.span")}
-          description={say("report.mail.hint")}
-          data={toOptions(spans, "report.mail.span")}
-          value={span}
-          onChange={(value) => setSpan(spans.find((each) => each === value) ?? span)}
-          allowDeselect={false}
-        />
-        <Select
-          label={say("report.mail.as")}
-          data={toOptions(formats, "report.file")}
-          value={as}
-          onChange={(value) => setAs(formats.find((each) => each === value) ?? as)}
-          allowDeselect={false}
-        />
-      </SimpleGrid>
-      <Switch
-        label={say("report.mail.heads")}
-        checked={heads}
-        onChange={(event) => setHeads(event.currentTarget.checked)}
-      />
-      <Group>
-        <Button
-          disabled={to.length === 0 && !heads}
-          loading={add.isPending}
-          onClick={() => add.mutate(undefined, { onSuccess: () => setTo([]) })}
-        >
-          {say("report.mail.add")}
-        </Button>
-      </Group>
-      <ProblemNotice error={add.error} />
-    </Stack>
+        <Switch label={say("report.mail.heads")} {...form.getInputProps("heads", { type: "checkbox" })} />
+        <Group>
+          <Button type="submit" loading={add.isPending}>
+            {say("report.mail.add")}
+          </Button>
+        </Group>
+        <ProblemNotice error={add.error} />
+      </Stack>
+    </form>
   );
 }

@@ -1,25 +1,37 @@
-// Console pages for reports, grouped into the entries of their menu.
-import type { HelpAddress } from "../../help/chapters.ts";
+// Console pages for reports: a few tabs, and the former address of each report.
+import { Redirect, useLocation, useSearchParams } from "wouter";
 import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, MenuTab, MenuKey } from "../parts/console-page.ts";
-import { isAboutDevices, type ReportName, reportUrl } from "./report-address.ts";
+import type { ConsolePage, MenuTab, RecordPage } from "../parts/console-page.ts";
+import {
+  basePath,
+  isAboutDevices,
+  listReportsOf,
+  type ReportName,
+  type ReportTab,
+  reportUrl,
+  scheduledMailsUrl,
+  tabNames,
+} from "./report-address.ts";
 
 const ReportPage = lazySection(() => import("./report.tsx").then((file) => file.ReportPage));
+const ScheduledMailsPage = lazySection(() => import("./mails.tsx").then((file) => file.ScheduledMailsPage));
 const ChangesPage = lazySection(() => import("./audit.tsx").then((file) => file.ChangesPage));
 const SignInsPage = lazySection(() => import("./audit.tsx").then((file) => file.SignInsPage));
 const BudgetStatementsPage = lazySection(() =>
   import("./budget-statements.tsx").then((file) => file.BudgetStatementsPage),
 );
 
-const budgetStatementsPage: ConsolePage = {
-  at: "/admin/closed-months",
-  title: "admin.page.budget-statements",
-  label: "menu.report.budget-statements",
-  permissions: ["ledger.see"],
-  help: "closed-months",
-  fixes: [],
-  Page: BudgetStatementsPage,
-};
+export const closedMonthPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/closed-months",
+    title: "admin.page.budget-statements",
+    label: "menu.report.budget-statements",
+    permissions: ["ledger.see"],
+    help: "closed-months",
+    fixes: [],
+    Page: BudgetStatementsPage,
+  },
+];
 
 const auditPage = (list: "changes" | "sign-ins", Page: ConsolePage["Page"]): ConsolePage => ({
   at: `/admin/audit/${list}`,
@@ -31,65 +43,43 @@ const auditPage = (list: "changes" | "sign-ins", Page: ConsolePage["Page"]): Con
   Page,
 });
 
-const reportPage = (name: ReportName, label: MenuKey, help: HelpAddress): ConsolePage => ({
-  at: reportUrl(name),
-  title: `admin.page.report-${name}`,
-  label,
-  permissions: [isAboutDevices(name) ? "reports.devices" : "reports.see"],
-  help,
+const tabPage = (tab: ReportTab): ConsolePage => ({
+  at: `${basePath}${tab}`,
+  title: `admin.page.report-${tab}`,
+  label: `menu.report.${tab}`,
+  permissions: listReportsOf(tab).some(isAboutDevices) ? ["reports.see", "reports.devices"] : ["reports.see"],
+  help: "reports",
   fixes: [],
   Page: ReportPage,
 });
 
+const scheduledMailsPage: ConsolePage = {
+  at: scheduledMailsUrl,
+  title: "admin.page.report-mails",
+  label: "admin.page.report-mails",
+  permissions: ["settings.change"],
+  help: "reports#mail",
+  fixes: [],
+  Page: ScheduledMailsPage,
+};
+
 export const reportEntries: readonly MenuTab[] = [
-  {
-    key: "menu.by-department",
-    pages: [
-      reportPage("departments", "menu.report.volume", "reports"),
-      reportPage("comparison", "menu.report.comparison", "reports#kinds"),
-    ],
-  },
-  {
-    key: "menu.by-printer",
-    pages: [
-      reportPage("printers", "menu.report.volume", "reports"),
-      reportPage("rarely-used", "menu.report.rarely-used", "reports#kinds"),
-    ],
-  },
-  {
-    key: "menu.report.operations",
-    pages: [
-      reportPage("operations", "menu.report.operations", "reports#faults"),
-      reportPage("alerts", "menu.report.alerts", "reports#faults"),
-    ],
-  },
-  {
-    key: "menu.by-user",
-    pages: [
-      reportPage("users", "menu.report.volume", "reports"),
-      reportPage("largest-users", "menu.report.largest", "reports#kinds"),
-      reportPage("groups", "menu.by-group", "reports"),
-      reportPage("statement", "menu.report.statement", "reports#kinds"),
-    ],
-  },
-  { key: "menu.by-activity", pages: [reportPage("activities", "menu.by-activity", "reports")] },
-  {
-    key: "menu.report.by-kind",
-    pages: [
-      reportPage("formats", "menu.report.formats", "reports"),
-      reportPage("sources", "menu.report.sources", "reports"),
-    ],
-  },
-  {
-    key: "menu.report.savings",
-    pages: [
-      reportPage("savings", "menu.report.savings", "reports#kinds"),
-      reportPage("environment", "menu.report.environment", "reports#kinds"),
-    ],
-  },
-  {
-    key: "menu.report.transactions",
-    pages: [reportPage("transactions", "menu.report.transactions", "reports#kinds"), budgetStatementsPage],
-  },
+  ...[...tabNames.map(tabPage), scheduledMailsPage].map((page) => ({ key: page.label, pages: [page] })),
   { key: "menu.audit", pages: [auditPage("changes", ChangesPage), auditPage("sign-ins", SignInsPage)] },
 ];
+
+function MovedReport() {
+  const name = useLocation()[0].split("/")[3] as ReportName;
+  const [search] = useSearchParams();
+  return <Redirect to={reportUrl(name, Object.fromEntries(search))} replace />;
+}
+
+/** `/admin/reports/NAME` leads to that report on its tab, with the same period and filters. */
+export const movedReportPages: readonly RecordPage[] = [...new Set(tabNames.flatMap(listReportsOf))]
+  .filter((name) => !tabNames.some((tab) => tab === name))
+  .map((name) => ({
+    at: `${basePath}${name}`,
+    permissions: [isAboutDevices(name) ? "reports.devices" : "reports.see"],
+    help: "reports",
+    Page: MovedReport,
+  }));

@@ -29,7 +29,7 @@ export function ReportExcerpt({ name, query = {} }: Props) {
   });
   if (!data || data.rows.length === 0) return null;
   const fullReportLink = (
-    <Anchor component={Link} href={`${reportUrl(name)}?${new URLSearchParams(query)}`} size="sm">
+    <Anchor component={Link} href={reportUrl(name, query)} size="sm">
       {say("report.whole")}
     </Anchor>
   );

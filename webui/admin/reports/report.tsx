@@ -1,33 +1,37 @@
-// Report page: a bar chart of the largest rows, then the table. The period and filters are in the URL, and
-// each row links to its jobs.
-import { Box, Button, Group, Skeleton, Stack, Table, Text, TextInput } from "@mantine/core";
-import { IconPrinter } from "@tabler/icons-react";
+// A tab of the reports: its costs or savings against last year, or one of its detailed reports. The report, the
+// period and the filters are in the URL.
+import { Box, Button, NativeSelect, SegmentedControl, Skeleton, Text } from "@mantine/core";
+import { IconMail } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import type { MouseEvent } from "react";
-import { useLocation, useSearchParams } from "wouter";
+import { Link, useLocation, useSearchParams } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
+import { costColumnAt } from "../../../daemon/words/costs.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
 import { EmptyState } from "../../shared/empty.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
-import { formatReportValue, ReportBars } from "./bars.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { ReportOptions } from "./choices.tsx";
-import { buildDrillDownUrl } from "./drill-down.ts";
-import { ReportDownloadButton, ReportFiles } from "./files.tsx";
-import { ReportMails } from "./mails.tsx";
+import { ExportMenu, ReportFiles } from "./files.tsx";
+import { PeriodPicker, usePeriodPresets } from "./period-picker.tsx";
 import classes from "./report.module.css";
-import { isAboutDevices, type ReportName, reportNameOf } from "./report-address.ts";
+import {
+  basePath,
+  isAboutDevices,
+  listReportsOf,
+  type ReportName,
+  type ReportTab,
+  reportTabs,
+  scheduledMailsUrl,
+  tabNames,
+} from "./report-address.ts";
+import { ReportTable } from "./report-table.tsx";
+import { Trend } from "./trend.tsx";
 
-/** A table with more columns is set tighter, so that who paid stays in view. */
-const maxRoomyColumns = 12;
+type Query = Readonly<Record<string, string>>;
 
-type Row = ReportView["rows"][number];
-
-const formats = ["xlsx", "csv", "pdf"] as const;
 /** Maximum rows on the page, because more would be slow to render and nobody would read them. */
 const maxRows = 1_000;
 
@@ -43,56 +47,91 @@ const emptyTextKeyOf = (name: ReportName) =>
       : "report.empty";
 
 export function ReportPage() {
-  const name = reportNameOf(useLocation()[0]);
-  return <Report key={name} name={name} />;
+  const [path] = useLocation();
+  const [search] = useSearchParams();
+  const may = usePermissions();
+  const tab = tabNames.find((each) => path === `${basePath}${each}`) ?? "departments";
+  const allowed = listReportsOf(tab).filter((each) =>
+    may(isAboutDevices(each) ? "reports.devices" : "reports.see"),
+  );
+  const name = allowed.find((each) => each === search.get("report")) ?? allowed[0] ?? "costs";
+  return <Report key={`${tab} ${name}`} tab={tab} name={name} allowed={allowed} />;
 }
 
-function Report({ name }: { readonly name: ReportName }) {
-  const words = useWords();
-  const { say, language } = words;
-  const [search, setSearch] = useSearchParams();
-  const query = Object.fromEntries(search);
-  const { data, error, refetch } = useQuery({
-    queryKey: ["report", name, query, language],
+function useReport(name: ReportName, query: Query, enabled: boolean, limit = maxRows) {
+  const { language } = useWords();
+  return useQuery({
+    queryKey: ["report", name, query, limit, language],
     queryFn: () =>
-      callApi("GET /api/v1/reports/{report}", {
-        params: { report: name },
-        query: { ...query, limit: maxRows },
-      }),
+      callApi("GET /api/v1/reports/{report}", { params: { report: name }, query: { ...query, limit } }),
     placeholderData: keepPreviousData,
-    enabled: name !== "statement" || query["user"] !== undefined,
+    enabled,
   });
-  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+}
+
+interface ReportProps {
+  readonly tab: ReportTab;
+  readonly name: ReportName;
+  /** The tab's reports that the reader may see. */
+  readonly allowed: readonly ReportName[];
+}
+
+function Report({ tab, name, allowed }: ReportProps) {
+  const { say } = useWords();
+  const [search, setSearch] = useSearchParams();
+  const { report: _report, period: preferred, unit, ...filters } = Object.fromEntries(search);
+  const { presets } = usePeriodPresets(undefined, undefined);
+  const yearStart = presets.find((each) => each.name === "school-year")?.from ?? "";
+  const query: Query = {
+    ...(name === "savings" && filters["to"] === undefined && { from: yearStart }),
+    ...filters,
+    ...(name === "costs" && { by: reportTabs[tab].by }),
+  };
+  const needsUser = name === "statement" && query["user"] === undefined;
+  const { data, error, refetch } = useReport(name, query, !needsUser);
+  // The savings take their months from the report of costs.
+  const { data: costs } = useReport("costs", { ...query, by: "department" }, name === "savings", 1);
+  const trend = data?.trend ?? costs?.trend;
+  const { chosen } = usePeriodPresets(data, preferred);
+  const units = name === "savings" ? (["saved", "savedSheets"] as const) : (["cost", "pages"] as const);
+  const measure = units.find((each) => each === unit) ?? units[0];
   const updateQuery = (change: Readonly<Record<string, string | undefined>>): void =>
     setSearch(
-      Object.fromEntries(
-        Object.entries({ ...query, ...change }).filter((entry): entry is [string, string] =>
-          Boolean(entry[1]),
-        ),
+      Object.entries({ ...Object.fromEntries(search), ...change }).filter(
+        (entry): entry is [string, string] => Boolean(entry[1]),
       ),
     );
-  const needsUser = name === "statement" && query["user"] === undefined;
+  // The filters of one report may not fit another, so only the period is carried over.
+  const switchReport = (report: string): void =>
+    setSearch([["report", report], ...[...search].filter(([key]) => ["from", "to", "period"].includes(key))]);
+  const isOverview = name === "costs" || name === "savings";
   return (
     <>
-      <PageHead title={say(`admin.page.report-${name}`)}>
-        <Group gap="xs" className={classes.screen}>
-          {formats.map((as) => (
-            <ReportDownloadButton
-              key={as}
-              as={as}
-              name={name}
-              query={query}
-              isLong={data?.left !== undefined && !isAboutDevices(name)}
+      <PageHead title={isOverview ? say(`admin.page.report-${tab}`) : say(`report.${name}`)}>
+        <div className={classes.actions}>
+          {allowed.length > 1 && (
+            <NativeSelect
+              aria-label={say("report.choose")}
+              value={name}
+              onChange={(event) => switchReport(event.currentTarget.value)}
+              data={allowed.map((value) => ({ value, label: say(`report.${value}`) }))}
             />
-          ))}
-          <Button
-            variant="default"
-            leftSection={<IconPrinter size={18} aria-hidden />}
-            onClick={() => window.print()}
-          >
-            {say("report.print")}
-          </Button>
-        </Group>
+          )}
+          {data && (
+            <ExportMenu name={name} query={query} isLong={data.left !== undefined && !isAboutDevices(name)} />
+          )}
+          {name !== "statement" && (
+            <Allowed to="settings.change">
+              <Button
+                component={Link}
+                href={`${scheduledMailsUrl}?add=${name === "costs" && tab !== "departments" ? allowed[1] : name}`}
+                leftSection={<IconMail size={16} aria-hidden />}
+              >
+                {say("report.mail.monthly")}
+              </Button>
+            </Allowed>
+          )}
+        </div>
       </PageHead>
       {data && <PrintHeading report={data} />}
       <Allowed to="reports.see">
@@ -100,181 +139,57 @@ function Report({ name }: { readonly name: ReportName }) {
           <ReportFiles />
         </Box>
       </Allowed>
-      <ReportOptions name={name} query={query} put={updateQuery} />
-      {data && <PeriodPicker from={data.from} to={data.to} put={updateQuery} />}
-      {needsUser ? (
-        <EmptyState title={say("report.person.choose")}>{null}</EmptyState>
-      ) : (
-        !data && <Skeleton h={320} />
+      <div className={classes.toolbar}>
+        {data && <PeriodPicker period={data} preferred={preferred} put={updateQuery} />}
+        {isOverview && (
+          <SegmentedControl
+            className={classes.segments ?? ""}
+            ml="auto"
+            aria-label={say("costs.unit")}
+            value={measure}
+            onChange={(value) => updateQuery({ unit: value })}
+            data={units.map((value) => ({ value, label: say(`costs.unit.${value}`) }))}
+          />
+        )}
+      </div>
+      {!isOverview && <ReportOptions name={name} query={query} put={updateQuery} />}
+      {error && <LoadError error={error} again={() => void refetch()} />}
+      {needsUser && <EmptyState title={say("report.person.choose")}>{null}</EmptyState>}
+      {!needsUser && !data && !error && <Skeleton h={320} />}
+      {trend && (
+        <Trend
+          trend={trend}
+          measure={measure}
+          isSchoolYear={chosen === "school-year"}
+          budget={data?.total.values[costColumnAt.budget] ?? undefined}
+        />
       )}
+      {isOverview && <ReportOptions name={name} query={query} put={updateQuery} />}
       {data?.rows.length === 0 && <EmptyState title={say(emptyTextKeyOf(name))}>{null}</EmptyState>}
       {data && data.rows.length > 0 && (
-        <Stack>
-          {data.bars.length > 0 && (
-            <Section
-              title={(data.bars.length === 1 && data.columns[(data.bars[0] ?? 0) + 1]?.head) || data.title}
-            >
-              <ReportBars report={data} />
-            </Section>
-          )}
-          <ReportTable report={data} query={query} />
-          {data.left !== undefined && <Text size="sm">{say("report.mail.more", { n: data.left })}</Text>}
-          {data.notes.map((note) => (
-            <Text key={note} size="sm" c="dimmed">
-              {note}
-            </Text>
-          ))}
-        </Stack>
+        <ReportTable report={data} query={query} isByPages={measure === "pages"} />
       )}
-      <Allowed to="settings.change">
-        <Box mt="md" className={classes.screen ?? ""}>
-          {name !== "statement" && <ReportMails name={name} />}
-        </Box>
-      </Allowed>
+      {[
+        ...(data?.left === undefined ? [] : [say("report.mail.more", { n: data.left })]),
+        ...(data?.notes ?? []),
+      ].map((note) => (
+        <Text key={note} size="sm" c="dimmed" mt="xs">
+          {note}
+        </Text>
+      ))}
     </>
   );
 }
 
 /** Heading that appears only when the page is printed: the site and the period. */
-function PrintHeading({ report: { site, from, to } }: { readonly report: ReportView }) {
+function PrintHeading({ report: { title, site, from, to } }: { readonly report: ReportView }) {
   const { say, language } = useWords();
   const formatDate = (day: string): string => formatDay(language, Date.parse(day), "UTC");
   return (
     <Text className={classes.paper ?? ""} mb="md">
-      {[site, say("report.period", { from: formatDate(from), to: formatDate(to) })]
+      {[title, site, say("report.period", { from: formatDate(from), to: formatDate(to) })]
         .filter((part) => part !== "")
         .join(" · ")}
     </Text>
-  );
-}
-
-interface PeriodPickerProps {
-  readonly from: string;
-  readonly to: string;
-  readonly put: (period: { readonly from: string; readonly to: string }) => void;
-}
-
-/** Formats a date as `2026-12-01`, using UTC so that the browser's time zone has no effect. */
-const toIsoDate = (year: number, month: number, day: number): string =>
-  new Date(Date.UTC(year, month, day)).toISOString().slice(0, 10);
-
-function PeriodPicker({ from, to, put }: PeriodPickerProps) {
-  const { say } = useWords();
-  const now = new Date();
-  const year = now.getFullYear();
-  const month = now.getMonth();
-  const day = now.getDate();
-  const presets = [
-    ["report.month", toIsoDate(year, month, 1), toIsoDate(year, month, day)],
-    ["report.last-month", toIsoDate(year, month - 1, 1), toIsoDate(year, month, 0)],
-    ["report.year", toIsoDate(year - 1, month, day + 1), toIsoDate(year, month, day)],
-  ] as const;
-  const renderDateField = (label: string, value: string, change: (day: string) => void) => (
-    <TextInput
-      type="date"
-      label={label}
-      value={value}
-      onChange={(event) => {
-        if (event.currentTarget.value !== "") change(event.currentTarget.value);
-      }}
-    />
-  );
-  return (
-    <Group align="flex-end" mb="md" className={classes.screen}>
-      {renderDateField(say("report.from"), from, (first) => put({ from: first, to }))}
-      {renderDateField(say("report.to"), to, (last) => put({ from, to: last }))}
-      <Button.Group>
-        {presets.map(([key, first, last]) => (
-          <Button
-            key={key}
-            variant={first === from && last === to ? "light" : "default"}
-            onClick={() => put({ from: first, to: last })}
-          >
-            {say(key)}
-          </Button>
-        ))}
-      </Button.Group>
-    </Group>
-  );
-}
-
-interface ReportTableProps {
-  readonly report: ReportView;
-  /** The report's active filters. */
-  readonly query: Readonly<Record<string, string>>;
-}
-
-function ReportTable({ report, query }: ReportTableProps) {
-  const words = useWords();
-  const [, navigate] = useLocation();
-  const { columns, rows, total } = report;
-  const renderRow = (row: Row, strong: boolean) => (
-    <Table.Tr key={`${row.key} ${row.name}`} fw={strong ? 650 : undefined}>
-      <Table.Th scope="row" fw={strong ? 650 : 450}>
-        <DrillDownLink address={buildDrillDownUrl(report, query, row)}>{row.name}</DrillDownLink>
-      </Table.Th>
-      {row.values.map((value, i) => (
-        <Table.Td key={columns[i + 1]?.head} ta="right">
-          <DrillDownLink
-            address={value ? buildDrillDownUrl(report, query, row, columns[i + 1]) : undefined}
-            isSame={!columns[i + 1]?.saved && !columns[i + 1]?.cause}
-          >
-            {formatReportValue(words, value, columns[i + 1]?.kind)}
-          </DrillDownLink>
-        </Table.Td>
-      ))}
-    </Table.Tr>
-  );
-  /** One delegated click handler, instead of one for each of thousands of links. */
-  const followLink = (event: MouseEvent): void => {
-    const address = event.target instanceof Element && event.target.closest("a")?.getAttribute("href");
-    if (!address || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    navigate(address);
-  };
-  return (
-    <Table.ScrollContainer
-      type="native"
-      minWidth={Math.min(760, 110 * columns.length)}
-      className={classes.figures ?? ""}
-    >
-      <Table
-        className="figures"
-        highlightOnHover
-        verticalSpacing={8}
-        {...(columns.length > maxRoomyColumns ? { horizontalSpacing: 4, fz: "xs" } : {})}
-        aria-label={report.title}
-        onClick={followLink}
-      >
-        <Table.Thead>
-          <Table.Tr>
-            {columns.map(({ head, kind }) => (
-              <Table.Th key={head} ta={kind === "text" ? "left" : "right"}>
-                {head}
-              </Table.Th>
-            ))}
-          </Table.Tr>
-        </Table.Thead>
-        <Table.Tbody>{rows.map((row) => renderRow(row, false))}</Table.Tbody>
-        <Table.Tfoot>{renderRow(total, true)}</Table.Tfoot>
-      </Table>
-    </Table.ScrollContainer>
-  );
-}
-
-interface DrillDownLinkProps {
-  readonly address: string | undefined;
-  /** The link leads to the same page as the name at the start of its table row, so the Tab key skips it. */
-  readonly isSame?: boolean;
-  readonly children: string;
-}
-
-/** Link from a row or a figure to the jobs behind it. */
-function DrillDownLink({ address, isSame = false, children }: DrillDownLinkProps) {
-  if (address === undefined) return children;
-  return (
-    <a href={address} className={classes.behind} {...(isSame ? { tabIndex: -1 } : {})}>
-      {children}
-    </a>
   );
 }

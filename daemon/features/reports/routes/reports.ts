@@ -50,7 +50,32 @@ const row = z.object({
   isRest: z.literal(true).exactOptional(),
   name: z.string(),
   values: z.array(z.number().nullable()),
+  /** In the report of costs: the day on which the row's budget is empty at its pace so far. */
+  runsOut: z.iso.date().exactOptional(),
 });
+
+/** `cost` is what was charged plus offered pages at list price, less refunds. */
+const measures = z.object({ cost: z.int(), pages: z.int(), saved: z.int(), savedSheets: z.int() });
+export type Measures = z.output<typeof measures>;
+/** `before` covers the same days one year earlier, and is absent if the ledger began later. */
+const compared = z.object({ now: measures, before: measures.exactOptional() });
+const trend = z.object({
+  period: compared,
+  /** The school or calendar year in which the period ends, up to today. */
+  year: compared.extend({ from: z.iso.date(), to: z.iso.date(), forecast: measures.exactOptional() }),
+  months: z.array(
+    z.object({
+      month: z.string(),
+      finished: measures.exactOptional(),
+      /** What the current month has come to. */
+      soFar: measures.exactOptional(),
+      before: measures.exactOptional(),
+      forecast: measures.exactOptional(),
+    }),
+  ),
+});
+export type CostTrend = z.output<typeof trend>;
+
 const column = z.object({
   head: z.string(),
   kind: z.enum(["text", "count", "decimal", "percent", "money", "date", "time"]),
@@ -87,6 +112,8 @@ export const reportView = z
     currency: z.string(),
     /** The number of the last ledger row that the report covers. */
     upTo: z.int(),
+    /** Only in the report of costs. */
+    trend: trend.exactOptional(),
   })
   .meta({ id: "Report" });
 export type ReportView = z.output<typeof reportView>;

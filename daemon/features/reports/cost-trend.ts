@@ -1,0 +1,120 @@
+// Computes the months of a year beside those of the year before, and a forecast for the rest of the year.
+import type { Core } from "../../core.ts";
+import {
+  addDays,
+  daysBetween,
+  firstDayOfNextSpan,
+  firstDayOfSpan,
+  type Period,
+  periodOneYearEarlier,
+} from "../../domain/calendar.ts";
+import { defined } from "../../domain/defined.ts";
+import { costOf, type PeriodsQuery, pagesOf, type ReportSums, totalSavingsOf } from "../../domain/report.ts";
+import { dayAt } from "../../runtime/days.ts";
+import { toTimeRange } from "./report-period.ts";
+import type { CostTrend, Measures } from "./routes/reports.ts";
+
+/** A school's first job comes some days after the start of a month or year, which still counts as recorded. */
+const maxDaysBeforeFirstJob = 7;
+/** A forecast from fewer days would mostly show on which weekday the year began. */
+export const minDaysForForecast = 28;
+
+const toMeasures = (sums: ReportSums): Measures => ({
+  cost: costOf(sums),
+  pages: pagesOf(sums),
+  saved: totalSavingsOf(sums),
+  savedSheets: sums.savedSheets,
+});
+
+const mapMeasures = (compute: (measure: keyof Measures) => number): Measures => ({
+  cost: Math.round(compute("cost")),
+  pages: Math.round(compute("pages")),
+  saved: Math.round(compute("saved")),
+  savedSheets: Math.round(compute("savedSheets")),
+});
+
+/** Lists the months of the school year in which the period ends, or of the calendar year if it is one. */
+function listMonths({ from, to }: Period): Period[] {
+  const isCalendarYear = from === `${to.slice(0, 4)}-01-01` && firstDayOfSpan("term", to) !== from;
+  let first = isCalendarYear ? from : firstDayOfSpan("year", to);
+  return Array.from({ length: 12 }, () => {
+    const month = first;
+    first = firstDayOfNextSpan("month", month);
+    return { from: month, to: addDays(first, -1) };
+  });
+}
+
+/**
+ * Compares the period and its year with the same days one year earlier. Days before the ledger's first job are
+ * unknown, so nothing is compared with them. The forecast is last year's remainder, scaled by how this year
+ * compares so far.
+ */
+export async function computeCostTrend(
+  core: Pick<Core, "books" | "clock" | "zone">,
+  period: Period,
+  filter: Omit<PeriodsQuery, "periods">,
+): Promise<CostTrend> {
+  const today = dayAt(core.clock.now(), core.zone);
+  const untilToday = ({ from, to }: Period): Period => ({
+    from,
+    to: from <= today && today < to ? today : to,
+  });
+  const months = listMonths(period);
+  const year = { from: months[0]?.from ?? period.from, to: months.at(-1)?.to ?? period.to };
+  const compared = [untilToday(period), untilToday(year), ...months];
+  const { sums, firstJobAt } = await core.books.periodSums({
+    ...filter,
+    periods: compared
+      .flatMap((each) => [each, periodOneYearEarlier(each)])
+      .map((each) => toTimeRange(core, each)),
+  });
+  const firstJobDay = firstJobAt === undefined ? today : dayAt(firstJobAt, core.zone);
+  const [ofPeriod, ofYear, ...ofMonths] = compared.map((each, i) => {
+    const earlier = periodOneYearEarlier(each);
+    const allowedDays = Math.min(maxDaysBeforeFirstJob, daysBetween(earlier.from, earlier.to) / 4);
+    const isRecorded = firstJobAt !== undefined && daysBetween(earlier.from, firstJobDay) <= allowedDays;
+    const [now, before] = sums.slice(2 * i, 2 * i + 2).map(toMeasures) as [Measures, Measures];
+    return { now, ...(isRecorded ? { before } : {}) };
+  }) as [CostTrend["period"], CostTrend["period"], ...CostTrend["period"][]];
+
+  const { now: yearNow, before: yearBefore } = ofYear;
+  const canForecast =
+    yearBefore &&
+    yearBefore.cost > 0 &&
+    today <= year.to &&
+    daysBetween(year.from, today) >= minDaysForForecast;
+  const scale = (measure: keyof Measures): number =>
+    yearBefore && yearBefore[measure] > 0 ? Math.max(0, yearNow[measure]) / yearBefore[measure] : 0;
+  const sumMonths = (line: "now" | "before", end: number, measure: keyof Measures): number =>
+    ofMonths.slice(0, end).reduce((sum, month) => sum + (month[line]?.[measure] ?? 0), 0);
+  /** What the year will have come to at the end of its first `end` months. */
+  const forecastUpTo = (end: number, measure: keyof Measures): number =>
+    (months[end - 1]?.to ?? "") < today
+      ? sumMonths("now", end, measure)
+      : yearNow[measure] +
+        scale(measure) * (sumMonths("before", end, measure) - (yearBefore?.[measure] ?? 0));
+  return {
+    period: ofPeriod,
+    year: {
+      ...year,
+      ...ofYear,
+      ...(canForecast ? { forecast: mapMeasures((m) => forecastUpTo(12, m)) } : {}),
+    },
+    months: months.map(({ from, to }, i) => {
+      const { now, before } = ofMonths[i] ?? {};
+      const isOver = to < today;
+      return {
+        month: from.slice(0, 7),
+        ...defined({
+          finished: isOver && to >= firstJobDay ? now : undefined,
+          soFar: !isOver && from <= today ? now : undefined,
+          before,
+          forecast:
+            canForecast && !isOver
+              ? mapMeasures((m) => forecastUpTo(i + 1, m) - forecastUpTo(i, m))
+              : undefined,
+        }),
+      };
+    }),
+  };
+}

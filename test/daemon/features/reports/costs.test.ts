@@ -1,0 +1,182 @@
+// Tests the report of costs: the year before, the forecast, budgets, the head's page, and who sees which department.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { costOf, noSums, type PeriodsQuery, type SumsQuery } from "../../../../daemon/domain/report.ts";
+import type { ReportView } from "../../../../daemon/features/reports/routes/reports.ts";
+import { computeCostTrend } from "../../../../daemon/features/reports/cost-trend.ts";
+import { forecastRunningOut } from "../../../../daemon/features/reports/cost-report.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { mailSettings } from "../../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { needs } from "../../../setup/tools.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { must } from "../../http/safeguards-fixture.ts";
+
+const euro = 10_000;
+const dayMs = 24 * 60 * 60_000;
+const now = Date.UTC(2027, 2, 18, 12);
+
+/** A ledger that began at `firstJobAt`, with 100 euros a day until August 2026 and 90 euros a day since. */
+const sumDays =
+  (firstJobAt: number) =>
+  async ({ periods }: PeriodsQuery) => ({
+    firstJobAt,
+    sums: periods.map(({ from, to }) => {
+      let charged = 0;
+      for (let at = Math.max(from, firstJobAt); at < Math.min(to, now); at += dayMs)
+        charged += (at < Date.UTC(2026, 8, 1) ? 100 : 90) * euro;
+      return { ...noSums, charged, mono: charged / 500 };
+    }),
+  });
+
+function computeTrend(firstJobAt: number) {
+  const { deps } = fakeBox(new ManualClock(now));
+  const core = { ...deps, zone: "UTC", books: { ...deps.books, periodSums: sumDays(firstJobAt) } };
+  return computeCostTrend(core, { from: "2026-09-01", to: "2027-03-18" }, {});
+}
+
+test("cost is what was charged plus what was offered", () => {
+  assert.equal(costOf({ charged: 700, establishment: 50 }), 750);
+});
+
+test("the year is compared at the same date, and the unfinished month is a forecast", async () => {
+  const { period, year, months } = await computeTrend(Date.UTC(2025, 8, 1));
+  assert.deepEqual([period.now.cost, period.before?.cost], [199 * 90 * euro, 199 * 100 * euro]);
+  assert.equal(year.forecast?.cost, 365 * 90 * euro);
+  const [february, march] = months.slice(5);
+  assert.deepEqual([february?.finished?.cost, february?.forecast], [28 * 90 * euro, undefined]);
+  assert.deepEqual(
+    [march?.finished, march?.soFar?.cost, march?.forecast?.cost, march?.before?.cost],
+    [undefined, 18 * 90 * euro, 31 * 90 * euro, 31 * 100 * euro],
+  );
+});
+
+test("days before the first job are unknown, and nothing is compared with them", async () => {
+  const { period, year, months } = await computeTrend(Date.UTC(2026, 10, 2));
+  assert.deepEqual([period.before, year.forecast], [undefined, undefined]);
+  assert.ok(months.every(({ before, forecast }) => !before && !forecast));
+  assert.deepEqual(
+    months.flatMap(({ month, finished }) => (finished ? [month] : [])),
+    ["2026-11", "2026-12", "2027-01", "2027-02"],
+  );
+  assert.equal((await computeTrend(Date.UTC(2026, 0, 5))).period.before, undefined, "half of last year");
+});
+
+test("a budget is announced as running out only if that happens before the summer", () => {
+  const year = { from: "2026-09-01", to: "2026-12-09" };
+  const standing = (balance: number) => ({ budget: {}, balance }) as Parameters<typeof forecastRunningOut>[0];
+  assert.equal(forecastRunningOut(standing(30 * euro), 100 * euro, year), "2027-01-08");
+  assert.equal(forecastRunningOut(standing(300 * euro), 100 * euro, year), undefined);
+});
+
+test("the volume by department keeps its eleven columns, and the savings their nine", async () => {
+  await using it = await startFurnishedApi();
+  const readHeads = async (report: string): Promise<string[]> =>
+    (await runQuoinInProcess(["report", report, "--as", "csv", "--data", it.data])).stdout
+      .trim()
+      .split(/\r?\n/)[0]
+      ?.split(",") ?? [];
+  assert.deepEqual(await readHeads("departments"), [
+    "Department",
+    "Black pages",
+    "Colour pages",
+    "All pages",
+    "All scans",
+    "% colour pages",
+    "% on both sides",
+    "% A4 pages",
+    "% copies",
+    "% scans",
+    "% of the total",
+  ]);
+  assert.deepEqual((await readHeads("savings")).slice(0, 9), [
+    "Department",
+    "Documents never printed",
+    "Never printed",
+    "Black instead of color",
+    "Both sides",
+    "Cheaper printer",
+    "Suggestions declined",
+    "Saved in all",
+    "Sheets saved",
+  ]);
+});
+
+test("a head sees the costs of their department without a scope, and of no other", async () => {
+  await using it = await startFurnishedApi();
+  const asked: Pick<SumsQuery, "users" | "departments">[] = [];
+  const { report, periodSums } = it.box.deps.books;
+  Object.assign(it.box.deps.books, {
+    report: (query: SumsQuery) => asked.push(query) && report(query),
+    periodSums: (query: PeriodsQuery) => asked.push(query) && periodSums(query),
+  });
+  const head = await signInBrowser(it, "head", ["department-head"]);
+  await signInBrowser(it, "ann");
+  await must(it.socket, "PATCH /users/head", { department: "Lettres" });
+  await must(it.socket, "PATCH /users/ann", { department: "Sciences" });
+  for (const name of ["Lettres", "Sciences"]) {
+    await must(it.socket, `PATCH /budgets/department/${name}`, {});
+    await must(it.socket, `POST /budgets/department/${name}/allocations`, {
+      amount: 5 * euro,
+      reason: "year",
+    });
+  }
+  const assertSees = async (departments: readonly string[]): Promise<void> => {
+    asked.length = 0;
+    const { rows }: ReportView = await must(head, "GET /reports/costs");
+    assert.deepEqual(
+      rows.map(({ name, values }) => [name, values.at(-1)]),
+      departments.map((name) => [name, 5 * euro]),
+    );
+    assert.equal(asked.length, 2);
+    for (const query of asked) assert.deepEqual([query.users, query.departments], [[], departments]);
+  };
+  await assertSees(["Lettres"]);
+  await must(it.socket, "PUT /departments/Lettres", { manager: "ann" });
+  await assertSees([]);
+  await must(it.socket, "PUT /departments/Sciences", { manager: "head" });
+  await assertSees(["Sciences"]);
+});
+
+test("the head's PDF is one page for sixty departments, by command and by mail", {
+  skip: needs("pdftoppm"),
+}, async () => {
+  await using server = await startSmtpServer();
+  await using it = await startFurnishedApi(new ManualClock(now));
+  const lines = Array.from({ length: 60 }, (_, i) => ({
+    ...noSums,
+    key: `${"Histoire-géographie ".repeat(i % 4)}${i}`,
+    mono: 900 - i,
+    color: 80,
+    charged: (600 - 5 * i) * euro,
+  }));
+  const total = { ...noSums, charged: 27_150 * euro, mono: 52_230, color: 4_800 };
+  Object.assign(it.box.deps.books, {
+    report: async () => ({ lines, total, unknown: noSums, upTo: 1 }),
+    periodSums: sumDays(Date.UTC(2025, 8, 1)),
+  });
+  const quoin = (...words: string[]) => runQuoinInProcess([...words, "--data", it.data]);
+  const file = `${it.data}/costs.pdf`;
+  assert.equal((await quoin("report", "costs", "--out", file)).code, 0);
+  const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input: await readFile(file) }).toString();
+  assert.equal(text.split("\f").length - 1, 1);
+  for (const part of [/Cost of printing/, /−10%/, /Month by month/, /All others/, /Total\s+€27,150\.00/])
+    assert.match(text, part);
+  it.box.config.mail = mailSettings(server.port);
+  const { json } = await quoin(
+    "report",
+    "mail",
+    "costs",
+    "--as",
+    "pdf",
+    "--to",
+    "head@school.example",
+    "--json",
+  );
+  await quoin("report", "send", json.id);
+  assert.match((await server.mail()).text, /costs-2027-02-01-2027-02-28\.pdf/);
+});

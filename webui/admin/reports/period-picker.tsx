@@ -1,0 +1,101 @@
+// Chooses a report's period: a month, a term, a year, or any two dates.
+import { Button, Popover, SegmentedControl, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useDisclosure } from "@mantine/hooks";
+import { IconCalendar, IconChevronDown } from "@tabler/icons-react";
+import { dateFormat } from "../../../daemon/words/format.ts";
+import { useWords, useZone } from "../../shared/words.tsx";
+import { type DayRange, listPeriodPresets } from "./periods.ts";
+import classes from "./report.module.css";
+
+/** Returns the periods that have begun at the site, and the name of the one that covers these days. */
+export function usePeriodPresets(period: DayRange | undefined, preferred: string | undefined) {
+  const zone = useZone();
+  const today = new Intl.DateTimeFormat("en-CA", zone === undefined ? {} : { timeZone: zone }).format();
+  const presets = listPeriodPresets(today);
+  // Until January, the first term and the school year cover the same days.
+  const matches = presets.filter(({ from, to }) => from === period?.from && to === period.to);
+  return { presets, chosen: (matches.find(({ name }) => name === preferred) ?? matches.at(-1))?.name };
+}
+
+interface PeriodPickerProps {
+  readonly period: DayRange;
+  /** The name of the period that was chosen last. */
+  readonly preferred: string | undefined;
+  readonly put: (change: Readonly<Record<string, string | undefined>>) => void;
+}
+
+export function PeriodPicker({ period, preferred, put }: PeriodPickerProps) {
+  const { say, language } = useWords();
+  const { presets, chosen } = usePeriodPresets(period, preferred);
+  const [isOpen, { toggle, close }] = useDisclosure();
+  const dates = dateFormat(language, { dateStyle: "medium" }, "UTC");
+  return (
+    <>
+      <SegmentedControl
+        className={classes.segments ?? ""}
+        aria-label={say("costs.period")}
+        value={chosen ?? ""}
+        data={presets.map(({ name }) => ({ value: name, label: say(`costs.period.${name}`) }))}
+        onChange={(name) => {
+          const preset = presets.find((each) => each.name === name);
+          put({ from: preset?.from, to: preset?.to, period: name });
+        }}
+      />
+      <Popover opened={isOpen} onDismiss={close} trapFocus returnFocus position="bottom-start" shadow="md">
+        <Popover.Target>
+          <Button
+            variant="default"
+            onClick={toggle}
+            leftSection={<IconCalendar size={16} aria-hidden />}
+            rightSection={<IconChevronDown size={16} aria-hidden />}
+          >
+            {dates.formatRange(Date.parse(period.from), Date.parse(period.to))}
+          </Button>
+        </Popover.Target>
+        <Popover.Dropdown>
+          <DatesForm
+            period={period}
+            choose={({ from, to }) => {
+              put({ from, to, period: undefined });
+              close();
+            }}
+          />
+        </Popover.Dropdown>
+      </Popover>
+    </>
+  );
+}
+
+function DatesForm({
+  period,
+  choose,
+}: {
+  readonly period: DayRange;
+  readonly choose: (days: DayRange) => void;
+}) {
+  const { say } = useWords();
+  const form = useForm({
+    initialValues: { from: period.from, to: period.to },
+    validate: { to: (to, { from }) => (to < from ? say("costs.period.reversed") : null) },
+  });
+  return (
+    <form onSubmit={form.onSubmit(choose)}>
+      <Stack gap="xs">
+        {(["from", "to"] as const).map((end) => (
+          <TextInput
+            key={end}
+            type="date"
+            label={say(`report.${end}`)}
+            required
+            withAsterisk={false}
+            min="1971-01-01"
+            max="2999-12-31"
+            {...form.getInputProps(end)}
+          />
+        ))}
+        <Button type="submit">{say("costs.period.show")}</Button>
+      </Stack>
+    </form>
+  );
+}

@@ -1,0 +1,150 @@
+// A report's table: names, figures, a bar beside the main figure, and a total. Figures link to their jobs.
+import { IconClock } from "@tabler/icons-react";
+import { Fragment, type MouseEvent } from "react";
+import { useLocation } from "wouter";
+import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
+import { costColumnAt, formatCents, formatShare } from "../../../daemon/words/costs.ts";
+import { dateFormat } from "../../../daemon/words/format.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Bar } from "../parts/marks.tsx";
+import { formatReportValue } from "./bars.tsx";
+import { buildDrillDownUrl } from "./drill-down.ts";
+import classes from "./report.module.css";
+
+type Row = ReportView["rows"][number];
+
+interface ReportTableProps {
+  readonly report: ReportView;
+  /** The report's active filters. */
+  readonly query: Readonly<Record<string, string>>;
+  /** Sorts the costs by pages, and draws the bars of the pages. */
+  readonly isByPages: boolean;
+}
+
+/** Returns the places in a row's values that are shown, in their order. Costs leave out empty columns. */
+function listShownColumns({ total, trend, bars }: ReportView): number[] {
+  const all = total.values.map((_, at) => at);
+  if (trend) return all.filter((at) => at !== costColumnAt.before && total.values[at] !== null);
+  // A report with one main figure, such as the savings, begins with it.
+  return bars.length === 1 ? [...new Set([...bars, ...all])] : all;
+}
+
+export function ReportTable({ report, query, isByPages }: ReportTableProps) {
+  const words = useWords();
+  const { say, language, currency } = words;
+  const [, navigate] = useLocation();
+  const { columns, total, trend } = report;
+  const bars = isByPages ? [costColumnAt.pages] : report.bars;
+  const lengthOf = ({ values }: Row): number => bars.reduce((sum, at) => sum + (values[at] ?? 0), 0);
+  const rows = isByPages
+    ? report.rows.toSorted(
+        (a, b) => Number(a.isRest ?? 0) - Number(b.isRest ?? 0) || lengthOf(b) - lengthOf(a),
+      )
+    : report.rows;
+  const longest = Math.max(1, ...rows.filter(({ isRest }) => !isRest).map(lengthOf));
+  // The bar of black and colour pages stands beside their sum, which is the next column.
+  const barAt = bars.length > 1 ? Math.max(...bars) + 1 : bars[0];
+  const hasBar = (at: number): boolean => at === barAt || (trend !== undefined && at === costColumnAt.spent);
+  const shown = listShownColumns(report);
+  const format = (value: number | null, at: number): string => {
+    const kind = columns[at + 1]?.kind;
+    if (trend && value !== null && kind === "percent")
+      return formatShare(language, value, at === costColumnAt.change);
+    if (trend && value !== null && kind === "money") return formatCents(language, value, currency);
+    return formatReportValue(words, value, kind);
+  };
+  const renderBar = (row: Row, at: number) => {
+    const isBudget = at !== barAt;
+    const share = isBudget ? row.values[at] : row === total || row.isRest ? null : lengthOf(row) / longest;
+    return (
+      <td className={classes.barCell}>
+        {typeof share === "number" && (
+          <Bar
+            value={share}
+            of={1}
+            isOpen={!isBudget}
+            isRunningOut={isBudget && (row.runsOut !== undefined || share >= 1)}
+          />
+        )}
+      </td>
+    );
+  };
+  const renderRow = (row: Row) => (
+    <tr key={`${row.key} ${row.name}`}>
+      <th scope="row">
+        <DrillDownLink address={buildDrillDownUrl(report, query, row)}>{row.name}</DrillDownLink>
+        {row.runsOut !== undefined && (
+          <span className={classes.soon}>
+            <IconClock size={16} aria-hidden />
+            {say("costs.runs-out", {
+              month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(row.runsOut)),
+            })}
+          </span>
+        )}
+      </th>
+      {shown.map((at) => {
+        const column = columns[at + 1];
+        const value = row.values[at] ?? null;
+        const hasJobs = value && (!trend || at === costColumnAt.cost || at === costColumnAt.pages);
+        return (
+          <Fragment key={at}>
+            <td>
+              <DrillDownLink
+                address={hasJobs ? buildDrillDownUrl(report, query, row, column) : undefined}
+                isSame={!column?.saved && !column?.cause}
+              >
+                {format(value, at)}
+              </DrillDownLink>
+            </td>
+            {hasBar(at) && renderBar(row, at)}
+          </Fragment>
+        );
+      })}
+    </tr>
+  );
+  /** One delegated click handler, instead of one for each of thousands of links. */
+  const followLink = (event: MouseEvent): void => {
+    const address = event.target instanceof Element && event.target.closest("a")?.getAttribute("href");
+    if (!address || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    navigate(address);
+  };
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard must be able to scroll a wide table.
+    <section className={classes.figures} aria-label={report.title} tabIndex={0}>
+      {/* biome-ignore lint/a11y/useKeyWithClickEvents: The links inside turn the Enter key into a click. */}
+      <table aria-label={report.title} onClick={followLink}>
+        <thead>
+          <tr>
+            <th scope="col">{columns[0]?.head}</th>
+            {shown.map((at) => (
+              <Fragment key={at}>
+                <th scope="col">{columns[at + 1]?.head}</th>
+                {hasBar(at) && <td className={classes.barCell} />}
+              </Fragment>
+            ))}
+          </tr>
+        </thead>
+        <tbody>{rows.map(renderRow)}</tbody>
+        <tfoot>{renderRow(total)}</tfoot>
+      </table>
+    </section>
+  );
+}
+
+interface DrillDownLinkProps {
+  readonly address: string | undefined;
+  /** The link leads to the same page as the name at the start of its table row, so the Tab key skips it. */
+  readonly isSame?: boolean;
+  readonly children: string;
+}
+
+/** Link from a row or a figure to the jobs behind it. */
+function DrillDownLink({ address, isSame = false, children }: DrillDownLinkProps) {
+  if (address === undefined) return children;
+  return (
+    <a href={address} className={classes.behind} {...(isSame ? { tabIndex: -1 } : {})}>
+      {children}
+    </a>
+  );
+}

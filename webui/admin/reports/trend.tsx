@@ -1,0 +1,83 @@
+// The top of a report: its one figure against last year, a few facts, and the months as a curve.
+import type { CostTrend, Measures } from "../../../daemon/features/reports/routes/reports.ts";
+import { describeYearChange, formatCents, formatShortMonth, nameYear } from "../../../daemon/words/costs.ts";
+import { formatMonth, formatRoundMoney } from "../../../daemon/words/format.ts";
+import { useWords } from "../../shared/words.tsx";
+import { Curve, CurveLegend, type CurvePoint } from "../parts/curve.tsx";
+import classes from "./report.module.css";
+
+interface TrendProps {
+  readonly trend: CostTrend;
+  readonly measure: keyof Measures;
+  readonly isSchoolYear: boolean;
+  /** What all budgets were given in this school year. */
+  readonly budget: number | undefined;
+}
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export function Trend({ trend: { period, year, months }, measure, isSchoolYear, budget }: TrendProps) {
+  const { say, count, money, language, currency } = useWords();
+  const isMoney = measure === "cost" || measure === "saved";
+  const cents = (amount: number): string => formatCents(language, amount, currency);
+  const round = (amount: number): string => formatRoundMoney(language, amount, currency);
+  const format = isMoney ? cents : count;
+  const { now, before } = period;
+  const change = describeYearChange(language, now[measure], before?.[measure], format);
+  const points = months.map(
+    (each): CurvePoint => ({
+      label: formatShortMonth(language, each.month),
+      name: capitalize(formatMonth(language, each.month)),
+      nameBefore: capitalize(
+        formatMonth(language, `${Number(each.month.slice(0, 4)) - 1}${each.month.slice(4)}`),
+      ),
+      value: each.finished?.[measure],
+      soFar: each.soFar?.[measure],
+      before: each.before?.[measure],
+      forecast: each.forecast?.[measure],
+    }),
+  );
+  const isSavings = measure === "saved" || measure === "savedSheets";
+  const facts = [
+    [say("costs.forecast"), year.forecast && (isMoney ? round : count)(year.forecast[measure])],
+    [say("costs.budget"), measure === "cost" && budget !== undefined && round(budget)],
+    [say("report.column.pages"), measure === "cost" && count(now.pages)],
+    [say("report.column.cost"), measure === "pages" && cents(now.cost)],
+    [say("costs.per-page"), !isSavings && now.pages > 0 && money(Math.round(now.cost / now.pages / 10) * 10)],
+    [say("report.column.saved-sheets"), measure === "saved" && count(now.savedSheets)],
+    [say("report.column.saved"), measure === "savedSheets" && cents(now.saved)],
+  ] as const;
+  const title = say(`costs.title.${measure}`);
+  return (
+    <div className={classes.trend}>
+      <section className={classes.headline}>
+        <div>
+          <h2>{isSchoolYear ? say("costs.since-september", { title }) : title}</h2>
+          <p className={classes.figure}>{format(now[measure])}</p>
+          {change && (
+            <p className={classes.change}>
+              <b>{change.percent}</b> {change.sentence}
+            </p>
+          )}
+        </div>
+        <dl>
+          {facts
+            .filter(([, figure]) => figure)
+            .map(([name, figure]) => (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>{figure}</dd>
+              </div>
+            ))}
+        </dl>
+      </section>
+      <section>
+        <header>
+          <h2>{say("costs.months")}</h2>
+          <CurveLegend points={points} now={nameYear(year.from)} before={nameYear(year.from, -1)} />
+        </header>
+        <Curve title={say("costs.months")} points={points} unit={isMoney ? "money" : "count"} />
+      </section>
+    </div>
+  );
+}
