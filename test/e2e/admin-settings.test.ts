@@ -108,7 +108,7 @@ test("mail is a card whose test stays after a reload, and each server has a test
     .waitFor();
   await picture("admin-services");
   await accessible();
-  await card.getByRole("link", { name: "Modifier" }).click();
+  await card.getByRole("link", { name: "Corriger" }).click();
   const tryServer = async (n: number): Promise<void> => {
     await page.getByLabel("Envoyer un essai à").nth(n).fill("amelie@school.example");
     await page.getByRole("button", { name: "Envoyer un e-mail d'essai" }).nth(n).click();

@@ -55,7 +55,7 @@ function listOwnEvents({ say }: Words, { box, status }: Props): BoxEvent[] {
   const verified = status?.books.verified;
   const events: [at: number | undefined, sentence: string][] = [
     [status?.startedAt, say("box.event.started", { version: status?.version ?? "" })],
-    [verified?.at, verified?.sentence ?? ""],
+    [verified?.at, say(verified?.ok ? "box.event.verified" : "box.event.unsound")],
     [box?.state === "silent" ? box.seenAt : undefined, say("box.event.seen")],
     [box?.role === "alone" ? undefined : box?.joinedAt, say("box.event.joined")],
     [box?.removed?.at, say("box.event.removed", { reason: box?.removed?.reason ?? "" })],

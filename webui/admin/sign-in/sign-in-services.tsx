@@ -18,6 +18,7 @@ import { TrialResult } from "./trial-result.tsx";
 import { Section } from "../parts/section.tsx";
 import { settingGroups } from "../parts/setting-groups.ts";
 import { SettingList } from "../parts/setting-list.tsx";
+import { Allowed } from "../parts/permissions.tsx";
 
 const servicesQuery = queryOptions({
   queryKey: ["sign-in-services"],
@@ -37,6 +38,11 @@ export function SignInServicesPage() {
   return (
     <>
       <PageHead title={say("admin.page.sign-in")} hint={say("services.hint")}>
+        <Allowed to="people.change">
+          <Button component={Link} href="/admin/locks" variant="default">
+            {say("menu.locks")}
+          </Button>
+        </Allowed>
         <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
           {say("services.add")}
         </Button>

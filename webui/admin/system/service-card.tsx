@@ -79,7 +79,7 @@ export function ServiceCard({
         <ProblemNotice error={error} />
       </div>
       <div className={classes.foot}>
-        {fix && (
+        {fix && fix !== at && (
           <Button component={Link} href={fix} size="xs" variant="default">
             {say("service.fix")}
           </Button>
@@ -90,7 +90,7 @@ export function ServiceCard({
           </Button>
         )}
         <Anchor component={Link} href={at} size="sm" fw={500} ml="auto" aria-describedby={`service-${name}`}>
-          {say("service.change")}
+          {say(fix === at ? "service.fix" : "service.change")}
         </Anchor>
       </div>
     </article>

@@ -58,6 +58,8 @@ export const boxes = {
   "box.figure.unknown": "Unknown",
   "box.figure.documents": "Documents kept",
   "box.figure.free": "Free on the disk",
+  "box.event.verified": "Ledger checked: in order.",
+  "box.event.unsound": "Ledger checked: a fault was found.",
   "box.timeline": "History",
   "box.unknown": "No box is called “{name}”",
   "box.event.started": "Started with version {version}.",

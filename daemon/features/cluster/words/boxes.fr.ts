@@ -65,6 +65,8 @@ export const boxes: Translation<typeof english> = {
   "box.figure.unknown": "Inconnu",
   "box.figure.documents": "Documents gardés",
   "box.figure.free": "Libre sur le disque",
+  "box.event.verified": "Comptes vérifiés : en ordre.",
+  "box.event.unsound": "Comptes vérifiés : erreur trouvée.",
   "box.timeline": "Historique",
   "box.unknown": "Aucun boîtier ne s'appelle « {name} »",
   "box.event.started": "Démarré, en version {version}.",
