@@ -43,7 +43,9 @@ export function findPlaces(text: string, language: Language, reachable: Reachabl
     .map(({ words = "", ...place }) => {
       const names = [place.name, ...words.split(", ")];
       // Among equal matches, a place wins if the match comes earlier among its names.
-      return { place, score: Math.max(...names.map((name, n) => scoreName(typed, name) - n / 1000)) };
+      const best = Math.max(...names.map((name, n) => scoreName(typed, name) - n / 1000));
+      // A page or an act comes before an advanced setting that fits equally well.
+      return { place, score: place.at.includes("?group=") ? best - 0.5 : best };
     })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)

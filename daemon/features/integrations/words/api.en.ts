@@ -2,8 +2,6 @@
 export const api = {
   "admin.page.api": "API",
   "api.hint": "Programs can do everything this console does.",
-  "api.programs": "For programs",
-  "api.programs.what": "Programs can do everything this console does (OpenAPI 3.1).",
   "api.open": "Read the API",
   "api.raw": "OpenAPI 3.1 description",
   "api.in": "Signing in",
