@@ -167,6 +167,7 @@ export const auditActs = {
   "nightly backup removed": { thing: "data" },
   "setting changed": { thing: "boxes", detail: "text" },
   "place set": { thing: "boxes" },
+  "checklist changed": { thing: "boxes" },
   "establishment set": { thing: "boxes" },
   "network set": { thing: "boxes" },
   "clock confirmed": { thing: "boxes" },

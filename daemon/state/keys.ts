@@ -8,6 +8,7 @@ import type { ApiKey } from "../domain/api-key.ts";
 import type { ApprovalRule, LargeAct } from "../domain/approval.ts";
 import type { BoxRecord } from "../domain/box.ts";
 import type { Establishment } from "../domain/establishment.ts";
+import type { FirstStep } from "../domain/first-steps.ts";
 import type { JoinToken } from "../domain/join-token.ts";
 import type { Budget, BudgetMembership } from "../domain/budget.ts";
 import type { CloudAccess, CloudKind } from "../domain/cloud.ts";
@@ -157,6 +158,7 @@ export const keys = {
   config: "/q/config",
   establishment: "/q/establishment",
   logo: "/q/logo",
+  declinedSteps: "/q/declined-steps",
   user: (id: UserId) => `/q/user/${id}` as const,
   login: (realm: string, login: string) => `/q/login/${realm}/${login}` as const,
   /** The users who share this login across directories; stored only if there are several. */
@@ -291,6 +293,8 @@ export interface Records {
   "/q/establishment": Establishment;
   /** The establishment's logo: a PNG in base64. */
   "/q/logo": string;
+  /** The first steps that an administrator took off the checklist. */
+  "/q/declined-steps": readonly FirstStep[];
   "/q/user/": User;
   "/q/login/": UserId;
   "/q/namesake/": readonly UserId[];

@@ -322,6 +322,17 @@ export class PeopleIndex {
     }));
   }
 
+  /** Lists the departments that have an active member of a group. */
+  departmentsOfGroup(group: string, nesting: Nesting | undefined): readonly string[] {
+    const departments = new Set<string>();
+    for (const labels of this.#unitLabels.values()) {
+      const { members, departmentName } = labels;
+      if (members > 0 && departmentName && includesGroup(listUnitNames(labels, "group", nesting), group))
+        departments.add(departmentName);
+    }
+    return [...departments];
+  }
+
   page(
     { sort, down, words, closed, guests = false, unit, within = "everywhere", after, limit }: PeopleQuery,
     nesting?: Nesting,

@@ -1,7 +1,7 @@
 // Entry point of the admin console. A new box shows the setup wizard first.
 
 import type { ReactNode } from "react";
-import { Route, Switch, useSearchParams } from "wouter";
+import { Route, Switch, useRoute, useSearchParams } from "wouter";
 import { lazySection } from "../shared/lazy-section.tsx";
 import { renderApp } from "../shared/root.tsx";
 import { SignedIn, sessionQuery } from "../shared/session.tsx";
@@ -24,7 +24,8 @@ const SetupWizard = lazySection(
 function ConsoleSignIn({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
   const [search] = useSearchParams();
-  return <SignedIn why={search.has("joined") ? say("boxes.join.done") : undefined}>{children}</SignedIn>;
+  const [isInWizard] = useRoute("/admin/first-run/*?");
+  return <SignedIn expectsRestarts={isInWizard} why={search.has("joined") ? say("boxes.join.done") : undefined}>{children}</SignedIn>;
 }
 
 void renderApp(

@@ -36,7 +36,7 @@ export function MoneyInput({ first, suggested, onAmount, ...rest }: Props) {
           ? readings
             ? say("page.amount.unclear", { typed, ...readings })
             : say("page.amount.wrong")
-          : undefined
+          : rest.error
       }
       rightSection={currency}
       rightSectionWidth={52}

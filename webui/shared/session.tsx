@@ -51,6 +51,8 @@ export const sessionQuery = {
 interface SignedInProps {
   readonly why?: string | undefined;
   readonly start?: ComponentType<{ readonly entered: (session: SessionView) => void }>;
+  /** Set on a page that restarts the box itself and says so. A lost connection is then not announced. */
+  readonly expectsRestarts?: boolean;
   readonly children: ReactNode;
 }
 
@@ -59,7 +61,7 @@ interface SignedInProps {
  * children stay mounted but hidden. `why` is a notice to show above the sign-in form. `start` is a component
  * to show instead of that form.
  */
-export function SignedIn({ why, start: Start, children }: SignedInProps) {
+export function SignedIn({ why, start: Start, expectsRestarts = false, children }: SignedInProps) {
   const client = useQueryClient();
   const { data, error, isPending, refetch } = useQuery(sessionQuery);
   const [lastSession, setLastSession] = useState<SessionView>();
@@ -90,7 +92,7 @@ export function SignedIn({ why, start: Start, children }: SignedInProps) {
           <TimeZoneContext value={current.zone}>
             <LanguageSync language={current.language} />
             <PrinterTitlesContext value={current.printerTitles}>
-              {data && <LiveUpdates />}
+              {data && <LiveUpdates key={String(expectsRestarts)} isSilent={expectsRestarts} />}
               <CutOffNotice />
               <SessionContext value={current}>{children}</SessionContext>
             </PrinterTitlesContext>
@@ -102,10 +104,10 @@ export function SignedIn({ why, start: Start, children }: SignedInProps) {
 }
 
 /** Keeps the page's data up to date, and shows a notice while the connection is lost. */
-function LiveUpdates() {
+function LiveUpdates({ isSilent }: { readonly isSilent: boolean }) {
   const { say } = useWords();
   const isConnected = useLiveUpdates();
-  return isConnected ? null : (
+  return isConnected || isSilent ? null : (
     <Alert
       role="status"
       color="violet"

@@ -14,7 +14,7 @@ export const maxShownRows = 1000;
 /** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
 export const buildImportPreview = (
   context: Pick<Core, "accounting">,
-  { columns, ignored, plan, credit, reading }: ImporterPreview,
+  { columns, ignored, firstRows, plan, credit, reading }: ImporterPreview,
   language: Language,
 ): ImportPreview => ({
   columns: [...columns],
@@ -27,7 +27,35 @@ export const buildImportPreview = (
   ...(credit ? { credit } : {}),
   ...describeReading(context, reading, plan.added),
   ...describeEnds(plan),
+  ...describeListed({ columns, firstRows, plan }),
 });
+
+const shownPerDepartment = 4;
+const maxShownCellLength = 80;
+
+/** Describes the first rows as they were read, and the people of the list by department. */
+function describeListed({
+  columns,
+  firstRows,
+  plan,
+}: Pick<ImporterPreview, "columns" | "firstRows" | "plan">): Pick<ImportPreview, "sample" | "departments"> {
+  const people = [...plan.added, ...plan.changed.map(({ to }) => to), ...plan.same].filter(({ isOff }) => !isOff);
+  const sample = firstRows.map(({ row, cells }) => ({
+    row,
+    cells: columns.map(({ field }, i) =>
+      field === "pin" && cells[i] ? "••••" : (cells[i] ?? "").slice(0, maxShownCellLength),
+    ),
+    ...defined({ login: people.find((person) => person.row === row)?.login }),
+  }));
+  const departments = [...Map.groupBy(people, ({ department = "" }) => department)]
+    .slice(0, maxShownRows)
+    .map(([name, members]) => ({
+      name,
+      people: members.length,
+      first: members.slice(0, shownPerDepartment).map(({ login, name: person = login }) => ({ name: person, login })),
+    }));
+  return { sample, departments };
+}
 
 /** Converts the result of an import or of a new school year for the API. */
 export const describeImportResult = <Result extends ImportResult>(

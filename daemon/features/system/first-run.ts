@@ -5,7 +5,10 @@ import { join } from "node:path";
 import type { LoginKeeper } from "../../domain/erasure.ts";
 import { replaceFile } from "../../runtime/files.ts";
 
-/** The wizard's steps in order. Creating the administrator comes before these and needs no saved progress. */
+/**
+ * The places at which the wizard can resume, in order. The console shows `network` as a part of `place`, and
+ * `calibration` as a part of `printer`. Creating the administrator comes first and needs no saved progress.
+ */
 export const firstRunSteps = [
   "place",
   "network",
@@ -13,6 +16,7 @@ export const firstRunSteps = [
   "calibration",
   "prices",
   "person",
+  "mail",
   "ready",
 ] as const;
 export type FirstRunStep = (typeof firstRunSteps)[number];

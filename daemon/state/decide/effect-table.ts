@@ -57,6 +57,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/config": "none",
   "/q/establishment": "none",
   "/q/logo": "none",
+  "/q/declined-steps": "none",
   "/q/login/": "none",
   "/q/namesake/": "none",
   "/q/linked/": "none",

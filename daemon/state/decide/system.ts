@@ -1,5 +1,6 @@
-// Decides the commands that write the first records of a new box's state, and that record a restore from a
-// backup.
+// Decides the commands that write the first records of a new box's state, decline a first step, and record a
+// restore from a backup.
+import { type FirstStep, firstSteps } from "../../domain/first-steps.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { ownFeatureLevel } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
@@ -17,6 +18,8 @@ export interface SystemCommands {
    * Records a restore: the backup's date as display text, and how many rows of the replaced ledger it lacks.
    */
   "record-restore": { input: { made: string; rowsLost: number }; answer: { done: true } };
+  /** Takes a step off the checklist of the home page, or puts it back. */
+  "decline-first-step": { input: { step: FirstStep; declined: boolean }; answer: { done: true } };
 }
 
 export const systemCommands: CommandTable<SystemCommands> = {
@@ -34,6 +37,14 @@ export const systemCommands: CommandTable<SystemCommands> = {
     observer: "voter",
     // Whoever asked for the restore may have no account in the restored state.
     permission: "none",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "decline-first-step": {
+    decide: declineFirstStep,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
     offline: "never",
     repeat: "by-id",
   },
@@ -75,4 +86,16 @@ function initBox(command: Command<"init-box">, view: View): { done: true } {
 function recordRestore(command: Command<"record-restore">, view: View): { done: true } {
   appendAuditRow(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
   return { done: true };
+}
+
+function declineFirstStep(command: Command<"decline-first-step">, view: View): { done: true } {
+  const { step, declined } = command;
+  const before = view.get(keys.declinedSteps) ?? [];
+  if (before.includes(step) === declined) return done;
+  view.put(
+    keys.declinedSteps,
+    firstSteps.filter((each) => (each === step ? declined : before.includes(each))),
+  );
+  appendAuditRow(view, command, "checklist changed", step);
+  return done;
 }

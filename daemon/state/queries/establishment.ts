@@ -1,12 +1,14 @@
-// Queries about the establishment's name and logo.
+// Queries about the establishment's name and logo, and about the first steps that it declined.
 import { defined } from "../../domain/defined.ts";
 import type { Establishment, Letterhead } from "../../domain/establishment.ts";
+import type { FirstStep } from "../../domain/first-steps.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import type { QueryTable } from "./query-table.ts";
 
-/** Both answers are undefined until an administrator has named the establishment. */
 export interface EstablishmentQueries {
+  "declined-steps": { input: object; answer: readonly FirstStep[] };
+  /** This and the letterhead are undefined until an administrator has named the establishment. */
   establishment: { input: object; answer: Establishment | undefined };
   /** The name together with the logo's picture. */
   letterhead: { input: object; answer: Letterhead | undefined };
@@ -14,6 +16,7 @@ export interface EstablishmentQueries {
 
 export const establishmentQueries: QueryTable<EstablishmentQueries> = {
   establishment: { answer: (state) => state.get(keys.establishment), scope: "unscoped" },
+  "declined-steps": { answer: (state) => state.get(keys.declinedSteps) ?? [], scope: "unscoped" },
   letterhead: { answer: readLetterhead, scope: "unscoped" },
 };
 

@@ -51,6 +51,8 @@ export interface PeopleQueries {
   "groups-of": { input: { member: Membership | undefined }; answer: readonly string[] };
   /** What a group would give to people with these parents or this department. */
   "nesting-gifts": { input: { group: Pick<Unit, "name" | "parents" | "department"> }; answer: NestingGifts };
+  /** The departments that have a member of this group. */
+  "departments-of-group": { input: { group: string }; answer: readonly string[] };
   /** A page of a list of people. */
   people: {
     input: PeopleQuery;
@@ -107,6 +109,10 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
       return measureNestingGifts(state, before, { ...before, ...group });
     },
     scope: "unscoped",
+  },
+  "departments-of-group": {
+    answer: (state, { group }) => state.people.departmentsOfGroup(group, readNesting(state)),
+    scope: { filter: (all, { reach }) => all.filter((name) => reach.departments.includes(name)) },
   },
   people: { answer: listPeople, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
   "is-in-scope": { answer: () => true, scope: { filter: (_, scope, { user }) => scope.includesUser(user) } },

@@ -217,6 +217,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "remove-second-factor": ["the person", person],
   "spend-second-factor": ["nobody there", { ...person, period: 2 }],
   "set-establishment": ["an administrator", { title: "Lycée Ampère" }],
+  "decline-first-step": ["an administrator", { step: "mail", declined: true }],
   "set-retention": ["an administrator", { retention: { titles: 7 } }],
   "erase-user": [
     "an administrator",

@@ -7,7 +7,7 @@ import type { ImportPreview } from "../../../daemon/features/directories/routes/
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
 
-export interface PreviewedList {
+interface PreviewedList {
   readonly list: Blob;
   readonly preview: ImportPreview;
   /** The query that the preview was made with. */

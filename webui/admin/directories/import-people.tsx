@@ -1,5 +1,6 @@
 // Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
-import { Button, Group, Select, Stack, Text } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconUsersPlus } from "@tabler/icons-react";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -12,22 +13,12 @@ import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
-import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { ListUpload } from "../parts/list-upload.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
-import { ChosenList, type PreviewedList, useListPreview } from "./chosen-list.tsx";
-import { ListReading, ModelListLink, peopleFileTypes, type ReadingQuery } from "./list-reading.tsx";
-import { ListedPeople } from "./listed-people.tsx";
-import { type CreditChoice, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
-
-const products = ["gespage", "papercut", "list"] as const;
-type Product = (typeof products)[number];
-
-interface ImportResult extends Pick<ImportPreview, "added" | "changed" | "credit"> {
-  readonly id: string;
-  readonly pins: number;
-  readonly logins: readonly string[];
-}
+import { ChosenList } from "./chosen-list.tsx";
+import { type ListImporting, ListReview, useListImport } from "./list-import.tsx";
+import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
 
 /** Ends an import. With `logins`, their slips come next. */
 type Finish = (logins?: readonly string[]) => void;
@@ -42,7 +33,7 @@ export function UserImportDrawer({
 }) {
   const { say } = useWords();
   return (
-    <Aside title={say("import.open")} opened={opened} close={close} size={560}>
+    <Aside title={say("import.open")} opened={opened} close={close} size={720}>
       <UserImport close={close} />
     </Aside>
   );
@@ -66,36 +57,21 @@ function UserImport({ close }: { readonly close: () => void }) {
 function ListImport(props: { readonly list: Blob; readonly back: () => void; readonly finish: Finish }) {
   const { list, back, finish } = props;
   const { say } = useWords();
-  const [reading, setReading] = useState<ReadingQuery>({});
-  const [group, setGroup] = useState("");
-  const [from, setFrom] = useState<Product>("list");
-  const [choice, setChoice] = useState<CreditChoice>({});
-  const { creditAs } = choice;
-  const choices = { ...reading, from, creditAs, group: group.trim() || undefined };
-  const { previewed, isCurrent, error } = useListPreview(list, choices);
-  const shown = previewed && { preview: previewed.preview, query: reading, change: setReading };
+  const form = useForm({ initialValues: { group: "" } });
+  const importing = useListImport(list, form.values.group);
+  const { preview, error } = importing;
   return (
     <Stack>
-      <ChosenList list={list} isReading={!previewed && !error} back={back} />
-      <ProblemNotice error={error} />
-      {shown && <ListReading {...shown} />}
-      {(error !== null || shown?.preview.needsColumns) && <ModelListLink />}
-      {shown && !shown.preview.needsColumns && (
-        <>
-          <GroupInput
-            label={say("import.group")}
-            description={say("import.group.hint")}
-            value={group}
-            change={setGroup}
-          />
-          {(shown.preview.credit ?? creditAs) && <ListedCreditInput choice={choice} change={setChoice} />}
-          {shown.preview.credit && (
-            <CreditTotals credit={shown.preview.credit} from={from} choose={setFrom} />
-          )}
-          <ListedPeople {...shown} />
-          <ImportSummary {...previewed} isCurrent={isCurrent} choice={choice} finish={finish} />
-        </>
-      )}
+      <ChosenList list={list} isReading={!preview && !error} back={back} />
+      <ListReview importing={importing}>
+        <GroupInput
+          label={say("import.group")}
+          description={say("import.group.hint")}
+          value={form.values.group}
+          change={(group) => form.setFieldValue("group", group)}
+        />
+      </ListReview>
+      {preview && !preview.needsColumns && <ImportSummary importing={importing} preview={preview} finish={finish} />}
     </Stack>
   );
 }
@@ -138,49 +114,9 @@ export function PastImports() {
   );
 }
 
-/**
- * Asks which product the imported list of users comes from. For comparison, it also shows the total credit in
- * the imported list, and the total credit of all users before and after the import.
- */
-function CreditTotals(props: {
-  readonly credit: NonNullable<ImportPreview["credit"]>;
-  readonly from: Product;
-  readonly choose: (from: Product) => void;
-}) {
-  const { credit, from, choose } = props;
-  const { say, money } = useWords();
-  return (
-    <>
-      <Select
-        label={say("import.from")}
-        description={say("import.from.hint")}
-        value={from}
-        allowDeselect={false}
-        data={products.map((value) => ({ value, label: say(`import.from.${value}`) }))}
-        onChange={(value) => choose(products.find((each) => each === value) ?? "list")}
-      />
-      <Stack gap={4}>
-        {(["listed", "before", "after"] as const).map((sum) => (
-          <Group key={sum} justify="space-between">
-            <Text>{say(`import.credit.${sum}`)}</Text>
-            <Text className="figures">{money(credit[sum])}</Text>
-          </Group>
-        ))}
-      </Stack>
-    </>
-  );
-}
-
-function ImportSummary({
-  list,
-  preview,
-  query,
-  isCurrent,
-  choice,
-  finish,
-}: PreviewedList & {
-  readonly isCurrent: boolean;
-  readonly choice: CreditChoice;
+function ImportSummary({ importing, preview, finish }: {
+  readonly importing: ListImporting;
+  readonly preview: ImportPreview;
   readonly finish: Finish;
 }) {
   const { say, money } = useWords();
@@ -188,8 +124,7 @@ function ImportSummary({
   const showToast = useToast();
   const { added, changed, unchanged, refused, refusedInAll } = preview;
   const { mutate, error, isPending, variables } = useAction(
-    async (_withSlips: boolean) =>
-      (await uploadList("/api/v1/imports", list, { ...query, ...toCreditQuery(choice) })) as ImportResult,
+    (_withSlips: boolean) => importing.run(),
     (result, withSlips) => {
       void client.invalidateQueries({ queryKey: ["users"] });
       showToast({
@@ -215,7 +150,7 @@ function ImportSummary({
       finish(withSlips ? result.logins : undefined);
     },
   );
-  const isReady = isCurrent && !isPending && (preview.credit === undefined || choice.creditAs !== undefined);
+  const isReady = importing.isReady && !isPending;
   const changesCredit = preview.credit !== undefined && preview.credit.after !== preview.credit.before;
   const counts = [
     added > 0 ? say("import.added", { n: added }) : undefined,

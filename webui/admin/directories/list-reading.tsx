@@ -1,5 +1,5 @@
 // Shows how a list of people is read, and lets the operator choose its sheet, its columns and the form of its logins.
-import { Alert, Anchor, Button, Group, Select, SimpleGrid, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Group, Paper, Select, SimpleGrid, Table, Text } from "@mantine/core";
 import { useState } from "react";
 import type { ImportFieldName, ImportPreview } from "../../../daemon/features/directories/routes/imports.ts";
 import { freeTextFields } from "../../../daemon/words/person-fields.ts";
@@ -103,39 +103,65 @@ export function ListReading(props: ReadingProps) {
   );
 }
 
-function ColumnChoices({ preview: { columns }, query, change }: ReadingProps) {
+/** The first rows of the list, with the choice of a field above each column. */
+function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, change }: ReadingProps) {
   const { say } = useWords();
   const chosen = query.columns?.split(",") ?? columns.map(({ field = "" }) => field);
-  const describe = (field: ImportFieldName | undefined, example: string): string =>
-    field === "pin" ? say("import.pin.hint") : example || "—";
+  const choose = (column: number, field: string | null): void =>
+    change({ ...query, columns: columns.map((_, at) => (at === column ? field : chosen[at]) ?? "").join(",") });
+  const places = columns.map((_, place) => place);
   return (
-    <SimpleGrid
-      cols={{ base: 1, xs: 2 }}
-      component="fieldset"
-      aria-label={say("import.columns")}
-      style={{ border: 0, padding: 0, margin: 0, alignItems: "end" }}
-    >
-      {columns.map(({ head, example, field }, i) => (
-        <Select
-          // biome-ignore lint/suspicious/noArrayIndexKey: a column is its place
-          key={i}
-          label={head === "" ? say("import.column", { n: i + 1 }) : head}
-          description={describe(field, example)}
-          value={chosen[i] ?? ""}
-          onChange={(value) =>
-            change({
-              ...query,
-              columns: columns.map((_, at) => (at === i ? value : chosen[at]) ?? "").join(","),
-            })
-          }
-          data={[
-            { value: "", label: say("import.column.none") },
-            ...fields.map((value) => ({ value, label: say(`import.field.${value}`) })),
-          ]}
-          allowDeselect={false}
-        />
-      ))}
-    </SimpleGrid>
+    <div>
+      <Group gap="sm" align="baseline" mb={8}>
+        <Text fz={16} fw={600}>
+          {say("import.columns")}
+        </Text>
+        <Text size="sm" c="dimmed">
+          {say("import.columns.known", { known: chosen.filter(Boolean).length, all: columns.length })}
+        </Text>
+      </Group>
+      <Paper withBorder component="section" aria-label={say("import.columns")} tabIndex={0} style={{ overflowX: "auto" }}>
+        <Table fz={13} verticalSpacing={4} style={{ whiteSpace: "nowrap" }}>
+          <Table.Thead>
+            <Table.Tr>
+              {places.map((place) => (
+                <Table.Th key={place} miw={130}>
+                  <Select
+                    size="xs"
+                    label={columns[place]?.head || say("import.column", { n: place + 1 })}
+                    labelProps={{ fz: 13 }}
+                    value={chosen[place] ?? ""}
+                    onChange={(field) => choose(place, field)}
+                    data={[
+                      { value: "", label: say("import.column.none") },
+                      ...fields.map((value) => ({ value, label: say(`import.field.${value}`) })),
+                    ]}
+                    comboboxProps={{ width: 260, position: "bottom-start" }}
+                    allowDeselect={false}
+                  />
+                </Table.Th>
+              ))}
+              {loginsFrom && <Table.Th>{say("import.login-made")}</Table.Th>}
+            </Table.Tr>
+          </Table.Thead>
+          <Table.Tbody>
+            {sample.map(({ row, cells, login }) => (
+              <Table.Tr key={row}>
+                {places.map((place) => (
+                  <Table.Td key={place}>{cells[place]}</Table.Td>
+                ))}
+                {loginsFrom && <Table.Td fw={500}>{login}</Table.Td>}
+              </Table.Tr>
+            ))}
+          </Table.Tbody>
+        </Table>
+      </Paper>
+      {chosen.includes("pin") && (
+        <Text size="sm" c="dimmed">
+          {say("import.pin.hint")}
+        </Text>
+      )}
+    </div>
   );
 }
 

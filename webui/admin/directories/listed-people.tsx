@@ -44,8 +44,8 @@ export function ListedPeople(props: ReadingProps) {
         </details>
       )}
       {made.length > 0 && (
-        <Stack gap={4}>
-          <Text fw={550}>{`${say("import.made")} (${count(added)})`}</Text>
+        <details>
+          <summary>{`${say("import.made")} (${count(added)})`}</summary>
           <Stack {...scrolling} mah={170} tabIndex={0} component="section" aria-label={say("import.made")}>
             <Table verticalSpacing={4} horizontalSpacing={4}>
               <Table.Tbody>
@@ -58,7 +58,7 @@ export function ListedPeople(props: ReadingProps) {
               </Table.Tbody>
             </Table>
           </Stack>
-        </Stack>
+        </details>
       )}
       {keptEnds && (
         <Alert color="yellow">

@@ -1,20 +1,64 @@
-// Notice that links back to the setup wizard if it was left unfinished.
-import { Alert, Button } from "@mantine/core";
-import { IconRoute } from "@tabler/icons-react";
+// The checklist of first steps that are still waiting. A line leaves once its step is done or declined.
+import { Button, Group, Stack, Text, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { firstRunQuery } from "../system/queries.ts";
+import { usePermissions } from "../parts/permissions.tsx";
+import { type StepName, stepUrl } from "../system/first-run/step-props.ts";
+import { firstStepsQuery } from "../system/queries.ts";
+
+const setDeclined = (step: StepName, declined: boolean) =>
+  callApi("PUT /api/v1/first-run/steps/{step}", { params: { step }, body: { declined } });
 
 export function UnfinishedSetupNotice() {
   const { say } = useWords();
-  const { data: run } = useQuery(firstRunQuery);
-  if (!run?.open) return null;
+  const showToast = useToast();
+  const { data: steps = [], refetch } = useQuery({ ...firstStepsQuery, enabled: usePermissions()("settings.change") });
+  const decline = useAction(
+    (step: StepName) => setDeclined(step, true),
+    (_, step) =>
+      showToast({
+        sentence: say("first-run.declined", { step: say(`first-run.step.${step}`) }),
+        undo: async () => {
+          await setDeclined(step, false);
+          await refetch();
+        },
+      }),
+  );
+  const waiting = steps.filter(({ state }) => state === "waiting");
+  if (waiting.length === 0) return null;
   return (
-    <Alert color="yellow" icon={<IconRoute aria-hidden />} title={say("first-run.title")}>
-      <Button component={Link} href="/admin/first-run" variant="default">
-        {say("first-run.link")}
-      </Button>
-    </Alert>
+    <section aria-label={say("first-run.title")}>
+      <Title order={2} fz={16} mb={4}>
+        {say("first-run.title")}
+      </Title>
+      <Stack component="ul" gap={0} m={0} p={0}>
+        {waiting.map(({ step }) => (
+          <Group key={step} component="li" gap="xs" py={6} style={{ borderTop: "1px solid var(--quoin-line)" }}>
+            <Text flex="1 1 240px" fz={14}>
+              <b>{say(`first-run.step.${step}`)}</b> · {say(`first-run.todo.${step}`)}
+            </Text>
+            <Button component={Link} href={stepUrl(step)} variant="default" size="xs">
+              {say(`first-run.do.${step}`)}
+            </Button>
+            <Button
+              variant="subtle"
+              color="gray"
+              size="xs"
+              aria-label={say("first-run.decline.of", { step: say(`first-run.step.${step}`) })}
+              loading={decline.isPending && decline.variables === step}
+              onClick={() => decline.mutate(step)}
+            >
+              {say("first-run.decline")}
+            </Button>
+          </Group>
+        ))}
+      </Stack>
+      <ProblemNotice error={decline.error} />
+    </section>
   );
 }

@@ -21,6 +21,13 @@ const downloadSlips = (name: string, pdf: string): void =>
     new Blob([Uint8Array.from(atob(pdf), (byte) => byte.charCodeAt(0))], { type: "application/pdf" }),
   );
 
+/** Makes slips for those who may have one, and downloads them as a file of this name. */
+export async function giveSlips(logins: readonly string[], name: string): Promise<SlipResult> {
+  const result = await callApi("POST /api/v1/slips", { body: { logins: [...logins] } });
+  if (result.pdf !== undefined) downloadSlips(name, result.pdf);
+  return result;
+}
+
 export function SlipsButton({
   label,
   logins,
@@ -144,7 +151,7 @@ function SkippedPeople({ skipped }: { readonly skipped: readonly SkippedSlip[] }
   ));
 }
 
-function SlipsGiven({ given, skipped, pdf }: SlipResult) {
+export function SlipsGiven({ given, skipped, pdf }: SlipResult) {
   const { say } = useWords();
   const sentence = given === 0 ? "slips.none" : pdf === undefined ? "slips.mailed" : "slips.made";
   return (

@@ -2,7 +2,7 @@
 import { Button, FileButton, Group, Input, Paper, Skeleton, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useRef } from "react";
+import { useRef } from "react";
 import type { EstablishmentView } from "../../../daemon/features/system/routes/establishment.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -15,11 +15,9 @@ import { maxLogoFileMegabytes, type ScaledLogo, scaleLogoFile } from "./logo-fil
 const maxLineLength = 80;
 
 interface Props {
-  /** The label of the button that saves. Defaults to "Save". */
-  readonly submitLabel?: string;
+  /** With an id the form has no button of its own: the page submits it with one that names this id. */
+  readonly id?: string;
   readonly onSaved?: () => void;
-  /** Further buttons, shown beside the one that saves. */
-  readonly children?: ReactNode;
 }
 
 interface Values {
@@ -45,9 +43,8 @@ export function EstablishmentForm(props: Props) {
 
 function LoadedForm({
   saved,
-  submitLabel,
+  id,
   onSaved,
-  children,
 }: Props & { readonly saved: EstablishmentView }) {
   const { say } = useWords();
   const client = useQueryClient();
@@ -83,7 +80,7 @@ function LoadedForm({
   const { name, subtitle, logo: newLogo } = form.values;
   const logo = newLogo === undefined ? saved.logo : (newLogo ?? undefined);
   return (
-    <form onSubmit={form.onSubmit((values) => save.mutate(values))}>
+    <form id={id} onSubmit={form.onSubmit((values) => save.mutate(values))}>
       <Stack maw={520}>
         <TextInput
           label={say("establishment.name")}
@@ -126,15 +123,14 @@ function LoadedForm({
           </Paper>
         )}
         <ProblemNotice error={save.error} />
-        <Group gap="sm">
+        {id === undefined && <Group gap="sm">
           <Button type="submit" loading={save.isPending} disabled={scaling.isPending}>
-            {submitLabel ?? say("page.save")}
+            {say("page.save")}
           </Button>
-          {children}
           <Text role="status" c="dimmed">
             {save.isSuccess && !form.isDirty() && say("establishment.saved")}
           </Text>
-        </Group>
+        </Group>}
       </Stack>
     </form>
   );

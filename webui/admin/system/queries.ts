@@ -8,6 +8,11 @@ export const firstRunQuery = queryOptions({
   queryFn: () => callApi("GET /api/v1/first-run"),
   refetchInterval: slowPollMs,
 });
+export const firstStepsQuery = queryOptions({
+  queryKey: ["first-steps"],
+  queryFn: async () => (await callApi("GET /api/v1/first-run/steps")).steps,
+  refetchInterval: slowPollMs,
+});
 export const placeQuery = queryOptions({ queryKey: ["place"], queryFn: () => callApi("GET /api/v1/place") });
 export const aboutQuery = queryOptions({
   queryKey: ["about"],

@@ -27,7 +27,7 @@ const headsByField: Readonly<Partial<Record<ImportField, string>>> = {
     "noms nomeleve nomdeleleve nomenfant nomdelenfant nometudiant nomdeletudiant nomdenaissance nompatronymique",
   email: "mel adressemel maileleve emaileleve courrieleleve adressedemessagerie adressecourriel",
   address: "userprincipalname upn nomdutilisateurprincipal nomprincipaldelutilisateur",
-  department: "classes classederattachement codeclasse libelleclasse codestructure codedivision",
+  department: "classes classederattachement codeclasse libelleclasse codestructure codedivision discipline",
   card: "numbadge numerobadge numerodebadge",
   id: `${nationalNumberHeads.join(" ")} identifianteleve elenoet elevenoetab`,
   birthDate:

@@ -4,6 +4,7 @@ import { normalizeLogin } from "../../../domain/login.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
+import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { cellsOfField, ignoredColumns } from "../../../runtime/sheets/table.ts";
 import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
 import { addGroupToPlan } from "./join-group.ts";
@@ -41,9 +42,13 @@ export interface ListPlan {
   readonly columns: readonly ImportColumn[];
   /** The columns that contain data but are not imported. */
   readonly ignored: readonly string[];
+  /** The first rows below the header. */
+  readonly firstRows: readonly SheetRow[];
   readonly plan: ImportPlan;
   readonly reading: ListReading;
 }
+
+const sampleRows = 6;
 
 export async function planList(
   deps: ListPlanDeps,
@@ -80,6 +85,7 @@ export async function planList(
   return {
     columns,
     ignored: ignoredColumns(whole),
+    firstRows: whole.rows.slice(0, sampleRows),
     plan:
       group === ""
         ? plan

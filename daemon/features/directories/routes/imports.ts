@@ -46,6 +46,20 @@ export const importPreview = z
     /** The first thousand accounts that end at once, because their people have left or are switched off. */
     ending: z.array(z.object({ login: z.string(), name: z.string() })).exactOptional(),
     endingInAll: z.int().exactOptional(),
+    /** The first rows, with a cell for each column. PINs are masked. */
+    sample: z
+      .array(z.object({ row: z.int(), cells: z.array(z.string()), login: z.string().exactOptional() }))
+      .exactOptional(),
+    /** The first thousand classes or departments, each with its first people. No name: the people who have none. */
+    departments: z
+      .array(
+        z.object({
+          name: z.string(),
+          people: z.int(),
+          first: z.array(z.object({ name: z.string(), login: z.string() })),
+        }),
+      )
+      .exactOptional(),
     ignored: ignoredColumns,
     credit,
     ...readingAnswer,

@@ -5,6 +5,7 @@ import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
+import { describeSchool, listFirstSteps } from "../checklist.ts";
 import { findReaderTerminal, setUpFirstTerminal } from "../first-terminal.ts";
 import type { FirstRunView, firstRunRoutes } from "../routes/first-run.ts";
 import type { SystemContext } from "../service.ts";
@@ -19,6 +20,15 @@ export const firstRunHandlers: Handlers<typeof firstRunRoutes, SystemContext> = 
     else await context.firstRun.reached({ step, ...made });
     return buildFirstRunView(context);
   },
+
+  "GET /api/v1/first-run/steps": async (context) => ({ steps: await listFirstSteps(context) }),
+
+  "PUT /api/v1/first-run/steps/{step}": async (context, { params, body, by }) => {
+    const outcome = await context.accounting.execute({ name: "decline-first-step", by, ...params, ...body });
+    return isRefusal(outcome) ? outcome : { steps: await listFirstSteps(context) };
+  },
+
+  "GET /api/v1/first-run/school": (context, { language }) => describeSchool(context, language),
 
   "POST /api/v1/first-run/terminal": (context, { body, by, language }) =>
     setUpFirstTerminal(context, body.printer, { by, language }),

@@ -1,10 +1,11 @@
 // Routes of the first-run wizard, which follows the creation of the administrator: its progress, and the
 // actions that only the wizard needs.
 import { z } from "zod";
+import { firstSteps } from "../../../domain/first-steps.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { login, printerName, terminalName } from "../../../http/schemas/shapes.ts";
 
-const step = z.enum(["place", "network", "printer", "calibration", "prices", "person", "ready"]);
+const step = z.enum(["place", "network", "printer", "calibration", "prices", "person", "mail", "ready"]);
 
 export const firstRunView = z
   .object({
@@ -18,6 +19,15 @@ export const firstRunView = z
   })
   .meta({ id: "FirstRun" });
 export type FirstRunView = z.output<typeof firstRunView>;
+
+const firstStepView = z.object({ step: z.enum(firstSteps), state: z.enum(["done", "waiting", "declined"]) });
+export type FirstStepView = z.output<typeof firstStepView>;
+const stepsView = z.object({ steps: z.array(firstStepView) });
+
+/** A group, which may not exist yet, and the classes or departments of its members. */
+const schoolGroup = z.object({ group: z.string(), departments: z.array(z.string()) });
+const schoolView = z.object({ pupils: schoolGroup, staff: schoolGroup, noColor: schoolGroup });
+export type SchoolView = z.output<typeof schoolView>;
 
 export const firstRunRoutes = defineRoutes({
   "GET /api/v1/first-run": {
@@ -47,6 +57,47 @@ export const firstRunRoutes = defineRoutes({
       person: login.exactOptional(),
     }),
     answer: firstRunView,
+  },
+  "GET /api/v1/first-run/steps": {
+    summary: {
+      en: "Which first steps are done, waiting or declined, judged from the site's records",
+      fr: "Les premiers pas faits, en attente ou écartés, d'après les données du site",
+    },
+    subject: "setup",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: stepsView,
+  },
+  "PUT /api/v1/first-run/steps/{step}": {
+    summary: {
+      en: "Take a first step off the checklist, or put it back",
+      fr: "Écarter un des premiers pas de la liste, ou l'y remettre",
+    },
+    subject: "setup",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ step: z.enum(firstSteps) }),
+    body: z.strictObject({ declined: z.boolean() }),
+    answer: stepsView,
+  },
+  "GET /api/v1/first-run/school": {
+    summary: {
+      en: "The groups of pupils, staff and classes without colour, with their departments",
+      fr: "Les groupes des élèves, du personnel et des classes sans couleur, avec leurs départements",
+    },
+    subject: "setup",
+    who: "operator",
+    permission: "settings.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: schoolView,
   },
   "POST /api/v1/first-run/terminal": {
     summary: {

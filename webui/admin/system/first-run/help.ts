@@ -1,7 +1,8 @@
 // Manual sections for the steps of the setup wizard.
 import type { HelpAddress } from "../../../help/chapters.ts";
+import { stepNames } from "./step-props.ts";
 
-/** Help sections for the steps of the setup wizard, in order. */
-export const helpByStep: readonly HelpAddress[] = (
-  ["code", "place", "network", "printer", "calibration", "prices", "person", "ready"] as const
-).map((heading): HelpAddress => `first-run#${heading}`);
+/** Help sections for the page that creates the administrator, and then for each step. */
+export const helpByStep: readonly HelpAddress[] = (["code", ...stepNames] as const).map(
+  (heading): HelpAddress => `first-run#${heading}`,
+);

@@ -1,75 +1,86 @@
-// Setup wizard step that adds the first printer, discovered on the network or entered by address, along with
-// a queue and a card reader.
-import { Stack, Text } from "@mantine/core";
-import { useState } from "react";
+// Setup wizard step that adds printers, discovered on the network or entered by address, along with a queue and
+// a card reader.
+import { Anchor, Button, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
 import { useAction } from "../../../shared/actions.ts";
 import { callApi } from "../../../shared/api.ts";
 import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { TitledNameInput, titleToStore } from "../../parts/name-input.tsx";
+import { printersQuery } from "../../parts/queries.ts";
 import { PrinterSearch } from "../../printers/find-printer.tsx";
 import { PrinterContactNotice } from "../../printers/printer-form.tsx";
-import { StepButtons, WizardStep } from "./step.tsx";
+import { AddedPrinter } from "./calibration.tsx";
+import classes from "./step.module.css";
+import { StepPart, WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-export function PrinterStep({ run, step, next, back }: StepProps) {
+const formId = "printer";
+const maxShownPrinters = 20;
+const noPrinter = { uri: "", name: "", title: "" };
+
+async function addPrinter(printer: typeof noPrinter, newQueue: string) {
+  const { name, uri } = printer;
+  const added = await callApi("PUT /api/v1/printers/{printer}", {
+    params: { printer: name },
+    body: { uri, title: titleToStore(printer) },
+  });
+  const { queues } = await callApi("GET /api/v1/queues");
+  // All printers share one queue that holds jobs until their owner releases them.
+  const shared = queues.find((queue) => queue.default && queue.mode === "pull");
+  await callApi("PUT /api/v1/queues/{queue}", {
+    params: { queue: shared?.name ?? newQueue },
+    body: { mode: "pull", printers: [...new Set([...(shared?.printers ?? []), name])], makeDefault: true },
+  });
+  // The box's own card reader stands beside one printer only.
+  if (!shared?.printers.length) await callApi("POST /api/v1/first-run/terminal", { body: { printer: name } });
+  return added;
+}
+
+export function PrinterStep({ isDone, next, back }: StepProps) {
   const { say } = useWords();
-  const [uri, setUri] = useState("");
-  const [naming, setNaming] = useState({ name: "", title: "" });
-  const { name } = naming;
-  const { mutate, data, error, isPending } = useAction(
-    async () => {
-      const added = await callApi("PUT /api/v1/printers/{printer}", {
-        params: { printer: name },
-        body: { uri, title: titleToStore(naming) },
-      });
-      const { queues } = await callApi("GET /api/v1/queues");
-      const defaultQueue = queues.find((queue) => queue.default);
-      // Setup creates only one queue that holds jobs until a card is presented ("pull" mode). If it exists
-      // already, add this printer to it.
-      const printers = [...new Set([...(defaultQueue?.mode === "pull" ? defaultQueue.printers : []), name])];
-      const queue = defaultQueue?.mode === "pull" ? defaultQueue.name : say("first-run.queue");
-      await callApi("PUT /api/v1/queues/{queue}", {
-        params: { queue },
-        body: { mode: "pull", printers, makeDefault: true },
-      });
-      await callApi("POST /api/v1/first-run/terminal", { body: { printer: name } });
-      return added;
+  const { data: printers = [] } = useQuery(printersQuery);
+  const form = useForm({
+    initialValues: noPrinter,
+    validate: {
+      name: (name, { uri }) =>
+        printers.some((other) => other.name === name && other.uri !== uri) ? say("first-run.printer.taken") : null,
     },
-    (added) => added.reached && next({ printer: name }),
+  });
+  const { mutate, data, error, isPending } = useAction(
+    (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue")),
+    () => form.reset(),
   );
-  const skip = () => (data ? next({ printer: name }) : next());
-  const skipLabel =
-    run.printer === undefined && !data ? say("first-run.printer.without") : say("first-run.next");
+  const isChosen = form.values.uri !== "";
   return (
     <WizardStep
       title={say("first-run.printer")}
       hint={say("first-run.printer.hint")}
-      step={step}
-      {...(back ? { back } : {})}
+      back={back}
+      skip={isDone && !isChosen ? undefined : next}
+      actions={
+        isDone && !isChosen ? (
+          <Button key="next" onClick={next}>{say("first-run.next")}</Button>
+        ) : (
+          <Button key="add" type="submit" form={formId} loading={isPending} disabled={!isChosen}>
+            {say("first-run.printer.add")}
+          </Button>
+        )
+      }
     >
-      <PrinterSearch
-        chosen={uri}
-        choose={(found) => {
-          setUri(found.uri);
-          setNaming({ name: found.suggested, title: found.suggestedTitle ?? found.suggested });
-        }}
-      />
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          mutate();
-        }}
-      >
+      <div className={classes.columns}>
         <Stack>
-          {uri !== "" && (
-            <>
-              <Text className="figures" size="sm" c="dimmed" style={{ overflowWrap: "anywhere" }}>
-                {uri}
-              </Text>
-              <TitledNameInput value={naming} change={setNaming} hint={say("place.title.hint")} />
-            </>
-          )}
+          <PrinterSearch
+            key={printers.length}
+            chosen={form.values.uri}
+            choose={({ uri, suggested, place }) => form.setValues({ uri, name: suggested, title: place ?? suggested })}
+          />
+          <form id={formId} onSubmit={form.onSubmit((printer) => mutate(printer))}>
+            {isChosen && <TitledNameInput value={form.values} change={form.setValues} hint={say("place.title.hint")} />}
+          </form>
+          {form.errors["name"] && <Text role="alert" c="var(--quoin-danger)">{form.errors["name"]}</Text>}
           <ProblemNotice error={error} />
           {data && !data.reached && (
             <>
@@ -77,14 +88,21 @@ export function PrinterStep({ run, step, next, back }: StepProps) {
               <Text>{say("first-run.printer.anyway")}</Text>
             </>
           )}
-          <StepButtons
-            act={say("first-run.printer.add")}
-            loading={isPending}
-            disabled={uri === ""}
-            skip={{ word: skipLabel, go: skip }}
-          />
+          <Anchor component={Link} href="/admin/queues/servers" size="sm">
+            {say("first-run.printer.server")}
+          </Anchor>
         </Stack>
-      </form>
+        {printers.length > 0 && (
+          <StepPart title={say("first-run.printer.added")}>
+            {printers.slice(0, maxShownPrinters).map(({ name, title }) => (
+              <AddedPrinter key={name} name={name} title={title ?? name} />
+            ))}
+            <Text size="sm" c="dimmed">
+              {say("first-run.calibration.what")}
+            </Text>
+          </StepPart>
+        )}
+      </div>
     </WizardStep>
   );
 }

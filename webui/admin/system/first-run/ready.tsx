@@ -1,100 +1,64 @@
-// Last step of the setup wizard: lists what is set up, explains how users print, and offers a test print.
-import { Anchor, Group, Stack, Text, Title } from "@mantine/core";
-import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
+// Last step of the setup wizard: offers a test print, explains how users print, and lists what still waits.
+import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { StatusView } from "../../../../daemon/features/system/routes/status.ts";
 import Code from "../../../shared/qr-code.tsx";
-import { PageSpinner } from "../../../shared/states.tsx";
+import { useSession } from "../../../shared/session.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { statusQuery, terminalsQuery } from "../../parts/queries.ts";
-import { pricesQuery, queuesQuery } from "../../printers/queries.ts";
+import { printersQuery, statusQuery } from "../../parts/queries.ts";
+import { queuesQuery } from "../../printers/queries.ts";
+import { firstStepsQuery } from "../queries.ts";
 import classes from "./step.module.css";
-import { StepButtons, WizardStep } from "./step.tsx";
-import type { StepProps } from "./step-props.ts";
+import { StepPart, WizardStep } from "./step.tsx";
+import { type StepProps, stepUrl } from "./step-props.ts";
 import { TestPrint } from "./test-print.tsx";
 
-export function ReadyStep({ run, step, next, back }: StepProps) {
+export function ReadyStep({ run, next, back }: StepProps) {
   const { say } = useWords();
+  const { login } = useSession();
   const { data: status } = useQuery(statusQuery);
   const { data: queues } = useQuery(queuesQuery);
-  const defaultQueue = queues?.find((queue) => queue.default);
-  if (!status || !queues) return <PageSpinner />;
+  const { data: printers } = useQuery(printersQuery);
+  const { data: steps = [] } = useQuery(firstStepsQuery);
+  if (!status || !queues || !printers) return <Skeleton h={320} />;
+  const queue = queues.find((each) => each.default);
+  const printer = printers.find(({ name }) => name === queue?.printers[0]);
+  const hasPrice = steps.some(({ step, state }) => step === "prices" && state === "done");
+  const waiting = steps.filter(({ step, state }) => step !== "ready" && state === "waiting");
   return (
-    <WizardStep title={say("first-run.ready")} step={step} {...(back ? { back } : {})}>
-      <SetupChecklist run={run} status={status} />
-      {defaultQueue && (
-        <PrintingInstructions status={status} uri={defaultQueue.secureUri ?? defaultQueue.uri} />
-      )}
-      {defaultQueue && run.person !== undefined && run.printer !== undefined && (
-        <TestPrint person={run.person} printer={run.printer} />
-      )}
-      <div>
-        <Title order={2} size="h4" mb={4}>
-          {say("first-run.more")}
-        </Title>
-        <Group gap="md">
-          <Anchor component={Link} href="/admin/accounts">
-            {say("first-run.more.people")}
-          </Anchor>
-          <Anchor component={Link} href="/admin/printers?add=1">
-            {say("first-run.more.printers")}
-          </Anchor>
-          <Anchor component={Link} href="/admin/queues/servers">
-            {say("first-run.more.print-server")}
-          </Anchor>
-          <Anchor component={Link} href="/admin/certificate">
-            {say("first-run.more.system")}
-          </Anchor>
-        </Group>
-      </div>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          next();
-        }}
-      >
-        <StepButtons act={say("first-run.finish")} />
-      </form>
-    </WizardStep>
-  );
-}
-
-function SetupChecklist({ run, status }: { readonly run: StepProps["run"]; readonly status: StatusView }) {
-  const { say, money } = useWords();
-  const { data: prices = [] } = useQuery(pricesQuery);
-  const { data: terminals = [] } = useQuery(terminalsQuery);
-  const { printer, person, reader } = run;
-  const price = prices.find(({ name }) => name === "default") ?? prices[0];
-  const readerTerminal = terminals.find(({ name }) => name === reader);
-  const lines: readonly (readonly [works: boolean, sentence: string])[] = [
-    printer === undefined
-      ? [false, say("first-run.ready.no-printer")]
-      : [true, say("first-run.ready.printer", { printer })],
-    price
-      ? [true, say("first-run.ready.price", { mono: money(price.mono), color: money(price.color) })]
-      : [false, say("first-run.ready.no-price")],
-    person === undefined
-      ? [false, say("first-run.ready.no-person")]
-      : [true, say("first-run.ready.person", { person })],
-    readerTerminal
-      ? [true, say("first-run.ready.terminal", { terminal: readerTerminal.name })]
-      : [false, say("first-run.ready.no-reader")],
-    [status.clock.trusted, say(status.clock.trusted ? "first-run.ready.time" : "first-run.ready.no-time")],
-  ];
-  return (
-    <ul className={classes.works} aria-label={say("first-run.ready.works")}>
-      {lines.map(([works, sentence]) => (
-        <li key={sentence}>
-          {works ? (
-            <IconCircleCheck size={20} color="var(--mantine-color-green-text)" aria-hidden />
+    <WizardStep title={say("first-run.ready")} back={back} actions={<Button onClick={next}>{say("first-run.finish")}</Button>}>
+      <div className={classes.columns}>
+        <Stack gap="xl">
+          {printer && hasPrice ? (
+            <TestPrint person={login} printer={printer.name} title={printer.title ?? printer.name} />
           ) : (
-            <IconCircleDashed size={20} color="var(--mantine-color-dimmed)" aria-hidden />
+            <Text>{say("first-run.test.needs")}</Text>
           )}
-          <Text>{sentence}</Text>
-        </li>
-      ))}
-    </ul>
+          {queue && (
+            <StepPart title={say("first-run.how")}>
+              <PrintingInstructions status={status} uri={queue.secureUri ?? queue.uri} />
+              <Text size="sm" c="dimmed">
+                {run.reader === undefined ? say("first-run.ready.no-reader") : say("first-run.ready.terminal", { terminal: run.reader })}
+              </Text>
+            </StepPart>
+          )}
+          {!status.clock.trusted && <Anchor component={Link} href="/admin/network">{say("first-run.ready.no-time")}</Anchor>}
+        </Stack>
+        {waiting.length > 0 && (
+          <StepPart title={say("first-run.ready.waiting")}>
+            {waiting.map(({ step }) => (
+              <Anchor key={step} component={Link} href={stepUrl(step)} size="sm">
+                {say(`first-run.do.${step}`)}
+              </Anchor>
+            ))}
+            <Text size="sm" c="dimmed">
+              {say("first-run.ready.waiting.hint")}
+            </Text>
+          </StepPart>
+        )}
+      </div>
+    </WizardStep>
   );
 }
 
@@ -102,10 +66,6 @@ function PrintingInstructions({ status, uri }: { readonly status: StatusView; re
   const { say } = useWords();
   const page = status.https ?? status.http;
   return (
-    <Stack gap="xs">
-      <Title order={2} size="h4">
-        {say("first-run.how")}
-      </Title>
       <Group wrap="nowrap" align="flex-start">
         <Code className={classes.code} text={page} label={say("first-run.code", { uri: page })} />
         <Stack gap={4} miw={0}>
@@ -119,6 +79,5 @@ function PrintingInstructions({ status, uri }: { readonly status: StatusView; re
           </Text>
         </Stack>
       </Group>
-    </Stack>
   );
 }

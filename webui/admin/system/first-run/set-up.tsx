@@ -1,14 +1,17 @@
 // Creates the first administrator of a new box, using the setup code from the box's own console, then
 // continues to the setup wizard.
-import { PasswordInput, Stack, TextInput } from "@mantine/core";
+import { Button, PasswordInput, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
 import { callApi, setCsrfToken } from "../../../shared/api.ts";
+import { LanguageChoice } from "../../../shared/language-choice.tsx";
 import { PageSpinner, ProblemNotice, UnreachableNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { RecoveryKey } from "../disk.tsx";
-import { StepButtons, WizardStep } from "./step.tsx";
+import { WizardFrame } from "./frame.tsx";
+import { WizardStep } from "./step.tsx";
 
 const setupKey = ["setup"];
 
@@ -36,16 +39,18 @@ function FirstAdminStep({ box }: { readonly box: string }) {
     navigate("/admin/first-run", { replace: true });
     void client.invalidateQueries({ queryKey: setupKey });
   };
-  if (recoveryKey !== undefined)
-    return (
-      <WizardStep title={say("disk.recovery")} hint={say("disk.recovery.hint")} step={1}>
-        <RecoveryKey text={recoveryKey} done={openWizard} />
-      </WizardStep>
-    );
   return (
-    <WizardStep title={say("setup.title", { box })} hint={say("setup.hint")} step={1}>
-      <FirstAdminForm done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))} />
-    </WizardStep>
+    <WizardFrame help="first-run#code" controls={<LanguageChoice />}>
+      {recoveryKey === undefined ? (
+        <WizardStep title={say("setup.title", { box })} hint={say("setup.hint")}>
+          <FirstAdminForm done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))} />
+        </WizardStep>
+      ) : (
+        <WizardStep title={say("disk.recovery")} hint={say("disk.recovery.hint")}>
+          <RecoveryKey text={recoveryKey} done={openWizard} />
+        </WizardStep>
+      )}
+    </WizardFrame>
   );
 }
 
@@ -56,12 +61,9 @@ const readCodeFromUrl = (): string => /^#code=([\w-]+)$/.exec(location.hash)?.[1
 function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefined) => void }) {
   const { say, language } = useWords();
   const client = useQueryClient();
-  const [code, setCode] = useState(readCodeFromUrl);
-  const [name, setName] = useState("");
-  const [login, setLogin] = useState("");
-  const [password, setPassword] = useState("");
+  const form = useForm({ initialValues: { code: readCodeFromUrl(), name: "", login: "", password: "" } });
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/setup", { body: { code, name, login, password, language } }),
+    mutationFn: () => callApi("POST /api/v1/setup", { body: { ...form.values, language } }),
     onSuccess: async (session) => {
       setCsrfToken(session.csrf);
       client.setQueryData(["session"], session);
@@ -75,22 +77,10 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
       );
     },
   });
-  const bindField = (value: string, set: (value: string) => void) => ({
-    value,
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
-      set(event.currentTarget.value),
-    size: "md",
-    required: true,
-    withAsterisk: false,
-  });
+  const bindField = (field: keyof typeof form.values) => ({ ...form.getInputProps(field), required: true, withAsterisk: false });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
-      <Stack>
+    <form onSubmit={form.onSubmit(() => mutate())}>
+      <Stack maw={440}>
         <TextInput
           label={say("setup.code")}
           description={say("setup.code.where")}
@@ -98,24 +88,24 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
           autoComplete="off"
           autoCapitalize="characters"
           spellCheck={false}
-          {...bindField(code, setCode)}
+          {...bindField("code")}
         />
-        <TextInput label={say("setup.name")} autoComplete="name" {...bindField(name, setName)} />
+        <TextInput label={say("setup.name")} autoComplete="name" {...bindField("name")} />
         <TextInput
           label={say("sign-in.login")}
           autoComplete="username"
           autoCapitalize="none"
           spellCheck={false}
-          {...bindField(login, setLogin)}
+          {...bindField("login")}
         />
         <PasswordInput
           label={say("setup.password")}
           autoComplete="new-password"
           minLength={8}
-          {...bindField(password, setPassword)}
+          {...bindField("password")}
         />
         <ProblemNotice error={error} />
-        <StepButtons act={say("setup.begin")} loading={isPending} />
+        <Button type="submit" loading={isPending} w="fit-content">{say("setup.begin")}</Button>
       </Stack>
     </form>
   );

@@ -1,11 +1,25 @@
-// Props that every step of the setup wizard receives.
-import type { FirstRunView } from "../../../../daemon/features/system/routes/first-run.ts";
+// The steps of the setup wizard, and the props that each of them receives.
+import type { FirstRunView, FirstStepView } from "../../../../daemon/features/system/routes/first-run.ts";
+
+export type StepName = FirstStepView["step"];
+
+export const stepNames = [
+  "place",
+  "printer",
+  "prices",
+  "person",
+  "mail",
+  "ready",
+] as const satisfies readonly StepName[];
+
+export const wizardUrl = "/admin/first-run";
+export const stepUrl = (name: StepName): string => `${wizardUrl}/${name}`;
 
 export interface StepProps {
   readonly run: FirstRunView;
-  /** Number of this step, starting at 1. */
-  readonly step: number;
-  /** Advances to the next step, passing on the printer or user that this step created. */
-  readonly next: (created?: { readonly printer?: string; readonly person?: string }) => void;
-  readonly back?: () => void;
+  /** True if the site's records show that this step is done. */
+  readonly isDone: boolean;
+  /** Goes to the next step, or to the home page once the first run is over. */
+  readonly next: () => void;
+  readonly back: (() => void) | undefined;
 }

@@ -1,99 +1,96 @@
 // Layout shared by all steps of the setup wizard.
-import { Button, Card, Group, Progress, Stack, Text, Title } from "@mantine/core";
-import { IconArrowLeft } from "@tabler/icons-react";
+import { Button, Group, Radio, Stack, Text, Title } from "@mantine/core";
+import { IconChevronLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { HelpLink } from "../../../shared/help.tsx";
-import { LanguageChoice } from "../../../shared/language-choice.tsx";
-import { Logo } from "../../../shared/logo.tsx";
+import { omitUndefined } from "../../../shared/omit-undefined.ts";
 import { useWords } from "../../../shared/words.tsx";
-import { helpByStep } from "./help.ts";
+import { PageHead } from "../../parts/page-head.tsx";
 import classes from "./step.module.css";
-
-const stepCount = 8;
+import type { StepProps } from "./step-props.ts";
 
 interface Props {
   readonly title: string;
-  readonly hint?: string;
-  /** Number of the step, from 1. */
-  readonly step: number;
-  readonly back?: () => void;
+  readonly hint?: string | undefined;
+  /** Shown beside the title. */
+  readonly head?: ReactNode;
+  readonly back?: StepProps["back"];
+  readonly skip?: (() => void) | undefined;
+  /** The step's own buttons, at the right of its foot. */
+  readonly actions?: ReactNode;
   readonly children: ReactNode;
 }
 
-/** Page around one step: title, progress bar, help link, language choice and back button. */
-export function WizardStep({ title, hint, step, back, children }: Props) {
+export function WizardStep({ title, hint, head, back, skip, actions, children }: Props) {
   const { say } = useWords();
   return (
-    <main className={classes.page}>
-      <Group justify="space-between" wrap="nowrap">
-        <Group c="teal" gap="xs" wrap="nowrap">
-          <Logo size={32} />
-          <Text fw={650} size="lg" c="var(--mantine-color-text)">
-            Quoin
-          </Text>
-        </Group>
-        <Group gap="sm" wrap="nowrap">
-          <HelpLink place={helpByStep[step - 1] ?? "first-run"} />
-          <LanguageChoice />
-        </Group>
-      </Group>
-      <Stack gap={6}>
-        <Text size="sm" c="dimmed" className="figures">
-          {say("first-run.of", { step, steps: stepCount })}
-        </Text>
-        <Progress value={(step / stepCount) * 100} size="sm" aria-hidden />
-      </Stack>
-      <Card bg="var(--quoin-card)" shadow="sm" p="lg">
-        <Stack>
-          <div>
-            <Title order={1} size="h2">
-              {title}
-            </Title>
-            {hint !== undefined && (
-              <Text c="dimmed" mt={4}>
-                {hint}
-              </Text>
-            )}
-          </div>
-          {children}
-        </Stack>
-      </Card>
-      {back && (
-        <Group>
-          <Button
-            variant="subtle"
-            color="gray"
-            leftSection={<IconArrowLeft size={18} aria-hidden />}
-            onClick={back}
-          >
-            {say("first-run.back")}
-          </Button>
-        </Group>
+    <>
+      <PageHead title={title} {...omitUndefined({ hint })}>
+        {head}
+      </PageHead>
+      <div className={classes.body}>{children}</div>
+      {(back || skip || actions) && (
+        <div className={classes.foot}>
+          {back && (
+            <Button variant="default" leftSection={<IconChevronLeft size={16} aria-hidden />} onClick={back}>
+              {say("first-run.back")}
+            </Button>
+          )}
+          {skip && (
+            <Button variant="subtle" onClick={skip}>
+              {say("first-run.skip")}
+            </Button>
+          )}
+          <Group gap="sm" ml="auto" justify="flex-end">
+            {actions}
+          </Group>
+        </div>
       )}
-    </main>
+    </>
   );
 }
 
-interface StepButtonsProps {
-  readonly act: string;
-  readonly loading?: boolean;
-  readonly disabled?: boolean;
-  /** Optional skip button: its label and its click handler. */
-  readonly skip?: { readonly word: string; readonly go: () => void };
+export function StepPart({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  return (
+    <Stack gap="xs">
+      <Title order={2} fz={16}>
+        {title}
+      </Title>
+      {children}
+    </Stack>
+  );
 }
 
-/** A step's submit button and optional skip button. */
-export function StepButtons({ act, loading = false, disabled = false, skip }: StepButtonsProps) {
+interface ChoicesProps<Value extends string> {
+  readonly label: string;
+  readonly choices: readonly { readonly value: Value; readonly label: string; readonly hint: string }[];
+  readonly value: Value;
+  readonly change: (value: Value) => void;
+}
+
+/** Radio buttons drawn as cards, each with one line that says what it means. */
+export function Choices<Value extends string>({ label, choices, value, change }: ChoicesProps<Value>) {
   return (
-    <Group justify="space-between" mt="xs" className={classes.acts}>
-      <Button type="submit" size="md" loading={loading} disabled={disabled}>
-        {act}
-      </Button>
-      {skip && (
-        <Button type="button" size="md" variant="default" disabled={loading} onClick={skip.go}>
-          {skip.word}
-        </Button>
-      )}
-    </Group>
+    <Radio.Group
+      label={label}
+      labelProps={{ fz: 16, fw: 600, mb: 8 }}
+      value={value}
+      onChange={(chosen) => change(chosen as Value)}
+    >
+      <div className={classes.choices}>
+        {choices.map((choice) => (
+          <Radio.Card key={choice.value} value={choice.value} className={classes.choice}>
+            <Radio.Indicator size="xs" mt={2} />
+            <span>
+              <Text component="span" display="block" fz={14} fw={600}>
+                {choice.label}
+              </Text>
+              <Text component="span" display="block" fz={13}>
+                {choice.hint}
+              </Text>
+            </span>
+          </Radio.Card>
+        ))}
+      </div>
+    </Radio.Group>
   );
 }

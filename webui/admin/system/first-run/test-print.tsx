@@ -1,6 +1,6 @@
-// Prints a test page as the first user, through the normal path: the job is submitted, priced, released and
+// Prints a test page as the administrator, through the normal path: the job is submitted, priced, released and
 // charged.
-import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
@@ -11,7 +11,7 @@ import { useWords } from "../../../shared/words.tsx";
 
 const pollMs = 500;
 
-export function TestPrint({ person, printer }: { readonly person: string; readonly printer: string }) {
+export function TestPrint({ person, printer, title }: { readonly person: string; readonly printer: string; readonly title: string }) {
   const { say, money } = useWords();
   const [job, setJob] = useState<string>();
   const key = useRef(newIdempotencyKey());
@@ -42,10 +42,7 @@ export function TestPrint({ person, printer }: { readonly person: string; readon
   const isUnderWay = print.isPending || (job !== undefined && !isOver && !release.error);
   return (
     <Stack gap="xs">
-      <Title order={2} size="h4">
-        {say("first-run.test")}
-      </Title>
-      <Text>{say("first-run.test.hint", { person })}</Text>
+      <Text>{say("first-run.test.hint", { printer: title })}</Text>
       <Group>
         <Button
           variant="default"

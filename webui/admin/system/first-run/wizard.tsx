@@ -1,93 +1,121 @@
 // Setup wizard that follows the creation of the first administrator. Each step has its own URL, and the box
-// stores the progress.
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { type ComponentType, useEffect, useState } from "react";
-import { useLocation } from "wouter";
+// stores the progress. Once the first run is over, the checklist of the home page opens single steps.
+import { Anchor, VisuallyHidden } from "@mantine/core";
+import { IconCheck } from "@tabler/icons-react";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import type { ComponentType } from "react";
+import { Link, Redirect, useLocation } from "wouter";
 import type { FirstRunView } from "../../../../daemon/features/system/routes/first-run.ts";
+import { useAction } from "../../../shared/actions.ts";
 import { callApi } from "../../../shared/api.ts";
-import { PageSpinner, UnreachableNotice } from "../../../shared/states.tsx";
-import { firstRunQuery } from "../queries.ts";
-import { CalibrationStep } from "./calibration.tsx";
-import { LocaleStep } from "./locale.tsx";
-import { NetworkStep } from "./network.tsx";
-import { PersonStep } from "./person.tsx";
-import { PricesStep } from "./prices.tsx";
+import { ProofDialog } from "../../../shared/reauthentication-dialog.tsx";
+import { PageSpinner, ProblemNotice } from "../../../shared/states.tsx";
+import { useWords } from "../../../shared/words.tsx";
+import { LoadError } from "../../parts/load-error.tsx";
+import { firstRunQuery, firstStepsQuery } from "../queries.ts";
+import { EstablishmentStep } from "./establishment.tsx";
+import { WizardFrame } from "./frame.tsx";
+import { helpByStep } from "./help.ts";
+import { MailStep } from "./mail.tsx";
+import { PeopleStep } from "./people.tsx";
 import { PrinterStep } from "./printer.tsx";
 import { ReadyStep } from "./ready.tsx";
-import type { StepProps } from "./step-props.ts";
+import classes from "./step.module.css";
+import { type StepName, type StepProps, stepNames, stepUrl, wizardUrl } from "./step-props.ts";
+import { WhoPaysStep } from "./who-pays.tsx";
 
-type StepName = NonNullable<FirstRunView["step"]>;
+const pages: Readonly<Record<StepName, ComponentType<StepProps>>> = {
+  place: EstablishmentStep,
+  printer: PrinterStep,
+  prices: WhoPaysStep,
+  person: PeopleStep,
+  mail: MailStep,
+  ready: ReadyStep,
+};
 
-const steps: readonly { readonly name: StepName; readonly Page: ComponentType<StepProps> }[] = [
-  { name: "place", Page: LocaleStep },
-  { name: "network", Page: NetworkStep },
-  { name: "printer", Page: PrinterStep },
-  { name: "calibration", Page: CalibrationStep },
-  { name: "prices", Page: PricesStep },
-  { name: "person", Page: PersonStep },
-  { name: "ready", Page: ReadyStep },
-];
-
-const root = "/admin/first-run";
-const stepUrl = (name: StepName): string => `${root}/${name}`;
+/** Saved progress and bookmarks may name the network or the calibration, which are parts of other steps. */
+const findStep = (name: string | undefined): StepName | undefined =>
+  name === "network" ? "place" : name === "calibration" ? "printer" : stepNames.find((each) => each === name);
 
 export function SetupWizard() {
-  const { data: run, isPending, refetch } = useQuery(firstRunQuery);
-  if (isPending) return <PageSpinner />;
-  if (!run) return <UnreachableNotice again={() => void refetch()} />;
-  return <WizardSteps run={run} />;
+  const [path] = useLocation();
+  const { data: run, error, refetch } = useQuery(firstRunQuery);
+  const { data: steps, error: stepsError, refetch: refetchSteps } = useQuery(firstStepsQuery);
+  if (!run || !steps) {
+    const problem = error ?? stepsError;
+    const again = (): void => void Promise.all([refetch(), refetchSteps()]);
+    return problem ? <LoadError error={problem} again={again} /> : <PageSpinner />;
+  }
+  const current = findStep(path.slice(wizardUrl.length + 1));
+  if (!current) return <Redirect to={run.open ? stepUrl(findStep(run.step) ?? "place") : "/admin"} replace />;
+  const done = steps.flatMap(({ step, state }) => (state === "done" ? [step] : []));
+  return <CurrentStep run={run} current={current} done={done} />;
 }
 
-function WizardSteps({ run }: { readonly run: FirstRunView }) {
+interface ProgressProps {
+  readonly current: StepName;
+  readonly done: readonly StepName[];
+}
+
+function CurrentStep({ run, current, done }: ProgressProps & { readonly run: FirstRunView }) {
+  const { say } = useWords();
   const client = useQueryClient();
-  const [path, navigate] = useLocation();
-  const index = steps.findIndex(({ name }) => stepUrl(name) === path);
-  // Index of the step that this page last navigated to. The cached progress may lag a moment behind the URL.
-  const [visitedIndex, setVisitedIndex] = useState(0);
-  const furthest = Math.max(
-    visitedIndex,
-    steps.findIndex(({ name }) => name === run.step),
-  );
-  const { mutate } = useMutation({
-    mutationFn: (body: { step: StepName | "done"; printer?: string; person?: string }) =>
-      callApi("PUT /api/v1/first-run", { body }),
-    onSuccess: async (updated) => {
-      // Cancel any fetch in flight, because it would return the previous step.
-      await client.cancelQueries({ queryKey: firstRunQuery.queryKey });
+  const [, navigate] = useLocation();
+  const index = stepNames.indexOf(current);
+  const [previous, following] = [stepNames[index - 1], stepNames[index + 1]];
+  const advance = useAction(
+    (step: StepName | "done") => callApi("PUT /api/v1/first-run", { body: { step } }),
+    (updated, step) => {
       client.setQueryData(firstRunQuery.queryKey, updated);
+      navigate(step === "done" ? "/admin" : stepUrl(step));
+      scrollTo(0, 0);
     },
-  });
-  // An unknown step, or one not reached yet, redirects to the current step.
-  const isInvalidStep = run.open && (index < 0 || index > furthest);
-  useEffect(() => {
-    if (!run.open) navigate("/admin", { replace: true });
-    else if (isInvalidStep) navigate(stepUrl(run.step ?? "place"), { replace: true });
-  }, [run, isInvalidStep, navigate]);
-  const current = steps[index];
-  if (!run.open || isInvalidStep || current === undefined) return <PageSpinner />;
-  const isSkipped = ({ name }: { readonly name: StepName }, printer = run.printer): boolean =>
-    name === "calibration" && printer === undefined;
-  const previousStep = steps.slice(0, index).findLast((step) => !isSkipped(step));
+  );
+  const Page = pages[current];
   return (
-    <current.Page
-      key={current.name}
-      run={run}
-      step={index + 2}
-      {...(previousStep ? { back: () => navigate(stepUrl(previousStep.name)) } : {})}
-      next={(created = {}) => {
-        const nextStep = steps
-          .slice(index + 1)
-          .find((step) => !isSkipped(step, created.printer ?? run.printer));
-        mutate(
-          { step: nextStep?.name ?? "done", ...created },
-          {
-            onSuccess: () => {
-              setVisitedIndex(nextStep ? steps.indexOf(nextStep) : 0);
-              navigate(nextStep ? stepUrl(nextStep.name) : "/admin");
-            },
-          },
-        );
-      }}
-    />
+    <WizardFrame
+      help={helpByStep[index + 1] ?? "first-run"}
+      steps={<StepList current={current} done={done} />}
+      controls={
+        <Anchor component={Link} href="/admin" size="sm">
+          {say("first-run.leave")}
+        </Anchor>
+      }
+    >
+      <ProofDialog />
+      <ProblemNotice error={advance.error} />
+      <Page
+        key={current}
+        run={run}
+        isDone={done.includes(current)}
+        back={run.open && previous ? () => navigate(stepUrl(previous)) : undefined}
+        next={() => (run.open ? advance.mutate(following ?? "done") : navigate("/admin"))}
+      />
+    </WizardFrame>
+  );
+}
+
+function StepList({ current, done }: ProgressProps) {
+  const { say } = useWords();
+  return (
+    <nav aria-label={say("first-run.steps")}>
+      <ol className={classes.steps}>
+        {stepNames.map((name, index) => (
+          <li key={name}>
+            <Link
+              href={stepUrl(name)}
+              className={classes.step}
+              aria-current={name === current ? "step" : undefined}
+            >
+              <span className={classes.dot} data-done={done.includes(name) || undefined} aria-hidden>
+                {done.includes(name) ? <IconCheck size={14} /> : index + 1}
+              </span>
+              <span className={classes.label}>{say(`first-run.step.${name}`)}</span>
+              {done.includes(name) && <VisuallyHidden>{say("first-run.done")}</VisuallyHidden>}
+            </Link>
+          </li>
+        ))}
+      </ol>
+    </nav>
   );
 }

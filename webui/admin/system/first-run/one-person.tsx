@@ -1,5 +1,6 @@
-// Setup wizard step that adds the first user, with a name, a login, credit, and a card held to the reader.
-import { SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+// Adds one user in the setup wizard, with a name, a login, credit, and a card held to the reader.
+import { Button, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useEffect, useRef, useState } from "react";
 import { useAction } from "../../../shared/actions.ts";
@@ -13,62 +14,42 @@ import {
   type NewCreditOrigin,
   newCreditOrigins,
 } from "../../parts/credit-origin.tsx";
-import { StepButtons, WizardStep } from "./step.tsx";
-import type { StepProps } from "./step-props.ts";
 
 const defaultCredit = 50_000;
 
-export function PersonStep({ run, step, next, back }: StepProps) {
-  const { say } = useWords();
-  return (
-    <WizardStep
-      title={say("first-run.person")}
-      hint={say("first-run.person.hint")}
-      step={step}
-      {...(back ? { back } : {})}
-    >
-      <FirstUserForm run={run} next={next} />
-    </WizardStep>
-  );
+interface Values extends Omit<NewPerson, "login"> {
+  /** Undefined while the login follows the name. */
+  readonly login: string | undefined;
 }
 
-function FirstUserForm({ run, next }: Pick<StepProps, "run" | "next">) {
+export function OnePersonForm({ reader, done }: { readonly reader: string | undefined; readonly done: () => void }) {
   const { say } = useWords();
-  const [name, setName] = useState("");
-  const [typedLogin, setLogin] = useState<string>();
-  const [credit, setCredit] = useState<number | undefined>(defaultCredit);
-  const [origin, setOrigin] = useState<NewCreditOrigin>("offered");
-  const [card, setCard] = useState("");
-  const login = typedLogin ?? suggestLogin(name);
-  const { mutate, error, isPending } = useAddPerson({ name, login, credit, origin, card }, () =>
-    next({ person: login }),
-  );
+  const form = useForm<Values>({
+    initialValues: { name: "", login: undefined, credit: defaultCredit, origin: "offered", card: "" },
+    validate: { credit: (amount = -1) => (amount >= 0 ? null : say("first-run.amount.wrong")) },
+  });
+  const { name, credit, origin, card, login = suggestLogin(name) } = form.values;
+  const { mutate, error, isPending } = useAddPerson({ ...form.values, login }, done);
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (credit !== undefined) mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack>
         <SimpleGrid cols={{ base: 1, xs: 2 }}>
           <TextInput
             label={say("first-run.person.name")}
-            value={name}
-            onChange={(event) => setName(event.currentTarget.value)}
+            {...form.getInputProps("name")}
             maxLength={200}
             autoComplete="off"
             required
             withAsterisk={false}
           />
-          <MoneyInput label={say("first-run.person.credit")} first={defaultCredit} onAmount={setCredit} />
+          <MoneyInput label={say("first-run.person.credit")} first={defaultCredit} onAmount={(amount) => form.setFieldValue("credit", amount)} error={form.errors["credit"]} />
         </SimpleGrid>
-        {credit !== 0 && <CreditOriginInput origins={newCreditOrigins} value={origin} change={setOrigin} />}
+        {credit !== 0 && <CreditOriginInput origins={newCreditOrigins} value={origin} change={(value) => form.setFieldValue("origin", value)} />}
         <TextInput
           label={say("first-run.person.login")}
           description={say("first-run.person.login.hint")}
           value={login}
-          onChange={(event) => setLogin(event.currentTarget.value)}
+          onChange={(event) => form.setFieldValue("login", event.currentTarget.value)}
           maxLength={64}
           autoComplete="off"
           autoCapitalize="none"
@@ -76,14 +57,9 @@ function FirstUserForm({ run, next }: Pick<StepProps, "run" | "next">) {
           required
           withAsterisk={false}
         />
-        <CardInput reader={run.reader} card={card} change={setCard} />
+        <CardInput reader={reader} card={card} change={(number) => form.setFieldValue("card", number)} />
         <ProblemNotice error={error} />
-        <StepButtons
-          act={say("first-run.person.add")}
-          loading={isPending}
-          disabled={credit === undefined || credit < 0}
-          skip={{ word: say("first-run.skip"), go: () => next() }}
-        />
+        <Button type="submit" loading={isPending} w="fit-content">{say("first-run.person.add")}</Button>
       </Stack>
     </form>
   );
