@@ -1,62 +1,40 @@
-// Tests a new box from its setup code to the first charged page, as a user who reads no manual, in both
-// languages on desktop and phone. Also tests wrong codes, two browsers at once, and a restart midway. A box
-// restored from a backup must not let anyone set up a first administrator again.
+// Tests a new box from its setup code to a school that prints, on the screen alone. Also tests skipped steps and
+// their checklist, two browsers at once, and a restart midway. A box restored from a backup must not let anyone
+// set up a first administrator again.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { say } from "../../daemon/words/index.ts";
 import { runQuoin } from "../daemon/cli/quoin.ts";
-import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
+import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
+import { watchAdministrator } from "./act-counter.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
 import { openBrowser, openWindow, sizes, browserTestMs as timeout, type Window } from "./browser.ts";
 import { takesPictures } from "./shared-browser.ts";
+import { readText } from "./slip-reader.ts";
 
 const skip = needs("chromium-headless-shell");
 const secret = "a long enough secret";
+const laptop = { width: 1366, height: 768 };
+const maxActs = 50;
 
-/** Counts a user's actions (press, choose, type); reading is not counted. */
-class ActionCounter {
-  acts = 0;
-  readonly #page: Page;
-  constructor(page: Page) {
-    this.#page = page;
-  }
-  async press(name: string | RegExp): Promise<void> {
-    this.acts += 1;
-    await this.#page.getByRole("button", { name }).click();
-  }
-  async type(label: string | RegExp, text: string): Promise<void> {
-    this.acts += 1;
-    await this.#page.getByLabel(label).fill(text);
-  }
-}
+/** The extended test run checks every page with axe, and the usual one only these. */
+const checked = ["prices", "pupils"];
 
-/**
- * Except in the extended test run (`npm run sweeps`), only this page is checked in both languages and both
- * screen sizes. The two pages in `checked` get only the axe accessibility check.
- */
-const shownWhole = "1-code-wrong";
-const checked = ["4-printer", "8-ready"];
-
-/** Captures the current page in French and English, on desktop and phone, and runs axe once. */
-async function show({ page, picture, assertAccessible: accessible }: Window, name: string): Promise<void> {
-  if (!(isSweep || takesPictures || name === shownWhole))
-    return checked.includes(name) ? accessible() : undefined;
-  for (const language of ["en", "fr"] as const) {
-    await page
-      .getByRole("radiogroup")
-      .getByText(language === "fr" ? "Français" : "English")
-      .first()
-      .click();
-    for (const size of ["phone", "desk"] as const) {
-      await page.setViewportSize(sizes[size]);
-      await picture(`first-run-${name}-${language}-${size}`, true);
-      if (language === "fr" && size === "desk") await accessible();
-    }
-  }
+async function show({ page, picture, assertAccessible }: Window, name: string): Promise<void> {
+  if (isSweep || takesPictures || checked.includes(name)) await assertAccessible();
+  if (!takesPictures) return;
+  await picture(`first-run-${name}`);
+  await page.setViewportSize(sizes.phone);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await picture(`first-run-${name}-phone-dark`, true);
+  await page.emulateMedia({ colorScheme: "light" });
+  await page.setViewportSize(laptop);
 }
 
 async function codeOf(box: BoxProcess): Promise<string> {
@@ -76,119 +54,179 @@ async function newBox(t: TestContext, args: readonly string[] = []): Promise<Box
   return box;
 }
 
-/**
- * Starts a printer that announces itself on the network, if this machine can run one. Otherwise starts a
- * printer whose address must be typed in.
- */
-async function startTestPrinter(
-  t: TestContext,
-): Promise<{ readonly found?: string; readonly address: string }> {
-  if (noIppeveprinter() !== false) {
-    const printer = await startFakePrinter();
-    t.after(() => printer.close());
-    return { address: printer.uri };
-  }
-  const counts = `pages=$(grep -ac '/Type/Page/' "$1"); echo "ATTR: job-impressions-completed=$((pages * \${IPP_COPIES:-1}))" >&2`;
-  const printer = await startIppeveprinter({ command: counts, duplex: true });
-  t.after(printer.close);
-  return { address: printer.uri, found: new URL(printer.uri.replace("ipp:", "http:")).port };
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByRole("button", { name, exact: true }).click();
+
+async function chooseFile(page: Page, button: string, name: string, mimeType: string, buffer: Buffer): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, button)]);
+  await chooser.setFiles({ name, mimeType, buffer });
 }
 
-test("from the code to the first charged page", { skip, timeout }, async (t) => {
-  const box = await newBox(t);
-  const window = await openWindow(t, await openBrowser(t), { zone: "Europe/Paris" });
+const firstNames = "Léonie Yanis Zoé Noé Anne-Lou Élias Inès Hugo Maëlle Sacha Lina Tom Jade Adam Éva".split(" ");
+const lastNames =
+  "ABADIE BENALI CARON DUMAS EVRARD FABRE GARCIN HUET ISNARD JOLY KLEIN LEROY MORVAN NGUYEN OLIVIER PERRIN QUERE ROUX SIMON TESSIER VIDAL WEBER".split(" ");
+
+/** Builds a list without logins, whose people are dealt out to the units in turn. */
+function buildList(head: string, from: number, people: number, units: readonly string[]): Buffer {
+  const rows = Array.from({ length: people }, (_, i) =>
+    [lastNames[Math.floor((from + i) / firstNames.length)], firstNames[(from + i) % firstNames.length], units[i % units.length]].join(";"),
+  );
+  return Buffer.from([`Nom;Prénom;${head}`, ...rows].join("\r\n"));
+}
+
+/** Creates the accounts of the list that is shown, and returns the text of their slips. */
+async function createAccounts(page: Page, people: number, file: string): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent("download"), press(page, `Créer ${people} comptes et leurs fiches`)]);
+  await download.saveAs(file);
+  await page.getByText(`${people} fiches sont téléchargées.`).waitFor();
+  return readText(file);
+}
+
+/** Signs in with the first password on a slip, chooses a password, and sends three pages, one of them in colour. */
+async function sendWithSlip(t: TestContext, browser: Browser, box: BoxProcess, slips: string, login: string): Promise<Window> {
+  const printed = [...slips.matchAll(/Identifiant\s+(\S+)\s+Premier mot de passe\s+(\S+)/g)];
+  const [, , password = ""] = printed.find((slip) => slip[1] === login) ?? assert.fail(`no slip of ${login}`);
+  const window = await openWindow(t, browser, { size: "phone" });
   const { page } = window;
-  const hand = new ActionCounter(page);
-  const printer = await startTestPrinter(t);
+  await page.goto(box.ready.http);
+  await page.getByLabel("Identifiant").fill(login);
+  await page.getByLabel("Mot de passe", { exact: true }).fill(password);
+  await press(page, "Se connecter");
+  await page.getByLabel("Nouveau mot de passe", { exact: true }).fill("trois hérons verts");
+  await page.getByLabel("Le même, encore une fois", { exact: true }).fill("trois hérons verts");
+  await press(page, "Enregistrer et continuer");
+  await page.getByRole("navigation").getByRole("link", { name: /Envoyer/ }).click();
+  const buffer = Buffer.from(buildCalibrationPdf(login));
+  await page.locator("input[type=file]").first().setInputFiles({ name: "expose.pdf", mimeType: "application/pdf", buffer });
+  return window;
+}
+
+test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
+  skip: needs("chromium-headless-shell", "pdftoppm"),
+  timeout,
+}, async (t) => {
+  const box = await newBox(t);
+  const browser = await openBrowser(t);
+  const window = await openWindow(t, browser, { zone: "Europe/Paris", size: laptop });
+  const { page } = window;
+  const printer = await startFakePrinter();
+  t.after(() => printer.close());
+  await using smtp = await startSmtpServer();
+  const seen = await watchAdministrator(page, "Connexion perdue");
 
   await page.goto(`${box.ready.http}/admin`);
   await heading(page, /Bienvenue/);
-  await show(window, "1-code");
-  await hand.type("Votre nom", "Bernard Petit");
-  await hand.type("Identifiant", "bernard");
-  await hand.type(/Mot de passe, 8/, secret);
-  await page.getByLabel("Code du boîtier").fill("AAAAA-AAAAA");
-  await page.getByRole("button", { name: "Commencer" }).click();
-  await page.getByText("Ce n'est pas le bon code.").waitFor();
-  await show(window, "1-code-wrong");
-  await hand.type("Code du boîtier", (await codeOf(box)).toLowerCase());
-  await hand.press("Commencer");
+  await page.getByLabel("Code du boîtier").fill((await codeOf(box)).toLowerCase());
+  await page.getByLabel("Votre nom").fill("Nadia Ferrand");
+  await page.getByLabel("Identifiant").fill("nadia");
+  await page.getByLabel(/Mot de passe, 8/).fill(secret);
+  await show(window, "code");
+  await press(page, "Commencer");
 
-  await heading(page, "Langue, devise et heure");
-  await page.getByRole("combobox", { name: "Fuseau horaire" }).waitFor();
-  assert.equal(
-    await page.getByRole("combobox", { name: "Fuseau horaire" }).inputValue(),
-    "Europe/Paris",
-    "found by the browser",
-  );
-  assert.match(await page.getByRole("combobox", { name: "Devise" }).inputValue(), /^EUR/);
-  await show(window, "2-place");
-  await hand.press("Continuer");
+  await heading(page, "Votre établissement");
+  assert.equal(seen.acts.length, 5, "four fields and a button");
+  await page.getByLabel("Nom de l'établissement").fill("Collège des Trois-Rives");
+  assert.equal(await page.getByRole("combobox", { name: "Fuseau horaire" }).inputValue(), "Europe/Paris");
+  await show(window, "place");
+  await press(page, "Continuer");
 
-  await heading(page, "Réseau et heure");
-  await page.getByText("Heure du boîtier").waitFor();
-  await show(window, "3-network");
-  await page.getByRole("button", { name: "Le réseau en détail" }).click();
-  await page.getByRole("button", { name: "Essayer : Nom à chercher" }).waitFor();
-  await show(window, "3-network-detail");
-  const { zone } = await box.client.call("GET /api/v1/place", {});
-  assert.equal(zone, "Europe/Paris", "the box started again with it");
-  await hand.press("Continuer");
-
-  await heading(page, "La première imprimante");
-  if (printer.found !== undefined) {
-    await hand.press("Chercher des imprimantes");
-    await hand.press(new RegExp(printer.found));
-  } else {
-    await hand.type("Nom ou adresse de l'imprimante", printer.address);
-    await hand.press("Chercher");
-  }
+  await heading(page, "Vos imprimantes");
+  await page.getByLabel("Nom ou adresse de l'imprimante").fill(printer.uri);
+  await press(page, "Chercher");
   await page.getByLabel("Nom", { exact: true }).fill("Salle des profs");
-  await show(window, "4-printer");
-  await hand.press("Ajouter cette imprimante");
+  await press(page, "Ajouter cette imprimante");
+  await page.getByRole("group", { name: "Salle des profs" }).waitFor();
+  await show(window, "printer");
+  await press(page, "Continuer");
 
-  await heading(page, "Étalonner Salle-des-profs");
-  await show(window, "5-calibration");
-  await hand.press("Imprimer les pages d'essai");
-  await page.getByText("est étalonnée.").waitFor();
-  await show(window, "5-calibration-done");
-  await hand.press("Continuer");
+  await heading(page, "Qui paie ?");
+  await page.getByRole("radio", { name: /^Pages offertes/ }).click();
+  await page.getByLabel("Pages offertes par élève").fill("10");
+  await press(page, "Continuer");
+  await page.getByText("Un nombre de 0 au total des pages offertes.").waitFor();
+  await page.getByLabel("Pages offertes par élève").fill("100");
+  assert.equal(await page.getByLabel("Dont en couleur").inputValue(), "20");
+  await page.getByLabel("Pas de couleur pour les plus jeunes").check();
+  await page.getByRole("radio", { name: /^Budget du département/ }).click();
+  await show(window, "prices");
+  await press(page, "Continuer");
 
-  await heading(page, "Le prix d'une page");
-  await show(window, "6-prices");
-  await hand.press("Continuer");
+  await heading(page, "Vos élèves et votre personnel");
+  await show(window, "people");
+  const classes = ["6e", "5e", "4e", "3e"].flatMap((year) => ["A", "B", "C"].map((letter) => `${year} ${letter}`));
+  await chooseFile(page, "Choisir un fichier", "eleves.csv", "text/csv", buildList("Classe", 0, 300, classes));
+  await heading(page, "Votre liste compte 300 personnes");
+  await show(window, "pupils");
+  const pupilSlips = await createAccounts(page, 300, join(box.data, "pupils.pdf"));
+  await show(window, "slips");
+  await press(page, "Ajouter une autre liste");
+  await chooseFile(page, "Choisir un fichier", "profs.csv", "text/csv", buildList("Discipline", 300, 30, ["Lettres", "Sciences", "Langues"]));
+  await page.getByRole("radio", { name: /^Du personnel/ }).click();
+  await page.getByLabel("Budget par département").fill("250");
+  await show(window, "staff");
+  const staffSlips = await createAccounts(page, 30, join(box.data, "staff.pdf"));
+  await press(page, "Continuer");
 
-  await heading(page, "La première personne");
-  await hand.type("Nom", "Amélie Brunel");
-  hand.acts += 1; // tapping a card counts as an action
-  await until("the card", async () => {
-    await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
-    return (await page.getByText("Carte lue.").isVisible()) || undefined;
+  await heading(page, "L'envoi des e-mails");
+  const setting = (name: string) => page.locator(`[data-setting="mail.${name}"]`).locator("input, select");
+  await setting("server").fill("127.0.0.1");
+  await setting("sender").fill("impression@trois-rives.example");
+  await setting("port").fill(String(smtp.port));
+  await setting("encryption").selectOption("none");
+  await press(page, "Enregistrer le serveur");
+  await page.locator("input[type=email]").fill("nadia@trois-rives.example");
+  await press(page, say("fr", "mail.trial.act"));
+  assert.deepEqual((await smtp.mail()).to, ["nadia@trois-rives.example"]);
+  await show(window, "mail");
+  await press(page, "Continuer");
+
+  await heading(page, "Imprimez une page d'essai");
+  await press(page, "Imprimer un essai");
+  await page.getByText(/C'est imprimé\s: 0,30/).waitFor();
+  await show(window, "ready");
+  await press(page, "Ouvrir la console");
+  await page.waitForURL(/\/admin$/);
+  t.diagnostic(`${seen.acts.length} acts`);
+  assert.ok(seen.acts.length <= maxActs, seen.acts.join("\n"));
+  assert.equal(seen.showedText(), false, "the box restarted for its time zone without a warning");
+  await page.close();
+
+  const printThree = /^Imprimer 3 pages/;
+  for (const [slips, login] of [[pupilSlips, "noe.abadie"], [staffSlips, "leonie.vidal"]] as const) {
+    const before = printer.paper.length;
+    const sender = await sendWithSlip(t, browser, box, slips, login);
+    await press(sender.page, printThree);
+    await until("the paper", async () => printer.paper.length === before + 3 || undefined);
+    await sender.page.close();
+  }
+  const youngest = await sendWithSlip(t, browser, box, pupilSlips, "leonie.abadie");
+  await youngest.page.getByText(/couleur.*(autoris|interdit|permis)|(autoris|interdit|droit|pouvez pas).*couleur/i).first().waitFor();
+  await youngest.picture("first-run-youngest");
+  assert.equal(await youngest.page.getByRole("button", { name: /^Imprimer 3 pages à/, disabled: false }).count(), 0);
+
+  const budgets = await until("the teacher's charge", async () => {
+    const all = (await box.client.call("GET /api/v1/budgets", {})).budgets;
+    return all.some(({ balance }) => balance < 2_500_000) ? all : undefined;
   });
-  assert.equal(await page.getByLabel("Identifiant").inputValue(), "amelie.brunel");
-  await show(window, "7-person");
-  await hand.press("Ajouter cette personne");
-
-  await heading(page, "Le boîtier est prêt");
-  await page.getByText("Lecteur de cartes : hall").waitFor();
-  await hand.press("Imprimer un essai");
-  // the price depends on whether the printer has colour
-  await page.getByText(/C'est imprimé\s: 0,(15|30)/).waitFor();
-  await show(window, "8-ready");
-  t.diagnostic(`${hand.acts} acts from the code to the first charged page`);
-  assert.ok(hand.acts <= 20, `${hand.acts} acts`);
-  await hand.press("Ouvrir la console");
-  await heading(page, /Bernard Petit/);
-  const amelie = await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie.brunel" } });
-  assert.ok([47_000, 48_500].includes(amelie.balance), `charged: ${amelie.balance}`);
-  assert.equal(amelie.own, 0, "the first credit is a gift");
-  assert.equal(amelie.cards, 1);
-  assert.equal((await box.client.call("GET /api/v1/place", {})).currencyFixed, true);
-  await page.goto(`${box.ready.http}/admin/first-run`);
-  await heading(page, /Bernard Petit/);
+  assert.deepEqual(Object.fromEntries(budgets.map(({ name, balance }) => [name, balance])), {
+    Langues: 2_500_000,
+    Lettres: 2_497_000,
+    Sciences: 2_500_000,
+  });
+  const { lines } = await box.client.call("GET /api/v1/quotas/{kind}/{name}", { params: { kind: "user", name: "noe.abadie" } });
+  assert.deepEqual(
+    lines.map(({ unit, limit, used, span, offered }) => [unit, limit, used, span, offered]),
+    [["pages", 100, 3, "month", true], ["color", 20, 1, "month", true]],
+  );
+  for (const login of ["noe.abadie", "leonie.vidal"])
+    assert.equal((await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance, 0, `${login} paid nothing`);
+  assert.equal(printer.paper.length, 9);
+  assert.deepEqual((await box.client.call("GET /api/v1/first-run/school", {})).noColor.departments.toSorted(), ["6e A", "6e B", "6e C"]);
+  assert.deepEqual((await box.client.call("GET /api/v1/first-run/steps", {})).steps.filter(({ state }) => state !== "done"), []);
+  assert.equal((await box.client.call("GET /api/v1/place", {})).zone, "Europe/Paris");
 });
 
-test("another currency before money moved; two browsers, and the box restarted, in the middle; dead afterwards, restored too", {
+test("skipped steps wait on the home page; a restart and a second browser resume the run; a restored box has none", {
   skip,
   timeout,
 }, async (t) => {
@@ -209,14 +247,21 @@ test("another currency before money moved; two browsers, and the box restarted, 
   await one.page.getByLabel("Your name").fill("Bernard");
   await one.page.getByLabel("Login").fill("bernard");
   await one.page.getByLabel(/Password, 8/).fill(secret);
-  await one.page.getByRole("button", { name: "Begin" }).click();
-  await heading(one.page, "Language, currency and time");
+  await one.page.getByLabel("Code of this box").fill("AAAAA-AAAAA");
+  await press(one.page, "Begin");
+  await one.page.getByRole("alert").waitFor();
+  await one.page.getByLabel("Code of this box").fill(code);
+  await press(one.page, "Begin");
+  await heading(one.page, "Your establishment");
+  await press(one.page, "Check the network and the clock");
+  await one.page.getByRole("dialog").getByRole("button", { name: say("en", "network.details") }).waitFor();
+  await one.page.keyboard.press("Escape");
   assert.equal((await claim(box.ready.http)).status, 410, "claimed once");
   const currency = one.page.getByRole("combobox", { name: "Currency" });
   await currency.fill("CHF");
   await one.page.getByRole("option", { name: /CHF/ }).click();
-  await one.page.getByRole("button", { name: "Continue" }).click();
-  await heading(one.page, "Network and time");
+  await press(one.page, "Skip this step");
+  await heading(one.page, "Your printers");
   assert.equal((await box.client.call("GET /api/v1/place", {})).currency, "CHF");
 
   const enter = async (page: Page, at: string): Promise<void> => {
@@ -227,36 +272,46 @@ test("another currency before money moved; two browsers, and the box restarted, 
   };
   const two = await openWindow(t, browser, { language: "en" });
   await enter(two.page, box.ready.http);
-  await heading(two.page, "Network and time");
-  await two.page.getByRole("button", { name: "Continue" }).click();
-  await two.page.getByRole("button", { name: "Continue without a printer" }).click();
-  await heading(two.page, "What a page costs");
-  // Poll, because the page advances before the box has saved the step.
-  await until("the step", async () =>
-    (await box.client.call("GET /api/v1/first-run", {})).step === "prices" ? true : undefined,
-  );
-  await one.page.getByRole("button", { name: "Continue" }).click();
-  await heading(one.page, "The first printer");
-  await one.page.getByRole("button", { name: "Back" }).click();
-  await heading(one.page, "Network and time");
-
+  await heading(two.page, "Your printers");
+  await press(two.page, "Skip this step");
+  await heading(two.page, "Who pays?");
+  await press(one.page, "Back");
+  await heading(one.page, "Your establishment");
   await two.page.close();
 
-  const backup = join(box.data, "all.backup");
-  await box.quoin("backup", backup);
   await box.stop();
   const after = await startBoxProcess({ data: box.data });
   t.after(() => after.kill());
   await one.page.context().clearCookies();
   await enter(one.page, after.ready.http);
-  await heading(one.page, "What a page costs");
-  await one.page.getByRole("button", { name: "Later" }).click();
-  await heading(one.page, "The first person");
-  await one.page.getByRole("button", { name: "Later" }).click();
-  await heading(one.page, "The box is ready");
-  await one.picture("first-run-8-ready-empty");
-  await one.page.getByRole("button", { name: "Open the console" }).click();
-  await heading(one.page, /Bernard/);
+  await heading(one.page, "Who pays?");
+  await press(one.page, "Skip this step");
+  await press(one.page, "Add one person");
+  await one.page.getByLabel("Name", { exact: true }).fill("Amélie Brunel");
+  await until("the card", async () => {
+    await after.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
+    return (await one.page.getByText("Card read.").isVisible()) || undefined;
+  });
+  await press(one.page, "Add this person");
+  await heading(one.page, "Sending mail");
+  assert.partialDeepStrictEqual(await after.quoin("user", "show", "amelie.brunel"), { cards: 1, balance: 50_000, own: 0 });
+  await press(one.page, "Skip this step");
+  await one.page.getByText("The test needs a printer and a price.").waitFor();
+  await press(one.page, "Open the console");
+
+  const checklist = one.page.getByRole("region", { name: "First steps" });
+  await checklist.getByRole("button", { name: "No thanks: Mail" }).click();
+  await checklist.getByRole("link", { name: "Set up mail" }).waitFor({ state: "detached" });
+  await one.picture("first-run-checklist");
+  await checklist.getByRole("link", { name: "Choose who pays" }).click();
+  await one.page.getByRole("radio", { name: /^Free, then credit/ }).click();
+  await press(one.page, "Continue");
+  await checklist.waitFor();
+  await checklist.getByRole("link", { name: "Choose who pays" }).waitFor({ state: "detached" });
+  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), ["Add name and logo", "Add a printer", "Print a test"]);
+  assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [{ name: "Pupils", pages: 100, beyond: "credit" }]);
+  const backup = join(box.data, "all.backup");
+  await after.quoin("backup", backup);
   await after.stop();
 
   const restored = await newDirectory();
@@ -267,5 +322,7 @@ test("another currency before money moved; two browsers, and the box restarted, 
   assert.equal((await claim(again.ready.http)).status, 410, "a restored box is claimed already");
   assert.equal((await again.client.call("GET /api/v1/setup", {})).open, false);
   assert.equal((await again.client.call("GET /api/v1/first-run", {})).open, false);
+  const { steps } = await again.client.call("GET /api/v1/first-run/steps", {});
+  assert.equal(steps.find(({ step }) => step === "mail")?.state, "declined");
   assert.doesNotMatch(again.log(), /[A-Z0-9]{5}-[A-Z0-9]{5}\n/, "no code at its console");
 });

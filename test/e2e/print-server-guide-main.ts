@@ -74,18 +74,20 @@ async function completeSetupAssistant(page: Page, address: string, code: string)
   await page.getByLabel(text("sign-in.login")).fill("bernard");
   await page.getByLabel(text("setup.password")).fill("a long enough secret");
   await press(page, "setup.begin");
-  for (const heading of ["first-run.place", "first-run.network"] as const) {
+  for (const heading of ["first-run.place", "first-run.printer"] as const) {
     await page.getByRole("heading", { level: 1, name: text(heading) }).waitFor();
-    await press(page, "first-run.next");
+    await press(page, "first-run.skip");
   }
-  await press(page, "first-run.printer.without");
   await page.getByRole("heading", { level: 1, name: text("first-run.prices") }).waitFor();
   await picture(page, "prices");
   await press(page, "first-run.next");
+  await press(page, "first-run.person.one");
   await page.getByLabel(text("first-run.person.name"), { exact: true }).fill("Amélie Brunel");
   await page.getByLabel(text("first-run.person.login"), { exact: true }).fill("amelie");
   await picture(page, "person");
   await press(page, "first-run.person.add");
+  await page.getByRole("heading", { level: 1, name: text("first-run.mail") }).waitFor();
+  await press(page, "first-run.skip");
   await page.getByRole("heading", { level: 1, name: text("first-run.ready") }).waitFor();
   await picture(page, "ready");
 }

@@ -1,5 +1,5 @@
 // The manual's screenshots of the first run, from a new box's setup code to the first charged page. The
-// network step has none, because it differs between machines.
+// network has none, because it differs between machines.
 import type { PageView, Shot } from "./shot.ts";
 import { newBoxOf } from "./walk.ts";
 
@@ -7,6 +7,8 @@ const clickNext = ({ page, say }: PageView): Promise<void> =>
   page.getByRole("button", { name: say("first-run.next") }).click();
 const waitForHeading = ({ page }: PageView, name: string): Promise<void> =>
   page.getByRole("heading", { level: 1, name }).waitFor();
+
+const pupils = ["Nom;Prénom;Classe", "ABADIE;Léonie;6e A", "BRUNEL;Amélie;6e A", "GARCIN;Noé;5e B"];
 
 export const firstRunShots: readonly Shot[] = [
   {
@@ -27,13 +29,9 @@ export const firstRunShots: readonly Shot[] = [
     as: "new-box",
     see: async (seen) => {
       await waitForHeading(seen, seen.say("first-run.place"));
-      await seen.page.getByRole("combobox", { name: seen.say("first-run.zone") }).waitFor();
+      await seen.page.getByLabel(seen.say("establishment.name")).fill("Collège des Trois-Rives");
     },
-    last: async (seen) => {
-      await clickNext(seen);
-      await waitForHeading(seen, seen.say("first-run.network"));
-      await clickNext(seen);
-    },
+    last: clickNext,
   },
   {
     name: "first-run-printer",
@@ -54,7 +52,6 @@ export const firstRunShots: readonly Shot[] = [
     as: "new-box",
     see: async (seen) => {
       const { page, say } = seen;
-      await waitForHeading(seen, say("first-run.calibration", { printer: "hall" }));
       await page.getByRole("button", { name: say("first-run.calibration.print") }).click();
       await page.getByText(say("first-run.calibration.done", { printer: "hall" })).waitFor();
     },
@@ -72,10 +69,17 @@ export const firstRunShots: readonly Shot[] = [
     see: async (seen) => {
       const { page, say } = seen;
       await waitForHeading(seen, say("first-run.person"));
-      await page.getByLabel(say("first-run.person.name"), { exact: true }).fill("Amélie Brunel");
-      await page.getByLabel(say("first-run.person.card")).fill("25F512BA");
+      await page.getByLabel(say("import.paste")).fill(pupils.join("\n"));
+      await page.getByRole("button", { name: say("import.read") }).click();
+      await waitForHeading(seen, say("first-run.list", { n: pupils.length - 1 }));
     },
-    last: ({ page, say }) => page.getByRole("button", { name: say("first-run.person.add") }).click(),
+    last: async (seen) => {
+      const { page, say } = seen;
+      await page.getByRole("button", { name: say("first-run.list.without") }).click();
+      await clickNext(seen);
+      await waitForHeading(seen, say("first-run.mail"));
+      await page.getByRole("button", { name: say("first-run.skip") }).click();
+    },
   },
   {
     name: "first-run-ready",

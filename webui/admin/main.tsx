@@ -25,7 +25,11 @@ function ConsoleSignIn({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
   const [search] = useSearchParams();
   const [isInWizard] = useRoute("/admin/first-run/*?");
-  return <SignedIn expectsRestarts={isInWizard} why={search.has("joined") ? say("boxes.join.done") : undefined}>{children}</SignedIn>;
+  return (
+    <SignedIn expectsRestarts={isInWizard} why={search.has("joined") ? say("boxes.join.done") : undefined}>
+      {children}
+    </SignedIn>
+  );
 }
 
 void renderApp(

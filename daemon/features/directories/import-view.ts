@@ -39,7 +39,9 @@ function describeListed({
   firstRows,
   plan,
 }: Pick<ImporterPreview, "columns" | "firstRows" | "plan">): Pick<ImportPreview, "sample" | "departments"> {
-  const people = [...plan.added, ...plan.changed.map(({ to }) => to), ...plan.same].filter(({ isOff }) => !isOff);
+  const people = [...plan.added, ...plan.changed.map(({ to }) => to), ...plan.same].filter(
+    ({ isOff }) => !isOff,
+  );
   const sample = firstRows.map(({ row, cells }) => ({
     row,
     cells: columns.map(({ field }, i) =>
@@ -52,7 +54,9 @@ function describeListed({
     .map(([name, members]) => ({
       name,
       people: members.length,
-      first: members.slice(0, shownPerDepartment).map(({ login, name: person = login }) => ({ name: person, login })),
+      first: members
+        .slice(0, shownPerDepartment)
+        .map(({ login, name: person = login }) => ({ name: person, login })),
     }));
   return { sample, departments };
 }

@@ -71,7 +71,9 @@ function ListImport(props: { readonly list: Blob; readonly back: () => void; rea
           change={(group) => form.setFieldValue("group", group)}
         />
       </ListReview>
-      {preview && !preview.needsColumns && <ImportSummary importing={importing} preview={preview} finish={finish} />}
+      {preview && !preview.needsColumns && (
+        <ImportSummary importing={importing} preview={preview} finish={finish} />
+      )}
     </Stack>
   );
 }
@@ -114,7 +116,11 @@ export function PastImports() {
   );
 }
 
-function ImportSummary({ importing, preview, finish }: {
+function ImportSummary({
+  importing,
+  preview,
+  finish,
+}: {
   readonly importing: ListImporting;
   readonly preview: ImportPreview;
   readonly finish: Finish;

@@ -35,17 +35,30 @@ export function useListImport(list: Blob, group: string) {
     error,
     isReady: isCurrent && (preview?.credit === undefined || credit.creditAs !== undefined),
     run: async () =>
-      (await uploadList("/api/v1/imports", list, { ...previewed?.query, ...toCreditQuery(credit) })) as ImportResult,
+      (await uploadList("/api/v1/imports", list, {
+        ...previewed?.query,
+        ...toCreditQuery(credit),
+      })) as ImportResult,
   };
 }
 
 export type ListImporting = ReturnType<typeof useListImport>;
 
 /** Shows the columns, the credit and the people of a list. The children stand below the columns. */
-export function ListReview({ importing, children }: { readonly importing: ListImporting; readonly children?: ReactNode }) {
+export function ListReview({
+  importing,
+  children,
+}: {
+  readonly importing: ListImporting;
+  readonly children?: ReactNode;
+}) {
   const { form, preview, error } = importing;
   const { reading, from, credit } = form.values;
-  const shown = preview && { preview, query: reading, change: (query: ReadingQuery) => form.setValues({ reading: query }) };
+  const shown = preview && {
+    preview,
+    query: reading,
+    change: (query: ReadingQuery) => form.setValues({ reading: query }),
+  };
   return (
     <>
       <ProblemNotice error={error} />
@@ -58,7 +71,11 @@ export function ListReview({ importing, children }: { readonly importing: ListIm
             <ListedCreditInput choice={credit} change={(choice) => form.setValues({ credit: choice })} />
           )}
           {preview.credit && (
-            <CreditTotals credit={preview.credit} from={from} choose={(product) => form.setValues({ from: product })} />
+            <CreditTotals
+              credit={preview.credit}
+              from={from}
+              choose={(product) => form.setValues({ from: product })}
+            />
           )}
           <ListedPeople {...shown} />
         </>
@@ -99,4 +116,3 @@ function CreditTotals(props: {
     </>
   );
 }
-

@@ -108,7 +108,10 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
   const { say } = useWords();
   const chosen = query.columns?.split(",") ?? columns.map(({ field = "" }) => field);
   const choose = (column: number, field: string | null): void =>
-    change({ ...query, columns: columns.map((_, at) => (at === column ? field : chosen[at]) ?? "").join(",") });
+    change({
+      ...query,
+      columns: columns.map((_, at) => (at === column ? field : chosen[at]) ?? "").join(","),
+    });
   const places = columns.map((_, place) => place);
   return (
     <div>
@@ -120,7 +123,13 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
           {say("import.columns.known", { known: chosen.filter(Boolean).length, all: columns.length })}
         </Text>
       </Group>
-      <Paper withBorder component="section" aria-label={say("import.columns")} tabIndex={0} style={{ overflowX: "auto" }}>
+      <Paper
+        withBorder
+        component="section"
+        aria-label={say("import.columns")}
+        tabIndex={0}
+        style={{ overflowX: "auto" }}
+      >
         <Table fz={13} verticalSpacing={4} style={{ whiteSpace: "nowrap" }}>
           <Table.Thead>
             <Table.Tr>

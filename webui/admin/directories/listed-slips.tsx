@@ -6,7 +6,11 @@ import type { ImportPreview } from "../../../daemon/features/directories/routes/
 import { useWords } from "../../shared/words.tsx";
 import classes from "./listed-slips.module.css";
 
-export function ListedSlips({ departments }: { readonly departments: NonNullable<ImportPreview["departments"]> }) {
+export function ListedSlips({
+  departments,
+}: {
+  readonly departments: NonNullable<ImportPreview["departments"]>;
+}) {
   const { say } = useWords();
   const [turns, setTurns] = useState(0);
   const shown = departments.at(turns % departments.length);
@@ -18,8 +22,19 @@ export function ListedSlips({ departments }: { readonly departments: NonNullable
           {say("import.slips")}
         </Title>
         {departments.length > 1 &&
-          ([["previous", -1, IconChevronLeft], ["next", 1, IconChevronRight]] as const).map(([way, step, Icon]) => (
-            <ActionIcon key={way} variant="subtle" color="gray" aria-label={say(`import.slips.${way}`)} onClick={() => setTurns(turns + step)}>
+          (
+            [
+              ["previous", -1, IconChevronLeft],
+              ["next", 1, IconChevronRight],
+            ] as const
+          ).map(([way, step, Icon]) => (
+            <ActionIcon
+              key={way}
+              variant="subtle"
+              color="gray"
+              aria-label={say(`import.slips.${way}`)}
+              onClick={() => setTurns(turns + step)}
+            >
               <Icon size={16} aria-hidden />
             </ActionIcon>
           ))}

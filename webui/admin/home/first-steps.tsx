@@ -17,7 +17,10 @@ const setDeclined = (step: StepName, declined: boolean) =>
 export function UnfinishedSetupNotice() {
   const { say } = useWords();
   const showToast = useToast();
-  const { data: steps = [], refetch } = useQuery({ ...firstStepsQuery, enabled: usePermissions()("settings.change") });
+  const { data: steps = [], refetch } = useQuery({
+    ...firstStepsQuery,
+    enabled: usePermissions()("settings.change"),
+  });
   const decline = useAction(
     (step: StepName) => setDeclined(step, true),
     (_, step) =>
@@ -38,7 +41,13 @@ export function UnfinishedSetupNotice() {
       </Title>
       <Stack component="ul" gap={0} m={0} p={0}>
         {waiting.map(({ step }) => (
-          <Group key={step} component="li" gap="xs" py={6} style={{ borderTop: "1px solid var(--quoin-line)" }}>
+          <Group
+            key={step}
+            component="li"
+            gap="xs"
+            py={6}
+            style={{ borderTop: "1px solid var(--quoin-line)" }}
+          >
             <Text flex="1 1 240px" fz={14}>
               <b>{say(`first-run.step.${step}`)}</b> · {say(`first-run.todo.${step}`)}
             </Text>

@@ -1,5 +1,5 @@
 // Disk encryption of the appliance: the recovery key to write down, and where the disk key is stored.
-import { Code, Stack, Text } from "@mantine/core";
+import { Button, Code, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -7,7 +7,6 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
-import { StepButtons } from "./first-run/step.tsx";
 
 /**
  * Shows the disk's recovery key until an administrator confirms that it is written down. The box then deletes
@@ -34,7 +33,7 @@ export function RecoveryKey({
           {text}
         </Code>
         <ProblemNotice error={error} />
-        <StepButtons act={say("disk.recovery.noted")} loading={isPending} />
+        <Button type="submit" w="fit-content" loading={isPending} >{say("disk.recovery.noted")}</Button>
       </Stack>
     </form>
   );

@@ -41,11 +41,7 @@ export function EstablishmentForm(props: Props) {
   return error ? <ProblemNotice error={error} /> : <Skeleton h={320} maw={520} />;
 }
 
-function LoadedForm({
-  saved,
-  id,
-  onSaved,
-}: Props & { readonly saved: EstablishmentView }) {
+function LoadedForm({ saved, id, onSaved }: Props & { readonly saved: EstablishmentView }) {
   const { say } = useWords();
   const client = useQueryClient();
   const resetFile = useRef<() => void>(null);
@@ -123,14 +119,16 @@ function LoadedForm({
           </Paper>
         )}
         <ProblemNotice error={save.error} />
-        {id === undefined && <Group gap="sm">
-          <Button type="submit" loading={save.isPending} disabled={scaling.isPending}>
-            {say("page.save")}
-          </Button>
-          <Text role="status" c="dimmed">
-            {save.isSuccess && !form.isDirty() && say("establishment.saved")}
-          </Text>
-        </Group>}
+        {id === undefined && (
+          <Group gap="sm">
+            <Button type="submit" loading={save.isPending} disabled={scaling.isPending}>
+              {say("page.save")}
+            </Button>
+            <Text role="status" c="dimmed">
+              {save.isSuccess && !form.isDirty() && say("establishment.saved")}
+            </Text>
+          </Group>
+        )}
       </Stack>
     </form>
   );

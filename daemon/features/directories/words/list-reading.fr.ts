@@ -34,7 +34,8 @@ export const listReading: Translation<typeof english> = {
   "import.login-made": "Identifiant proposé",
   "import.columns.known": "{known} sur {all} reconnues",
   "import.slips": "Fiches à distribuer",
-  "import.slips.hint": "Un paquet par classe, 8 fiches par feuille. Chacun choisira ensuite son mot de passe.",
+  "import.slips.hint":
+    "Un paquet par classe, 8 fiches par feuille. Chacun choisira ensuite son mot de passe.",
   "import.slips.previous": "Classe précédente",
   "import.slips.next": "Classe suivante",
   "import.slips.people": { one: "{n} personne", other: "{n} personnes" },

@@ -52,7 +52,8 @@ export const firstRun = {
   "first-run.printer.taken": "That name is taken.",
   "first-run.printer.server": "Your printers are on a print server?",
   "first-run.queue": "print",
-  "first-run.calibration.what": "Optional: calibration keeps counts right after a jam. It uses fifteen sheets at most.",
+  "first-run.calibration.what":
+    "Optional: calibration keeps counts right after a jam. It uses fifteen sheets at most.",
   "first-run.calibration.print": "Calibrate",
   "first-run.calibration.running": "Calibrating. Three minutes at most.",
   "first-run.calibration.done": "{printer} is calibrated.",
@@ -100,9 +101,15 @@ export const firstRun = {
   "first-run.list.staff": "Staff",
   "first-run.list.quota": { one: "{n} free page {each}.", other: "{n} free pages {each}." },
   "first-run.list.department": "On their department's budget.",
-  "first-run.list.no-department": { one: "{n} person has no department and will need credit.", other: "{n} people have no department and will need credit." },
+  "first-run.list.no-department": {
+    one: "{n} person has no department and will need credit.",
+    other: "{n} people have no department and will need credit.",
+  },
   "first-run.list.later": "Another list? You can add it right after.",
-  "first-run.list.create": { one: "Create {n} account and its slip", other: "Create {n} accounts and their slips" },
+  "first-run.list.create": {
+    one: "Create {n} account and its slip",
+    other: "Create {n} accounts and their slips",
+  },
   "first-run.list.update": "Apply the list and make the slips",
   "first-run.list.without": "Without slips",
   "first-run.list.done": { one: "{n} account is ready", other: "{n} accounts are ready" },

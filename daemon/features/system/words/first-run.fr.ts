@@ -55,7 +55,8 @@ export const firstRun: Translation<typeof english> = {
   "first-run.printer.taken": "Ce nom est déjà pris.",
   "first-run.printer.server": "Vos imprimantes sont sur un serveur d'impression ?",
   "first-run.queue": "impression",
-  "first-run.calibration.what": "Facultatif : l'étalonnage compte juste même après un bourrage. Quinze feuilles au plus.",
+  "first-run.calibration.what":
+    "Facultatif : l'étalonnage compte juste même après un bourrage. Quinze feuilles au plus.",
   "first-run.calibration.print": "Étalonner",
   "first-run.calibration.running": "Étalonnage en cours. Trois minutes au plus.",
   "first-run.calibration.done": "{printer} est étalonnée.",
@@ -103,9 +104,15 @@ export const firstRun: Translation<typeof english> = {
   "first-run.list.staff": "Du personnel",
   "first-run.list.quota": { one: "{n} page offerte {each}.", other: "{n} pages offertes {each}." },
   "first-run.list.department": "Sur le budget de leur département.",
-  "first-run.list.no-department": { one: "{n} personne sans département paiera avec son crédit.", other: "{n} personnes sans département paieront avec leur crédit." },
+  "first-run.list.no-department": {
+    one: "{n} personne sans département paiera avec son crédit.",
+    other: "{n} personnes sans département paieront avec leur crédit.",
+  },
   "first-run.list.later": "Une autre liste à ajouter ? Ce sera possible juste après.",
-  "first-run.list.create": { one: "Créer {n} compte et sa fiche", other: "Créer {n} comptes et leurs fiches" },
+  "first-run.list.create": {
+    one: "Créer {n} compte et sa fiche",
+    other: "Créer {n} comptes et leurs fiches",
+  },
   "first-run.list.update": "Appliquer la liste et créer les fiches",
   "first-run.list.without": "Sans fiches",
   "first-run.list.done": { one: "{n} compte est prêt", other: "{n} comptes sont prêts" },
@@ -124,7 +131,8 @@ export const firstRun: Translation<typeof english> = {
   "first-run.person.reason": "Premier crédit",
   "first-run.person.add": "Ajouter cette personne",
   "first-run.mail": "L'envoi des e-mails",
-  "first-run.mail.hint": "Pour les alertes, les rapports et les mots de passe oubliés. On imprime aussi sans.",
+  "first-run.mail.hint":
+    "Pour les alertes, les rapports et les mots de passe oubliés. On imprime aussi sans.",
   "first-run.mail.server": "Un autre serveur de messagerie",
   "first-run.mail.save": "Enregistrer le serveur",
   "first-run.mail.try": "Faire un essai",

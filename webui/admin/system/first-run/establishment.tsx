@@ -118,7 +118,12 @@ function SpecialCases() {
       <Anchor component={Link} href="/admin/backup" size="sm">
         {say("first-run.restore")}
       </Anchor>
-      <Aside title={say("first-run.network")} opened={showsNetwork} close={() => setShowsNetwork(false)} size={680}>
+      <Aside
+        title={say("first-run.network")}
+        opened={showsNetwork}
+        close={() => setShowsNetwork(false)}
+        size={680}
+      >
         <NetworkPanel brief />
       </Aside>
     </StepPart>

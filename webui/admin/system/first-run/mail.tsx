@@ -28,7 +28,9 @@ export function MailStep({ isDone, next, back }: StepProps) {
   const { data: mail } = useQuery(mailQuery(language));
   const { data: settings, error: loadError } = useQuery(settingsQuery(language));
   const [provider, setProvider] = useState<(typeof providers)[number]>();
-  const form = useForm<Values>({ initialValues: Object.fromEntries(serverFields.map((field) => [field, undefined])) });
+  const form = useForm<Values>({
+    initialValues: Object.fromEntries(serverFields.map((field) => [field, undefined])),
+  });
   const edited = Object.entries(form.values).flatMap(([field, value]) =>
     value === undefined ? [] : [[`mail.${field}`, value] as const],
   );
@@ -45,7 +47,9 @@ export function MailStep({ isDone, next, back }: StepProps) {
       skip={isSaved ? undefined : next}
       actions={
         isSaved ? (
-          <Button key="next" onClick={next}>{say("first-run.next")}</Button>
+          <Button key="next" onClick={next}>
+            {say("first-run.next")}
+          </Button>
         ) : (
           <Button key="save" type="submit" form={formId} loading={isPending} disabled={edited.length === 0}>
             {say("first-run.mail.save")}
@@ -98,7 +102,9 @@ export function MailStep({ isDone, next, back }: StepProps) {
         close={() => setProvider(undefined)}
         size={680}
       >
-        {provider && <OAuthForm provider={provider} saved={mail?.oauth} done={() => setProvider(undefined)} />}
+        {provider && (
+          <OAuthForm provider={provider} saved={mail?.oauth} done={() => setProvider(undefined)} />
+        )}
       </Aside>
     </WizardStep>
   );

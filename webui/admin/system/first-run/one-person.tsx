@@ -22,7 +22,13 @@ interface Values extends Omit<NewPerson, "login"> {
   readonly login: string | undefined;
 }
 
-export function OnePersonForm({ reader, done }: { readonly reader: string | undefined; readonly done: () => void }) {
+export function OnePersonForm({
+  reader,
+  done,
+}: {
+  readonly reader: string | undefined;
+  readonly done: () => void;
+}) {
   const { say } = useWords();
   const form = useForm<Values>({
     initialValues: { name: "", login: undefined, credit: defaultCredit, origin: "offered", card: "" },
@@ -42,9 +48,20 @@ export function OnePersonForm({ reader, done }: { readonly reader: string | unde
             required
             withAsterisk={false}
           />
-          <MoneyInput label={say("first-run.person.credit")} first={defaultCredit} onAmount={(amount) => form.setFieldValue("credit", amount)} error={form.errors["credit"]} />
+          <MoneyInput
+            label={say("first-run.person.credit")}
+            first={defaultCredit}
+            onAmount={(amount) => form.setFieldValue("credit", amount)}
+            error={form.errors["credit"]}
+          />
         </SimpleGrid>
-        {credit !== 0 && <CreditOriginInput origins={newCreditOrigins} value={origin} change={(value) => form.setFieldValue("origin", value)} />}
+        {credit !== 0 && (
+          <CreditOriginInput
+            origins={newCreditOrigins}
+            value={origin}
+            change={(value) => form.setFieldValue("origin", value)}
+          />
+        )}
         <TextInput
           label={say("first-run.person.login")}
           description={say("first-run.person.login.hint")}
@@ -59,7 +76,9 @@ export function OnePersonForm({ reader, done }: { readonly reader: string | unde
         />
         <CardInput reader={reader} card={card} change={(number) => form.setFieldValue("card", number)} />
         <ProblemNotice error={error} />
-        <Button type="submit" loading={isPending} w="fit-content">{say("first-run.person.add")}</Button>
+        <Button type="submit" loading={isPending} w="fit-content">
+          {say("first-run.person.add")}
+        </Button>
       </Stack>
     </form>
   );

@@ -46,12 +46,17 @@ export function PeopleStep({ run, isDone, next, back }: StepProps) {
       >
         <Stack maw={640}>
           <RefusedRows rows={imported.refused} />
-          {slips ? <SlipsGiven {...slips} /> : imported.logins.length > 0 && <SlipsForm logins={imported.logins} />}
+          {slips ? (
+            <SlipsGiven {...slips} />
+          ) : (
+            imported.logins.length > 0 && <SlipsForm logins={imported.logins} />
+          )}
         </Stack>
       </WizardStep>
     );
   }
-  if (list) return <SchoolList list={list} school={school} back={startOver} skip={next} finish={setOutcome} />;
+  if (list)
+    return <SchoolList list={list} school={school} back={startOver} skip={next} finish={setOutcome} />;
   return (
     <WizardStep
       title={say("first-run.person")}

@@ -46,7 +46,9 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
     initialValues: noPrinter,
     validate: {
       name: (name, { uri }) =>
-        printers.some((other) => other.name === name && other.uri !== uri) ? say("first-run.printer.taken") : null,
+        printers.some((other) => other.name === name && other.uri !== uri)
+          ? say("first-run.printer.taken")
+          : null,
     },
   });
   const { mutate, data, error, isPending } = useAction(
@@ -62,7 +64,9 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
       skip={isDone && !isChosen ? undefined : next}
       actions={
         isDone && !isChosen ? (
-          <Button key="next" onClick={next}>{say("first-run.next")}</Button>
+          <Button key="next" onClick={next}>
+            {say("first-run.next")}
+          </Button>
         ) : (
           <Button key="add" type="submit" form={formId} loading={isPending} disabled={!isChosen}>
             {say("first-run.printer.add")}
@@ -75,12 +79,20 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           <PrinterSearch
             key={printers.length}
             chosen={form.values.uri}
-            choose={({ uri, suggested, place }) => form.setValues({ uri, name: suggested, title: place ?? suggested })}
+            choose={({ uri, suggested, place }) =>
+              form.setValues({ uri, name: suggested, title: place ?? suggested })
+            }
           />
           <form id={formId} onSubmit={form.onSubmit((printer) => mutate(printer))}>
-            {isChosen && <TitledNameInput value={form.values} change={form.setValues} hint={say("place.title.hint")} />}
+            {isChosen && (
+              <TitledNameInput value={form.values} change={form.setValues} hint={say("place.title.hint")} />
+            )}
           </form>
-          {form.errors["name"] && <Text role="alert" c="var(--quoin-danger)">{form.errors["name"]}</Text>}
+          {form.errors["name"] && (
+            <Text role="alert" c="var(--quoin-danger)">
+              {form.errors["name"]}
+            </Text>
+          )}
           <ProblemNotice error={error} />
           {data && !data.reached && (
             <>

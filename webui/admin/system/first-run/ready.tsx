@@ -27,7 +27,11 @@ export function ReadyStep({ run, next, back }: StepProps) {
   const hasPrice = steps.some(({ step, state }) => step === "prices" && state === "done");
   const waiting = steps.filter(({ step, state }) => step !== "ready" && state === "waiting");
   return (
-    <WizardStep title={say("first-run.ready")} back={back} actions={<Button onClick={next}>{say("first-run.finish")}</Button>}>
+    <WizardStep
+      title={say("first-run.ready")}
+      back={back}
+      actions={<Button onClick={next}>{say("first-run.finish")}</Button>}
+    >
       <div className={classes.columns}>
         <Stack gap="xl">
           {printer && hasPrice ? (
@@ -39,11 +43,17 @@ export function ReadyStep({ run, next, back }: StepProps) {
             <StepPart title={say("first-run.how")}>
               <PrintingInstructions status={status} uri={queue.secureUri ?? queue.uri} />
               <Text size="sm" c="dimmed">
-                {run.reader === undefined ? say("first-run.ready.no-reader") : say("first-run.ready.terminal", { terminal: run.reader })}
+                {run.reader === undefined
+                  ? say("first-run.ready.no-reader")
+                  : say("first-run.ready.terminal", { terminal: run.reader })}
               </Text>
             </StepPart>
           )}
-          {!status.clock.trusted && <Anchor component={Link} href="/admin/network">{say("first-run.ready.no-time")}</Anchor>}
+          {!status.clock.trusted && (
+            <Anchor component={Link} href="/admin/network">
+              {say("first-run.ready.no-time")}
+            </Anchor>
+          )}
         </Stack>
         {waiting.length > 0 && (
           <StepPart title={say("first-run.ready.waiting")}>
@@ -66,18 +76,18 @@ function PrintingInstructions({ status, uri }: { readonly status: StatusView; re
   const { say } = useWords();
   const page = status.https ?? status.http;
   return (
-      <Group wrap="nowrap" align="flex-start">
-        <Code className={classes.code} text={page} label={say("first-run.code", { uri: page })} />
-        <Stack gap={4} miw={0}>
-          <Text>{say("first-run.how.queue")}</Text>
-          <Text className="figures" fw={550} style={{ overflowWrap: "anywhere" }}>
-            {uri}
-          </Text>
-          <Text mt={4}>{say("first-run.how.portal")}</Text>
-          <Text className="figures" fw={550} style={{ overflowWrap: "anywhere" }}>
-            {page}
-          </Text>
-        </Stack>
-      </Group>
+    <Group wrap="nowrap" align="flex-start">
+      <Code className={classes.code} text={page} label={say("first-run.code", { uri: page })} />
+      <Stack gap={4} miw={0}>
+        <Text>{say("first-run.how.queue")}</Text>
+        <Text className="figures" fw={550} style={{ overflowWrap: "anywhere" }}>
+          {uri}
+        </Text>
+        <Text mt={4}>{say("first-run.how.portal")}</Text>
+        <Text className="figures" fw={550} style={{ overflowWrap: "anywhere" }}>
+          {page}
+        </Text>
+      </Stack>
+    </Group>
   );
 }

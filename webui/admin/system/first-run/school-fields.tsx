@@ -1,5 +1,5 @@
 // The two questions that need both the choice of who pays and a list. They are asked in whichever step comes second.
-import { Chip, Group, Input } from "@mantine/core";
+import { Chip, Fieldset, Group } from "@mantine/core";
 import type { ReactNode } from "react";
 import { MoneyInput } from "../../../shared/money-input.tsx";
 import { useWords } from "../../../shared/words.tsx";
@@ -16,8 +16,7 @@ export function NoColorClasses(props: {
   const { say, language } = useWords();
   const label = say("first-run.no-color.classes");
   return (
-    <div role="group" aria-label={label}>
-      <Input.Label component="div">{label}</Input.Label>
+    <Fieldset variant="unstyled" legend={label} styles={{ legend: { marginBottom: 0 } }}>
       <Chip.Group multiple value={props.chosen} onChange={props.change}>
         <Group gap={4} mt={4} mah={120} style={{ overflowY: "auto" }}>
           {props.classes.toSorted(new Intl.Collator(language, { numeric: true }).compare).map((name) => (
@@ -27,7 +26,7 @@ export function NoColorClasses(props: {
           ))}
         </Group>
       </Chip.Group>
-    </div>
+    </Fieldset>
   );
 }
 
@@ -39,7 +38,10 @@ export function BudgetInput(props: {
 }) {
   const { say } = useWords();
   const { departments } = props;
-  const named = [...departments.slice(0, maxNamedDepartments), ...(departments.length > maxNamedDepartments ? ["…"] : [])];
+  const named = [
+    ...departments.slice(0, maxNamedDepartments),
+    ...(departments.length > maxNamedDepartments ? ["…"] : []),
+  ];
   return (
     <MoneyInput
       maw={420}

@@ -43,7 +43,9 @@ const countPeople = ({ added, changed, unchanged }: ImportPreview): number => ad
 
 export function SchoolList({ list, school, back, skip, finish }: Props) {
   const { say } = useWords();
-  const form = useForm<Values>({ initialValues: { kind: "pupils", noColorClasses: undefined, budget: defaultBudget } });
+  const form = useForm<Values>({
+    initialValues: { kind: "pupils", noColorClasses: undefined, budget: defaultBudget },
+  });
   const { kind, budget = 0 } = form.values;
   const importing = useListImport(list, school[kind].group);
   const preview = importing.preview?.needsColumns ? undefined : importing.preview;
@@ -57,14 +59,19 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
   const withoutDepartment = preview?.departments?.find(({ name }) => name === "")?.people ?? 0;
   // A second try after a failure continues behind the import, which keeps its one entry in the list to undo.
   const imported = useRef<ImportResult>(undefined);
-  const { mutate, error, isPending, variables } = useAction(async (withSlips: boolean): Promise<ListOutcome> => {
-    imported.current ??= await importing.run();
-    const { logins } = imported.current;
-    if (asksClasses) await saveNoColorClasses(school, departments, noColorClasses);
-    await openBudgets(lacking, budget);
-    const slips = withSlips ? await giveSlips(logins, say("slips.title")).catch(() => undefined) : undefined;
-    return { imported: imported.current, slips };
-  }, finish);
+  const { mutate, error, isPending, variables } = useAction(
+    async (withSlips: boolean): Promise<ListOutcome> => {
+      imported.current ??= await importing.run();
+      const { logins } = imported.current;
+      if (asksClasses) await saveNoColorClasses(school, departments, noColorClasses);
+      await openBudgets(lacking, budget);
+      const slips = withSlips
+        ? await giveSlips(logins, say("slips.title")).catch(() => undefined)
+        : undefined;
+      return { imported: imported.current, slips };
+    },
+    finish,
+  );
   const create = (withSlips: boolean): void => {
     if (lacking.length > 0 && budget <= 0) form.setFieldError("budget", say("first-run.budget.wrong"));
     else mutate(withSlips);
@@ -80,7 +87,12 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
       actions={
         preview && (
           <>
-            <Button variant="default" disabled={isBlocked} loading={isPending && !variables} onClick={() => create(false)}>
+            <Button
+              variant="default"
+              disabled={isBlocked}
+              loading={isPending && !variables}
+              onClick={() => create(false)}
+            >
               {say("first-run.list.without")}
             </Button>
             <Button disabled={isBlocked} loading={isPending && variables} onClick={() => create(true)}>
@@ -141,7 +153,11 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
   );
 }
 
-function describePayer(say: ReturnType<typeof useWords>["say"], { quota, staffPayer }: School, kind: Values["kind"]): string {
+function describePayer(
+  say: ReturnType<typeof useWords>["say"],
+  { quota, staffPayer }: School,
+  kind: Values["kind"],
+): string {
   if (kind === "pupils")
     return quota?.offered && quota.pages !== undefined
       ? say("first-run.list.quota", { n: quota.pages, each: say(`budget.each.${quota.span}`) })

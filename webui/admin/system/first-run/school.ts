@@ -24,7 +24,8 @@ async function fetchSchool() {
     ...groups,
     price: prices.find(({ name }) => name === defaultProfile),
     quota: quotas.find(({ kind, name }) => kind === "group" && isSameName(name, groups.pupils.group)),
-    staffPayer: payers.find(({ kind, name }) => kind === "group" && isSameName(name, groups.staff.group))?.pays,
+    staffPayer: payers.find(({ kind, name }) => kind === "group" && isSameName(name, groups.staff.group))
+      ?.pays,
     forbidsColor: noColor?.never?.all.includes("print-color") ?? false,
     withBudget: budgets.flatMap(({ kind, name }) => (kind === "department" ? [name] : [])),
   };
@@ -65,7 +66,14 @@ export async function savePayingPlan(school: School, plan: PayingPlan): Promise<
   if (pupils !== "prepaid")
     await callApi("PUT /api/v1/quotas/{kind}/{name}", {
       params,
-      body: { pages, color, span, offered: true, beyond: pupils === "mixed" ? "credit" : "refuse", now: true },
+      body: {
+        pages,
+        color,
+        span,
+        offered: true,
+        beyond: pupils === "mixed" ? "credit" : "refuse",
+        now: true,
+      },
     });
   else if (school.quota?.offered) await callApi("DELETE /api/v1/quotas/{kind}/{name}", { params });
   await callApi("PUT /api/v1/payers/{kind}/{name}", {
@@ -91,7 +99,9 @@ export async function saveNoColorClasses(
     if (chosen.includes(name) === noColor.departments.includes(name)) continue;
     const group = await callApi("POST /api/v1/departments/{name}/group", { params: { name } });
     const others = (group.parents ?? []).filter((parent) => !isSameName(parent, noColor.group));
-    await saveUnit("group", group.name, { parents: chosen.includes(name) ? [...others, noColor.group] : others });
+    await saveUnit("group", group.name, {
+      parents: chosen.includes(name) ? [...others, noColor.group] : others,
+    });
   }
 }
 

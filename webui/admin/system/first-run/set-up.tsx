@@ -43,7 +43,9 @@ function FirstAdminStep({ box }: { readonly box: string }) {
     <WizardFrame help="first-run#code" controls={<LanguageChoice />}>
       {recoveryKey === undefined ? (
         <WizardStep title={say("setup.title", { box })} hint={say("setup.hint")}>
-          <FirstAdminForm done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))} />
+          <FirstAdminForm
+            done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))}
+          />
         </WizardStep>
       ) : (
         <WizardStep title={say("disk.recovery")} hint={say("disk.recovery.hint")}>
@@ -77,7 +79,11 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
       );
     },
   });
-  const bindField = (field: keyof typeof form.values) => ({ ...form.getInputProps(field), required: true, withAsterisk: false });
+  const bindField = (field: keyof typeof form.values) => ({
+    ...form.getInputProps(field),
+    required: true,
+    withAsterisk: false,
+  });
   return (
     <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack maw={440}>
@@ -105,7 +111,9 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
           {...bindField("password")}
         />
         <ProblemNotice error={error} />
-        <Button type="submit" loading={isPending} w="fit-content">{say("setup.begin")}</Button>
+        <Button type="submit" loading={isPending} w="fit-content">
+          {say("setup.begin")}
+        </Button>
       </Stack>
     </form>
   );

@@ -11,7 +11,15 @@ import { useWords } from "../../../shared/words.tsx";
 
 const pollMs = 500;
 
-export function TestPrint({ person, printer, title }: { readonly person: string; readonly printer: string; readonly title: string }) {
+export function TestPrint({
+  person,
+  printer,
+  title,
+}: {
+  readonly person: string;
+  readonly printer: string;
+  readonly title: string;
+}) {
   const { say, money } = useWords();
   const [job, setJob] = useState<string>();
   const key = useRef(newIdempotencyKey());

@@ -1,5 +1,14 @@
 // Setup wizard step that says who pays for pupils and for staff, and what a page costs.
-import { Button, Checkbox, NativeSelect, NumberInput, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
+import {
+  Button,
+  Checkbox,
+  NativeSelect,
+  NumberInput,
+  SimpleGrid,
+  Skeleton,
+  Stack,
+  Text,
+} from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "../../../shared/actions.ts";
@@ -42,7 +51,8 @@ function toValues({ price, quota, staffPayer, forbidsColor, pupils, noColor }: S
     color: offer?.color ?? 20,
     span: offer?.span ?? "month",
     forbidsColor,
-    noColorClasses: noColor.departments.length > 0 ? noColor.departments : findYoungestClasses(pupils.departments),
+    noColorClasses:
+      noColor.departments.length > 0 ? noColor.departments : findYoungestClasses(pupils.departments),
     staff: staffWays.find((way) => way === staffPayer) ?? (price ? "credit" : "department"),
     budget: defaultBudget,
     monoPrice: price?.mono ?? defaultPrice.mono,
@@ -78,7 +88,8 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
   });
   const { mutate, error, isPending } = useAction(async (values: Values) => {
     await savePayingPlan(school, values);
-    if (values.forbidsColor) await saveNoColorClasses(school, school.pupils.departments, values.noColorClasses);
+    if (values.forbidsColor)
+      await saveNoColorClasses(school, school.pupils.departments, values.noColorClasses);
     if (values.staff === "department") await openBudgets(lacking, values.budget);
   }, next);
   const { staff, budget } = form.values;
@@ -145,7 +156,13 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
   );
 }
 
-function PupilFields({ form, classes }: { readonly form: UseFormReturnType<Values>; readonly classes: readonly string[] }) {
+function PupilFields({
+  form,
+  classes,
+}: {
+  readonly form: UseFormReturnType<Values>;
+  readonly classes: readonly string[];
+}) {
   const { say } = useWords();
   const { pupils, forbidsColor, noColorClasses } = form.values;
   return (

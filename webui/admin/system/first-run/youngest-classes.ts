@@ -2,7 +2,9 @@
 
 /** The French years of school, the youngest first, and then the English "Year 7" or "Grade 7". */
 const years: readonly RegExp[] = [
-  ...["t?ps", "ms", "gs", "cp", "ce ?1", "ce ?2", "cm ?1", "cm ?2"].map((year) => new RegExp(`^${year}(?![a-z]{2})`, "i")),
+  ...["t?ps", "ms", "gs", "cp", "ce ?1", "ce ?2", "cm ?1", "cm ?2"].map(
+    (year) => new RegExp(`^${year}(?![a-z]{2})`, "i"),
+  ),
   /^(?:6(?!\d)|6\d\d?$|sixi)/i,
   /^(?:5(?!\d)|5\d\d?$|cinqui)/i,
   /^(?:4(?!\d)|4\d\d?$|quatri)/i,
