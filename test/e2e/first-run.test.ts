@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { settings as settingLabels } from "../../daemon/words/fr/settings.ts";
 import { say } from "../../daemon/words/index.ts";
 import { runQuoin } from "../daemon/cli/quoin.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
@@ -95,7 +96,7 @@ async function sendWithSlip(t: TestContext, browser: Browser, box: BoxProcess, s
   await page.getByLabel("Nouveau mot de passe", { exact: true }).fill("trois hérons verts");
   await page.getByLabel("Le même, encore une fois", { exact: true }).fill("trois hérons verts");
   await press(page, "Enregistrer et continuer");
-  await page.getByRole("navigation").getByRole("link", { name: /Envoyer/ }).click();
+  await page.getByRole("navigation").waitFor();
   const buffer = Buffer.from(buildCalibrationPdf(login));
   await page.locator("input[type=file]").first().setInputFiles({ name: "expose.pdf", mimeType: "application/pdf", buffer });
   return window;
@@ -168,12 +169,16 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
   await press(page, "Continuer");
 
   await heading(page, "L'envoi des e-mails");
-  const setting = (name: string) => page.locator(`[data-setting="mail.${name}"]`).locator("input, select");
+  await press(page, say("fr", "mail.other-server"));
+  const drawer = page.getByRole("dialog");
+  const setting = (name: "server" | "sender" | "port" | "encryption") =>
+    drawer.getByLabel(settingLabels[`mail.${name}`].label, { exact: true });
   await setting("server").fill("127.0.0.1");
   await setting("sender").fill("impression@trois-rives.example");
   await setting("port").fill(String(smtp.port));
   await setting("encryption").selectOption("none");
-  await press(page, "Enregistrer le serveur");
+  await press(page, "Enregistrer");
+  await drawer.waitFor({ state: "detached" });
   await page.locator("input[type=email]").fill("nadia@trois-rives.example");
   await press(page, say("fr", "mail.trial.act"));
   assert.deepEqual((await smtp.mail()).to, ["nadia@trois-rives.example"]);
@@ -200,7 +205,7 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
     await sender.page.close();
   }
   const youngest = await sendWithSlip(t, browser, box, pupilSlips, "leonie.abadie");
-  await youngest.page.getByText(/couleur.*(autoris|interdit|permis)|(autoris|interdit|droit|pouvez pas).*couleur/i).first().waitFor();
+  await youngest.page.getByText(/pas ce droit.*Impression couleur/).first().waitFor();
   await youngest.picture("first-run-youngest");
   assert.equal(await youngest.page.getByRole("button", { name: /^Imprimer 3 pages à/, disabled: false }).count(), 0);
 

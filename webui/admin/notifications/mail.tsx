@@ -29,7 +29,6 @@ export function MailPage() {
   const aside = useAside();
   const { data: mail, error, refetch } = useQuery(mailQuery(language));
   if (error && !mail) return <LoadError error={error} again={() => void refetch()} />;
-  const open = providers.find((provider) => provider === aside.open);
   return (
     <>
       <PageHead title={say("admin.page.mail")} />
@@ -38,7 +37,7 @@ export function MailPage() {
           {mail.oauth ? (
             <Connection oauth={mail.oauth} change={aside.show} />
           ) : (
-            <Offer connect={aside.show} />
+            <MailOffer connect={aside.show} />
           )}
           <Sending servers={mail.servers} mails={mail.mails} />
           <Reading mailbox={mail.mailbox} oauth={mail.oauth} />
@@ -46,6 +45,18 @@ export function MailPage() {
       ) : (
         <Skeleton h={320} />
       )}
+      <MailDrawers mail={mail} />
+    </>
+  );
+}
+
+/** The forms for Microsoft, Google and the site's own server, which open by the page's address. */
+export function MailDrawers({ mail }: { readonly mail: MailStateView | undefined }) {
+  const { say } = useWords();
+  const aside = useAside();
+  const open = providers.find((provider) => provider === aside.open);
+  return (
+    <>
       <Aside
         title={open ? say(providerNames[open]) : ""}
         opened={open !== undefined}
@@ -61,7 +72,7 @@ export function MailPage() {
   );
 }
 
-function Offer({ connect }: { readonly connect: (provider: string) => void }) {
+export function MailOffer({ connect }: { readonly connect: (provider: string) => void }) {
   const { say } = useWords();
   return (
     <Section title={say("mail.oauth.title")}>

@@ -129,8 +129,6 @@ export const firstRun = {
   "first-run.person.add": "Add this person",
   "first-run.mail": "Sending mail",
   "first-run.mail.hint": "For alerts, reports and forgotten passwords. Printing works without it.",
-  "first-run.mail.server": "Another mail server",
-  "first-run.mail.save": "Save the server",
   "first-run.mail.try": "Try it",
   "first-run.ready": "Print a test page",
   "first-run.ready.waiting": "Still to do",

@@ -133,8 +133,6 @@ export const firstRun: Translation<typeof english> = {
   "first-run.mail": "L'envoi des e-mails",
   "first-run.mail.hint":
     "Pour les alertes, les rapports et les mots de passe oubliés. On imprime aussi sans.",
-  "first-run.mail.server": "Un autre serveur de messagerie",
-  "first-run.mail.save": "Enregistrer le serveur",
   "first-run.mail.try": "Faire un essai",
   "first-run.ready": "Imprimez une page d'essai",
   "first-run.ready.waiting": "Reste à faire",

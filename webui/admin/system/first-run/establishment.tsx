@@ -17,7 +17,8 @@ import { Aside } from "../../parts/drawer.tsx";
 import { EstablishmentForm } from "../establishment-form.tsx";
 import { placeQuery } from "../queries.ts";
 import classes from "./step.module.css";
-import { StepPart, WizardStep } from "./step.tsx";
+import { WizardStep } from "./step.tsx";
+import { Section } from "../../parts/section.tsx";
 import type { StepProps } from "./step-props.ts";
 import { waitForRestart } from "./wait-for-restart.ts";
 
@@ -67,7 +68,7 @@ function LoadedStep({ place, run, next }: StepProps & { readonly place: LocaleVi
       <div className={classes.columns}>
         <EstablishmentForm id={formId} onSaved={() => mutate()} />
         <Stack gap="xl">
-          <StepPart title={say("first-run.locale")}>
+          <Section isBare title={say("first-run.locale")}>
             <Select
               label={say("first-run.language")}
               data={languages.map((value) => ({ value, label: languageNames[value] }))}
@@ -96,7 +97,7 @@ function LoadedStep({ place, run, next }: StepProps & { readonly place: LocaleVi
               {...form.getInputProps("zone")}
             />
             <ProblemNotice error={error} />
-          </StepPart>
+          </Section>
           <SpecialCases />
         </Stack>
       </div>
@@ -108,7 +109,7 @@ function SpecialCases() {
   const { say } = useWords();
   const [showsNetwork, setShowsNetwork] = useState(false);
   return (
-    <StepPart title={say("first-run.other")}>
+    <Section isBare title={say("first-run.other")}>
       <Anchor component="button" type="button" size="sm" ta="left" onClick={() => setShowsNetwork(true)}>
         {say("first-run.network")}
       </Anchor>
@@ -126,7 +127,7 @@ function SpecialCases() {
       >
         <NetworkPanel brief />
       </Aside>
-    </StepPart>
+    </Section>
   );
 }
 

@@ -15,7 +15,8 @@ import { OnePersonForm } from "./one-person.tsx";
 import { schoolQuery } from "./school.ts";
 import { type ListOutcome, SchoolList } from "./school-list.tsx";
 import classes from "./step.module.css";
-import { StepPart, WizardStep } from "./step.tsx";
+import { WizardStep } from "./step.tsx";
+import { Section } from "../../parts/section.tsx";
 import type { StepProps } from "./step-props.ts";
 
 export function PeopleStep({ run, isDone, next, back }: StepProps) {
@@ -72,14 +73,14 @@ export function PeopleStep({ run, isDone, next, back }: StepProps) {
         </Stack>
         <Stack gap="xl">
           <PastImports />
-          <StepPart title={say("first-run.person.else")}>
+          <Section isBare title={say("first-run.person.else")}>
             <Anchor component={Link} href="/admin/sources" size="sm">
               {say("first-run.person.directory")}
             </Anchor>
             <Anchor component="button" type="button" size="sm" ta="left" onClick={() => setAddingOne(true)}>
               {say("first-run.person.one")}
             </Anchor>
-          </StepPart>
+          </Section>
         </Stack>
       </div>
       <Aside title={say("first-run.person.one")} opened={isAddingOne} close={() => setAddingOne(false)}>

@@ -14,7 +14,8 @@ import { PrinterSearch } from "../../printers/find-printer.tsx";
 import { PrinterContactNotice } from "../../printers/printer-form.tsx";
 import { AddedPrinter } from "./calibration.tsx";
 import classes from "./step.module.css";
-import { StepPart, WizardStep } from "./step.tsx";
+import { WizardStep } from "./step.tsx";
+import { Section } from "../../parts/section.tsx";
 import type { StepProps } from "./step-props.ts";
 
 const formId = "printer";
@@ -105,14 +106,14 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           </Anchor>
         </Stack>
         {printers.length > 0 && (
-          <StepPart title={say("first-run.printer.added")}>
+          <Section isBare title={say("first-run.printer.added")}>
             {printers.slice(0, maxShownPrinters).map(({ name, title }) => (
               <AddedPrinter key={name} name={name} title={title ?? name} />
             ))}
             <Text size="sm" c="dimmed">
               {say("first-run.calibration.what")}
             </Text>
-          </StepPart>
+          </Section>
         )}
       </div>
     </WizardStep>

@@ -10,7 +10,8 @@ import { printersQuery, statusQuery } from "../../parts/queries.ts";
 import { queuesQuery } from "../../printers/queries.ts";
 import { firstStepsQuery } from "../queries.ts";
 import classes from "./step.module.css";
-import { StepPart, WizardStep } from "./step.tsx";
+import { WizardStep } from "./step.tsx";
+import { Section } from "../../parts/section.tsx";
 import { type StepProps, stepUrl } from "./step-props.ts";
 import { TestPrint } from "./test-print.tsx";
 
@@ -40,14 +41,14 @@ export function ReadyStep({ run, next, back }: StepProps) {
             <Text>{say("first-run.test.needs")}</Text>
           )}
           {queue && (
-            <StepPart title={say("first-run.how")}>
+            <Section isBare title={say("first-run.how")}>
               <PrintingInstructions status={status} uri={queue.secureUri ?? queue.uri} />
               <Text size="sm" c="dimmed">
                 {run.reader === undefined
                   ? say("first-run.ready.no-reader")
                   : say("first-run.ready.terminal", { terminal: run.reader })}
               </Text>
-            </StepPart>
+            </Section>
           )}
           {!status.clock.trusted && (
             <Anchor component={Link} href="/admin/network">
@@ -56,7 +57,7 @@ export function ReadyStep({ run, next, back }: StepProps) {
           )}
         </Stack>
         {waiting.length > 0 && (
-          <StepPart title={say("first-run.ready.waiting")}>
+          <Section isBare title={say("first-run.ready.waiting")}>
             {waiting.map(({ step }) => (
               <Anchor key={step} component={Link} href={stepUrl(step)} size="sm">
                 {say(`first-run.do.${step}`)}
@@ -65,7 +66,7 @@ export function ReadyStep({ run, next, back }: StepProps) {
             <Text size="sm" c="dimmed">
               {say("first-run.ready.waiting.hint")}
             </Text>
-          </StepPart>
+          </Section>
         )}
       </div>
     </WizardStep>

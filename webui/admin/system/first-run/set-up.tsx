@@ -1,6 +1,6 @@
 // Creates the first administrator of a new box, using the setup code from the box's own console, then
 // continues to the setup wizard.
-import { Button, PasswordInput, Stack, TextInput } from "@mantine/core";
+import { Button, Group, PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
@@ -10,8 +10,10 @@ import { LanguageChoice } from "../../../shared/language-choice.tsx";
 import { PageSpinner, ProblemNotice, UnreachableNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { RecoveryKey } from "../disk.tsx";
-import { WizardFrame } from "./frame.tsx";
-import { WizardStep } from "./step.tsx";
+import { PageHead } from "../../parts/page-head.tsx";
+import classes from "./step.module.css";
+import { HelpLink } from "../../../shared/help.tsx";
+import { Mark } from "../../../shared/establishment-mark.tsx";
 
 const setupKey = ["setup"];
 
@@ -40,19 +42,26 @@ function FirstAdminStep({ box }: { readonly box: string }) {
     void client.invalidateQueries({ queryKey: setupKey });
   };
   return (
-    <WizardFrame help="first-run#code" controls={<LanguageChoice />}>
+    <main className={classes.alone}>
+      <Group mb="xl" gap="sm">
+        <Mark establishment={{}} size={32} />
+        <Group ml="auto" gap="sm">
+          <HelpLink place="first-run#code" />
+          <LanguageChoice />
+        </Group>
+      </Group>
       {recoveryKey === undefined ? (
-        <WizardStep title={say("setup.title", { box })} hint={say("setup.hint")}>
-          <FirstAdminForm
-            done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))}
-          />
-        </WizardStep>
+        <>
+          <PageHead title={say("setup.title", { box })} hint={say("setup.hint")} />
+          <FirstAdminForm done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))} />
+        </>
       ) : (
-        <WizardStep title={say("disk.recovery")} hint={say("disk.recovery.hint")}>
+        <>
+          <PageHead title={say("disk.recovery")} hint={say("disk.recovery.hint")} />
           <RecoveryKey text={recoveryKey} done={openWizard} />
-        </WizardStep>
+        </>
       )}
-    </WizardFrame>
+    </main>
   );
 }
 
@@ -86,7 +95,7 @@ function FirstAdminForm({ done }: { readonly done: (recoveryKey: string | undefi
   });
   return (
     <form onSubmit={form.onSubmit(() => mutate())}>
-      <Stack maw={440}>
+      <Stack>
         <TextInput
           label={say("setup.code")}
           description={say("setup.code.where")}

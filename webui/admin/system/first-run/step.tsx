@@ -1,5 +1,5 @@
 // Layout shared by all steps of the setup wizard.
-import { Button, Group, Radio, Stack, Text, Title } from "@mantine/core";
+import { Button, Group, Radio, Text } from "@mantine/core";
 import { IconChevronLeft } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { omitUndefined } from "../../../shared/omit-undefined.ts";
@@ -23,7 +23,7 @@ interface Props {
 export function WizardStep({ title, hint, head, back, skip, actions, children }: Props) {
   const { say } = useWords();
   return (
-    <>
+    <div className={classes.page}>
       <PageHead title={title} {...omitUndefined({ hint })}>
         {head}
       </PageHead>
@@ -45,18 +45,7 @@ export function WizardStep({ title, hint, head, back, skip, actions, children }:
           </Group>
         </div>
       )}
-    </>
-  );
-}
-
-export function StepPart({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <Stack gap="xs">
-      <Title order={2} fz={16}>
-        {title}
-      </Title>
-      {children}
-    </Stack>
+    </div>
   );
 }
 

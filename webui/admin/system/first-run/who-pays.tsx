@@ -26,7 +26,8 @@ import {
   schoolQuery,
 } from "./school.ts";
 import { BudgetInput, defaultBudget, NoColorClasses } from "./school-fields.tsx";
-import { Choices, StepPart, WizardStep } from "./step.tsx";
+import { Choices, WizardStep } from "./step.tsx";
+import { Section } from "../../parts/section.tsx";
 import type { StepProps } from "./step-props.ts";
 import { findYoungestClasses } from "./youngest-classes.ts";
 
@@ -133,7 +134,7 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
               </Text>
             )}
           </Stack>
-          <StepPart title={say("first-run.prices.page")}>
+          <Section isBare title={say("first-run.prices.page")}>
             <SimpleGrid cols={{ base: 2, sm: 3 }} spacing="xs" style={{ alignItems: "end" }}>
               {(["mono", "color"] as const).map((kind) => (
                 <MoneyInput
@@ -148,7 +149,7 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
                 {say("first-run.prices.page.hint")}
               </Text>
             </SimpleGrid>
-          </StepPart>
+          </Section>
           <ProblemNotice error={error} />
         </Stack>
       </form>

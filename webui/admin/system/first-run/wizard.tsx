@@ -1,6 +1,6 @@
 // Setup wizard that follows the creation of the first administrator. Each step has its own URL, and the box
 // stores the progress. Once the first run is over, the checklist of the home page opens single steps.
-import { Anchor, VisuallyHidden } from "@mantine/core";
+import { Anchor, Text, VisuallyHidden } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import type { ComponentType } from "react";
@@ -14,7 +14,7 @@ import { useWords } from "../../../shared/words.tsx";
 import { LoadError } from "../../parts/load-error.tsx";
 import { firstRunQuery, firstStepsQuery } from "../queries.ts";
 import { EstablishmentStep } from "./establishment.tsx";
-import { WizardFrame } from "./frame.tsx";
+import { Shell } from "../../parts/shell.tsx";
 import { helpByStep } from "./help.ts";
 import { MailStep } from "./mail.tsx";
 import { PeopleStep } from "./people.tsx";
@@ -73,14 +73,9 @@ function CurrentStep({ run, current, done }: ProgressProps & { readonly run: Fir
   );
   const Page = pages[current];
   return (
-    <WizardFrame
+    <Shell
       help={helpByStep[index + 1] ?? "first-run"}
-      steps={<StepList current={current} done={done} />}
-      controls={
-        <Anchor component={Link} href="/admin" size="sm">
-          {say("first-run.leave")}
-        </Anchor>
-      }
+      menu={(close) => <StepList current={current} done={done} close={close} />}
     >
       <ProofDialog />
       <ProblemNotice error={advance.error} />
@@ -91,31 +86,32 @@ function CurrentStep({ run, current, done }: ProgressProps & { readonly run: Fir
         back={run.open && previous ? () => navigate(stepUrl(previous)) : undefined}
         next={() => (run.open ? advance.mutate(following ?? "done") : navigate("/admin"))}
       />
-    </WizardFrame>
+    </Shell>
   );
 }
 
-function StepList({ current, done }: ProgressProps) {
+function StepList({ current, done, close }: ProgressProps & { readonly close: () => void }) {
   const { say } = useWords();
   return (
-    <nav aria-label={say("first-run.steps")}>
-      <ol className={classes.steps}>
+    <>
+<Text size="sm" c="dimmed" px={10} py={8}>{say("first-run.heading")}</Text>
+<ol className={classes.steps} aria-label={say("first-run.steps")}>
         {stepNames.map((name, index) => (
           <li key={name}>
             <Link
               href={stepUrl(name)}
-              className={classes.step}
+              className={classes.step} onClick={close}
               aria-current={name === current ? "step" : undefined}
             >
               <span className={classes.dot} data-done={done.includes(name) || undefined} aria-hidden>
                 {done.includes(name) ? <IconCheck size={14} /> : index + 1}
               </span>
-              <span className={classes.label}>{say(`first-run.step.${name}`)}</span>
+              <span>{say(`first-run.step.${name}`)}</span>
               {done.includes(name) && <VisuallyHidden>{say("first-run.done")}</VisuallyHidden>}
             </Link>
           </li>
         ))}
       </ol>
-    </nav>
+<Anchor component={Link} href="/admin" size="sm" display="block" px={10} mt="md">{say("first-run.leave")}</Anchor></>
   );
 }
