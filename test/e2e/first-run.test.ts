@@ -58,33 +58,56 @@ async function newBox(t: TestContext, args: readonly string[] = []): Promise<Box
 const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name, exact: true }).click();
 
-async function chooseFile(page: Page, button: string, name: string, mimeType: string, buffer: Buffer): Promise<void> {
+async function chooseFile(
+  page: Page,
+  button: string,
+  name: string,
+  mimeType: string,
+  buffer: Buffer,
+): Promise<void> {
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, button)]);
   await chooser.setFiles({ name, mimeType, buffer });
 }
 
-const firstNames = "Léonie Yanis Zoé Noé Anne-Lou Élias Inès Hugo Maëlle Sacha Lina Tom Jade Adam Éva".split(" ");
+const firstNames = "Léonie Yanis Zoé Noé Anne-Lou Élias Inès Hugo Maëlle Sacha Lina Tom Jade Adam Éva".split(
+  " ",
+);
 const lastNames =
-  "ABADIE BENALI CARON DUMAS EVRARD FABRE GARCIN HUET ISNARD JOLY KLEIN LEROY MORVAN NGUYEN OLIVIER PERRIN QUERE ROUX SIMON TESSIER VIDAL WEBER".split(" ");
+  "ABADIE BENALI CARON DUMAS EVRARD FABRE GARCIN HUET ISNARD JOLY KLEIN LEROY MORVAN NGUYEN OLIVIER PERRIN QUERE ROUX SIMON TESSIER VIDAL WEBER".split(
+    " ",
+  );
 
 /** Builds a list without logins, whose people are dealt out to the units in turn. */
 function buildList(head: string, from: number, people: number, units: readonly string[]): Buffer {
   const rows = Array.from({ length: people }, (_, i) =>
-    [lastNames[Math.floor((from + i) / firstNames.length)], firstNames[(from + i) % firstNames.length], units[i % units.length]].join(";"),
+    [
+      lastNames[Math.floor((from + i) / firstNames.length)],
+      firstNames[(from + i) % firstNames.length],
+      units[i % units.length],
+    ].join(";"),
   );
   return Buffer.from([`Nom;Prénom;${head}`, ...rows].join("\r\n"));
 }
 
 /** Creates the accounts of the list that is shown, and returns the text of their slips. */
 async function createAccounts(page: Page, people: number, file: string): Promise<string> {
-  const [download] = await Promise.all([page.waitForEvent("download"), press(page, `Créer ${people} comptes et leurs fiches`)]);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    press(page, `Créer ${people} comptes et leurs fiches`),
+  ]);
   await download.saveAs(file);
   await page.getByText(`${people} fiches sont téléchargées.`).waitFor();
   return readText(file);
 }
 
 /** Signs in with the first password on a slip, chooses a password, and sends three pages, one of them in colour. */
-async function sendWithSlip(t: TestContext, browser: Browser, box: BoxProcess, slips: string, login: string): Promise<Window> {
+async function sendWithSlip(
+  t: TestContext,
+  browser: Browser,
+  box: BoxProcess,
+  slips: string,
+  login: string,
+): Promise<Window> {
   const printed = [...slips.matchAll(/Identifiant\s+(\S+)\s+Premier mot de passe\s+(\S+)/g)];
   const [, , password = ""] = printed.find((slip) => slip[1] === login) ?? assert.fail(`no slip of ${login}`);
   const window = await openWindow(t, browser, { size: "phone" });
@@ -98,7 +121,10 @@ async function sendWithSlip(t: TestContext, browser: Browser, box: BoxProcess, s
   await press(page, "Enregistrer et continuer");
   await page.getByRole("navigation").waitFor();
   const buffer = Buffer.from(buildCalibrationPdf(login));
-  await page.locator("input[type=file]").first().setInputFiles({ name: "expose.pdf", mimeType: "application/pdf", buffer });
+  await page
+    .locator("input[type=file]")
+    .first()
+    .setInputFiles({ name: "expose.pdf", mimeType: "application/pdf", buffer });
   return window;
 }
 
@@ -154,14 +180,28 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
 
   await heading(page, "Vos élèves et votre personnel");
   await show(window, "people");
-  const classes = ["6e", "5e", "4e", "3e"].flatMap((year) => ["A", "B", "C"].map((letter) => `${year} ${letter}`));
-  await chooseFile(page, "Choisir un fichier", "eleves.csv", "text/csv", buildList("Classe", 0, 300, classes));
+  const classes = ["6e", "5e", "4e", "3e"].flatMap((year) =>
+    ["A", "B", "C"].map((letter) => `${year} ${letter}`),
+  );
+  await chooseFile(
+    page,
+    "Choisir un fichier",
+    "eleves.csv",
+    "text/csv",
+    buildList("Classe", 0, 300, classes),
+  );
   await heading(page, "Votre liste compte 300 personnes");
   await show(window, "pupils");
   const pupilSlips = await createAccounts(page, 300, join(box.data, "pupils.pdf"));
   await show(window, "slips");
   await press(page, "Ajouter une autre liste");
-  await chooseFile(page, "Choisir un fichier", "profs.csv", "text/csv", buildList("Discipline", 300, 30, ["Lettres", "Sciences", "Langues"]));
+  await chooseFile(
+    page,
+    "Choisir un fichier",
+    "profs.csv",
+    "text/csv",
+    buildList("Discipline", 300, 30, ["Lettres", "Sciences", "Langues"]),
+  );
   await page.getByRole("radio", { name: /^Du personnel/ }).click();
   await page.getByLabel("Budget par département").fill("250");
   await show(window, "staff");
@@ -197,7 +237,10 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
   await page.close();
 
   const printThree = /^Imprimer 3 pages/;
-  for (const [slips, login] of [[pupilSlips, "noe.abadie"], [staffSlips, "leonie.vidal"]] as const) {
+  for (const [slips, login] of [
+    [pupilSlips, "noe.abadie"],
+    [staffSlips, "leonie.vidal"],
+  ] as const) {
     const before = printer.paper.length;
     const sender = await sendWithSlip(t, browser, box, slips, login);
     await press(sender.page, printThree);
@@ -205,9 +248,15 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
     await sender.page.close();
   }
   const youngest = await sendWithSlip(t, browser, box, pupilSlips, "leonie.abadie");
-  await youngest.page.getByText(/pas ce droit.*Impression couleur/).first().waitFor();
+  await youngest.page
+    .getByText(/pas ce droit.*Impression couleur/)
+    .first()
+    .waitFor();
   await youngest.picture("first-run-youngest");
-  assert.equal(await youngest.page.getByRole("button", { name: /^Imprimer 3 pages à/, disabled: false }).count(), 0);
+  assert.equal(
+    await youngest.page.getByRole("button", { name: /^Imprimer 3 pages à/, disabled: false }).count(),
+    0,
+  );
 
   const budgets = await until("the teacher's charge", async () => {
     const all = (await box.client.call("GET /api/v1/budgets", {})).budgets;
@@ -218,16 +267,31 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
     Lettres: 2_497_000,
     Sciences: 2_500_000,
   });
-  const { lines } = await box.client.call("GET /api/v1/quotas/{kind}/{name}", { params: { kind: "user", name: "noe.abadie" } });
+  const { lines } = await box.client.call("GET /api/v1/quotas/{kind}/{name}", {
+    params: { kind: "user", name: "noe.abadie" },
+  });
   assert.deepEqual(
     lines.map(({ unit, limit, used, span, offered }) => [unit, limit, used, span, offered]),
-    [["pages", 100, 3, "month", true], ["color", 20, 1, "month", true]],
+    [
+      ["pages", 100, 3, "month", true],
+      ["color", 20, 1, "month", true],
+    ],
   );
   for (const login of ["noe.abadie", "leonie.vidal"])
-    assert.equal((await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance, 0, `${login} paid nothing`);
+    assert.equal(
+      (await box.client.call("GET /api/v1/users/{login}", { params: { login } })).balance,
+      0,
+      `${login} paid nothing`,
+    );
   assert.equal(printer.paper.length, 9);
-  assert.deepEqual((await box.client.call("GET /api/v1/first-run/school", {})).noColor.departments.toSorted(), ["6e A", "6e B", "6e C"]);
-  assert.deepEqual((await box.client.call("GET /api/v1/first-run/steps", {})).steps.filter(({ state }) => state !== "done"), []);
+  assert.deepEqual(
+    (await box.client.call("GET /api/v1/first-run/school", {})).noColor.departments.toSorted(),
+    ["6e A", "6e B", "6e C"],
+  );
+  assert.deepEqual(
+    (await box.client.call("GET /api/v1/first-run/steps", {})).steps.filter(({ state }) => state !== "done"),
+    [],
+  );
   assert.equal((await box.client.call("GET /api/v1/place", {})).zone, "Europe/Paris");
 });
 
@@ -259,7 +323,10 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   await press(one.page, "Begin");
   await heading(one.page, "Your establishment");
   await press(one.page, "Check the network and the clock");
-  await one.page.getByRole("dialog").getByRole("button", { name: say("en", "network.details") }).waitFor();
+  await one.page
+    .getByRole("dialog")
+    .getByRole("button", { name: say("en", "network.details") })
+    .waitFor();
   await one.page.keyboard.press("Escape");
   assert.equal((await claim(box.ready.http)).status, 410, "claimed once");
   const currency = one.page.getByRole("combobox", { name: "Currency" });
@@ -299,7 +366,11 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   });
   await press(one.page, "Add this person");
   await heading(one.page, "Sending mail");
-  assert.partialDeepStrictEqual(await after.quoin("user", "show", "amelie.brunel"), { cards: 1, balance: 50_000, own: 0 });
+  assert.partialDeepStrictEqual(await after.quoin("user", "show", "amelie.brunel"), {
+    cards: 1,
+    balance: 50_000,
+    own: 0,
+  });
   await press(one.page, "Skip this step");
   await one.page.getByText("The test needs a printer and a price.").waitFor();
   await press(one.page, "Open the console");
@@ -313,8 +384,14 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   await press(one.page, "Continue");
   await checklist.waitFor();
   await checklist.getByRole("link", { name: "Choose who pays" }).waitFor({ state: "detached" });
-  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), ["Add name and logo", "Add a printer", "Print a test"]);
-  assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [{ name: "Pupils", pages: 100, beyond: "credit" }]);
+  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), [
+    "Add name and logo",
+    "Add a printer",
+    "Print a test",
+  ]);
+  assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [
+    { name: "Pupils", pages: 100, beyond: "credit" },
+  ]);
   const backup = join(box.data, "all.backup");
   await after.quoin("backup", backup);
   await after.stop();

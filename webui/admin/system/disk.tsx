@@ -33,7 +33,9 @@ export function RecoveryKey({
           {text}
         </Code>
         <ProblemNotice error={error} />
-        <Button type="submit" w="fit-content" loading={isPending} >{say("disk.recovery.noted")}</Button>
+        <Button type="submit" w="fit-content" loading={isPending}>
+          {say("disk.recovery.noted")}
+        </Button>
       </Stack>
     </form>
   );

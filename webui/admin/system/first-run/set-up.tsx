@@ -53,7 +53,9 @@ function FirstAdminStep({ box }: { readonly box: string }) {
       {recoveryKey === undefined ? (
         <>
           <PageHead title={say("setup.title", { box })} hint={say("setup.hint")} />
-          <FirstAdminForm done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))} />
+          <FirstAdminForm
+            done={(diskKey) => (diskKey === undefined ? openWizard() : setRecoveryKey(diskKey))}
+          />
         </>
       ) : (
         <>

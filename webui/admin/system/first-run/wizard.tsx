@@ -58,7 +58,6 @@ interface ProgressProps {
 }
 
 function CurrentStep({ run, current, done }: ProgressProps & { readonly run: FirstRunView }) {
-  const { say } = useWords();
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const index = stepNames.indexOf(current);
@@ -94,13 +93,16 @@ function StepList({ current, done, close }: ProgressProps & { readonly close: ()
   const { say } = useWords();
   return (
     <>
-<Text size="sm" c="dimmed" px={10} py={8}>{say("first-run.heading")}</Text>
-<ol className={classes.steps} aria-label={say("first-run.steps")}>
+      <Text size="sm" c="dimmed" px={10} py={8}>
+        {say("first-run.heading")}
+      </Text>
+      <ol className={classes.steps} aria-label={say("first-run.steps")}>
         {stepNames.map((name, index) => (
           <li key={name}>
             <Link
               href={stepUrl(name)}
-              className={classes.step} onClick={close}
+              className={classes.step}
+              onClick={close}
               aria-current={name === current ? "step" : undefined}
             >
               <span className={classes.dot} data-done={done.includes(name) || undefined} aria-hidden>
@@ -112,6 +114,9 @@ function StepList({ current, done, close }: ProgressProps & { readonly close: ()
           </li>
         ))}
       </ol>
-<Anchor component={Link} href="/admin" size="sm" display="block" px={10} mt="md">{say("first-run.leave")}</Anchor></>
+      <Anchor component={Link} href="/admin" size="sm" display="block" px={10} mt="md">
+        {say("first-run.leave")}
+      </Anchor>
+    </>
   );
 }
