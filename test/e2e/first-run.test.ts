@@ -358,6 +358,10 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   await enter(one.page, after.ready.http);
   await heading(one.page, "Who pays?");
   await press(one.page, "Skip this step");
+  await after.client.call("PUT /api/v1/terminals/{terminal}", {
+    params: { terminal: "hall" },
+    body: { printers: [] },
+  });
   await press(one.page, "Add one person");
   await one.page.getByLabel("Name", { exact: true }).fill("Amélie Brunel");
   await until("the card", async () => {

@@ -52,7 +52,7 @@ export function ListedSlips({
                 <dt>{say("slips.paper.login")}</dt>
                 <dd>{login}</dd>
                 <dt>{say("slips.paper.password")}</dt>
-                <dd>••••-••••-••••</dd>
+                <dd>••••••••</dd>
               </dl>
             </div>
             <IconQrcode size={48} stroke={1.25} style={{ flex: "none" }} aria-hidden />

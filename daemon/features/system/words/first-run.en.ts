@@ -3,6 +3,7 @@
 export const firstRun = {
   "first-run.title": "First steps",
   "first-run.heading": "First set-up",
+  "first-run.of": "Step {step} of {steps}",
   "first-run.steps": "Steps",
   "first-run.back": "Back",
   "first-run.skip": "Skip this step",

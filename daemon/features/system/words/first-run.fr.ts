@@ -6,6 +6,7 @@ import type { firstRun as english } from "./first-run.en.ts";
 export const firstRun: Translation<typeof english> = {
   "first-run.title": "Premiers pas",
   "first-run.heading": "Première installation",
+  "first-run.of": "Étape {step} sur {steps}",
   "first-run.steps": "Étapes",
   "first-run.back": "Retour",
   "first-run.skip": "Passer cette étape",

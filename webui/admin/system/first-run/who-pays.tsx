@@ -87,6 +87,7 @@ function WhoPaysForm({ school, next, back }: StepProps & { readonly school: Scho
       colorPrice: checkPrice,
     },
   });
+  form.watch("pages", () => form.clearFieldError("color"));
   const { mutate, error, isPending } = useAction(async (values: Values) => {
     await savePayingPlan(school, values);
     if (values.forbidsColor)

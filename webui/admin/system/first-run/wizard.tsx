@@ -58,6 +58,7 @@ interface ProgressProps {
 }
 
 function CurrentStep({ run, current, done }: ProgressProps & { readonly run: FirstRunView }) {
+  const { say } = useWords();
   const client = useQueryClient();
   const [, navigate] = useLocation();
   const index = stepNames.indexOf(current);
@@ -74,6 +75,11 @@ function CurrentStep({ run, current, done }: ProgressProps & { readonly run: Fir
   return (
     <Shell
       help={helpByStep[index + 1] ?? "first-run"}
+      search={
+        <Text size="sm" hiddenFrom="sm">
+          {say("first-run.of", { step: index + 1, steps: stepNames.length })}
+        </Text>
+      }
       menu={(close) => <StepList current={current} done={done} close={close} />}
     >
       <ProofDialog />
