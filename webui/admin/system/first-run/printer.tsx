@@ -80,8 +80,8 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           <PrinterSearch
             key={printers.length}
             chosen={form.values.uri}
-            choose={({ uri, suggested, place }) =>
-              form.setValues({ uri, name: suggested, title: place ?? suggested })
+            choose={({ uri, suggested, suggestedTitle }) =>
+              form.setValues({ uri, name: suggested, title: suggestedTitle ?? suggested })
             }
           />
           <form id={formId} onSubmit={form.onSubmit((printer) => mutate(printer))}>
