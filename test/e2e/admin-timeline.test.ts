@@ -64,17 +64,20 @@ test("why somebody could not print is two clicks away: refused with what was mis
   const lines = await linesOf(page);
   assert.ok(
     lines.some((line) =>
-      /refusée.*Affiche.*hall.*Crédit insuffisant : il manque 0,30 €.*Ajouter du crédit/.test(line),
+      /Crédit insuffisant : il manque 0,30 €.*Affiche.*refusée.*hall.*Encaisser 0,30 €.*Offrir 0,30 €/.test(
+        line,
+      ),
     ),
     lines.join("\n"),
   );
   assert.ok(
-    lines.some((line) => /imprimée.*Exposé.*0,30 €.*hall.*Rembourser/.test(line)),
+    lines.some((line) => /Exposé.*3 pages.*hall.*Rembourser.*0,30 €/.test(line)),
     lines.join("\n"),
   );
   assert.ok(lines.some((line) => line.includes("paid out")));
   await picture("admin-timeline", true);
   await accessible();
+  await page.getByRole("button", { name: "Filtrer", exact: true }).click();
   await page.getByRole("combobox", { name: "État" }).click();
   await page.getByRole("option", { name: "refusée" }).click();
   await page.locator("ol > li").getByText("paid out").waitFor({ state: "detached" });
@@ -87,6 +90,14 @@ test("why somebody could not print is two clicks away: refused with what was mis
   await refusal.waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
   await picture("admin-timeline-phone");
+  await page.getByRole("button", { name: /^Offrir 0,30/ }).click();
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: /^Offrir 0,30/ })
+    .click();
+  await page.getByText("Peut imprimer", { exact: true }).waitFor();
+  assert.equal((await box.client.call("GET /api/v1/users/{login}", { params })).balance, 3_000);
+  await page.setViewportSize({ width: 1366, height: 768 });
 
   // The history of all jobs takes the same filters in its URL.
   await moveTo(page, "/admin/jobs/ended?state=printed&printer=hall");

@@ -5,7 +5,7 @@ import type { TimelineQuery, TimelineRow } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
 import { unpaidOriginOf } from "../../domain/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
-import { type JobId, userAccount } from "../../domain/ids.ts";
+import { type JobId, userAccount, uuidTimeOf } from "../../domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "../../domain/job.ts";
 import {
   type Actor,
@@ -44,9 +44,17 @@ export async function readTimeline(
   return {
     login: user.login,
     name: user.name,
-    entries: [...live, ...ledgerEntries].sort((a, b) => b.at - a.at),
+    entries: [...live, ...ledgerEntries.map((entry) => addActorName(context, entry))].sort(
+      (a, b) => b.at - a.at,
+    ),
     ...(rows.length > limit && last ? { next: last.seq } : {}),
   };
+}
+
+/** A login counts only from its user's creation on, because somebody else may have had it before. */
+function addActorName({ accounting }: Core, entry: TimelineEntry): TimelineEntry {
+  const actor = entry.by && accounting.query({ name: "user-by-login", login: entry.by });
+  return actor && uuidTimeOf(actor.id) <= entry.at ? { ...entry, byName: actor.name } : entry;
 }
 
 type TimelineFilter = Pick<TimelineQuery, "from" | "to" | "state" | "printer">;

@@ -32,6 +32,8 @@ export const timelineEntry = z
     why: z.array(z.string()).exactOptional(),
     /** The name of whoever acted, unless it was the user. */
     by: z.string().exactOptional(),
+    /** The full name of `by`, if that is the login of a person whom the reader may see. */
+    byName: z.string().exactOptional(),
     /** The amount by which the price exceeds the user's current credit. */
     missing: moneyOut.exactOptional(),
     /**

@@ -136,30 +136,43 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
     service ? `copier.made.${service}` : origin ? `money.${origin}` : `timeline.state.${state}`,
   );
   const hasDocument = address !== undefined && title !== undefined;
+  const heading = isOpen ? sentence : undefined;
   const details = [
     hasDocument && (state !== "printed" || service) && what,
     impressions !== undefined && say("person.pages", { n: impressions }),
     printer && printerName(printer),
-    by === undefined ? sentence : sentence?.replace(/\.$/, ""),
-    by !== undefined && say("timeline.by", { name: by }),
+    heading === undefined && (by === undefined ? sentence : sentence?.replace(/\.$/, "")),
+    by !== undefined && say("timeline.by", { name: entry.byName ?? by }),
   ];
   const remedies = <Remedies entry={entry} changeCredit={changeCredit} />;
   const isGone = state === "deleted" || state === "expired";
+  const subject = hasDocument ? (
+    <Anchor
+      component={Link}
+      href={address}
+      inherit
+      c="inherit"
+      underline={heading ? "always" : "hover"}
+      dir="auto"
+    >
+      {title || say(isGone ? "admin.job.title-gone" : "portal.untitled")}
+    </Anchor>
+  ) : (
+    what.charAt(0).toUpperCase() + what.slice(1)
+  );
   return (
     <TimelineItem
       at={at}
       {...(isOpen ? marks.refused : origin ? { Icon: IconGift } : marks[state])}
       isOpen={isOpen}
-      title={
-        hasDocument ? (
-          <Anchor component={Link} href={address} inherit c="inherit" dir="auto">
-            {title || say(isGone ? "admin.job.title-gone" : "portal.untitled")}
-          </Anchor>
-        ) : (
-          what.charAt(0).toUpperCase() + what.slice(1)
-        )
+      title={heading ?? subject}
+      detail={
+        <>
+          {heading !== undefined && <>{subject} · </>}
+          {details.filter(Boolean).join(" · ")}
+          {why && <div>{why.join(" ")}</div>}
+        </>
       }
-      detail={[details.filter(Boolean).join(" · "), ...(why ?? [])].join(" ")}
       end={
         <Group gap="xs" wrap="nowrap">
           {!isBlocked(entry) && remedies}

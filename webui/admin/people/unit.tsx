@@ -42,7 +42,7 @@ export function UnitPage({ kind }: { readonly kind: UnitKind }) {
             </StatusBadge>
           )
         }
-        subtitle={unit && say("unit.members.count", { n: unit.members })}
+        subtitle={unit?.manager && `${say("unit.manager")} · ${unit.manager.name}`}
       >
         {unit && unit.members > 0 && <GiftButton to={{ kind, name: unit.name }} />}
         {unit && <UnitMenu unit={unit} />}

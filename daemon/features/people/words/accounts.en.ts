@@ -108,7 +108,6 @@ export const accounts = {
   "timeline.printer": "Printer",
   "timeline.printer.all": "All printers",
   "timeline.day": "Day",
-  "timeline.remedy.credit": "Add credit",
   "timeline.remedy.release": "Release",
   "timeline.remedy.keep": "Undo",
   "timeline.remedy.stop": "Stop printing",

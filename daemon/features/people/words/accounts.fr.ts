@@ -111,7 +111,6 @@ export const accounts: Translation<typeof english> = {
   "timeline.printer": "Imprimante",
   "timeline.printer.all": "Toutes les imprimantes",
   "timeline.day": "Jour",
-  "timeline.remedy.credit": "Ajouter du crédit",
   "timeline.remedy.release": "Libérer",
   "timeline.remedy.keep": "Annuler",
   "timeline.remedy.stop": "Arrêter l'impression",

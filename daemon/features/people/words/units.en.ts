@@ -38,7 +38,6 @@ export const units = {
   "unit.boxes": "Boxes",
   "unit.closed": "Closed",
   "unit.members": "Members",
-  "unit.members.count": { one: "{n} member", other: "{n} members" },
   "unit.members.none": "Nobody yet.",
   "unit.members.none.hint": "Add people one by one, or import a list.",
   "unit.member.add": "Add somebody",

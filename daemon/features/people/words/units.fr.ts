@@ -41,7 +41,6 @@ export const units: Translation<typeof english> = {
   "unit.boxes": "Boîtiers",
   "unit.closed": "Clôturé",
   "unit.members": "Membres",
-  "unit.members.count": { one: "{n} membre", other: "{n} membres" },
   "unit.members.none": "Personne pour l'instant.",
   "unit.members.none.hint": "Ajoutez des personnes une à une, ou importez une liste.",
   "unit.member.add": "Ajouter quelqu'un",
