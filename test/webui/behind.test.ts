@@ -55,7 +55,7 @@ test("a number of faults leads to these faults of this printer", () => {
   const query = { from: "2026-12-01" };
   const list = buildDrillDownUrl(report("device"), query, row("printer hall"), { cause: "jam" });
   assert.match(list ?? "", /^\/admin\/reports\/printers\?.*report=alerts/);
-  assert.deepEqual(queryOf(list), { printer: "hall", cause: "jam", ...days });
+  assert.deepEqual(queryOf(list), { printer: "hall", cause: "jam", report: "alerts", ...days });
   assert.deepEqual(queryOf(buildDrillDownUrl(report("device"), query, row("box lycée nord"))), {
     box: "lycée nord",
     ...days,
