@@ -58,10 +58,12 @@ test("a number of faults leads to these faults of this printer", () => {
   assert.deepEqual(queryOf(list), { printer: "hall", cause: "jam", report: "alerts", ...days });
   assert.deepEqual(queryOf(buildDrillDownUrl(report("device"), query, row("box lycée nord"))), {
     box: "lycée nord",
+    report: "alerts",
     ...days,
   });
   assert.deepEqual(queryOf(buildDrillDownUrl(report("device"), query, total, { cause: "paper" })), {
     cause: "paper",
+    report: "alerts",
     ...days,
   });
   assert.equal(buildDrillDownUrl(report("alert"), query, row("x")), undefined);
