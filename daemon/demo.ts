@@ -1,30 +1,25 @@
-// `npm run demo`: starts a box for a fictional school with a year of history, prints one job end to end as
+// `npm run demo`: starts a box for a fictional school with two years of history, prints one job end to end as
 // Amélie, then keeps serving. With --once, a box with one printer prints that job and exits.
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { DemoBox } from "./demo/box.ts";
-import { DemoDirectory } from "./demo/directory.ts";
+import { drawCrestPng } from "./demo/crest.ts";
+import { DemoDirectory, findFreePort } from "./demo/directory.ts";
 import { buildDemoPdf } from "./demo/documents.ts";
 import { reportDemoFailure } from "./demo/failure.ts";
-import { historyStartOf, playSchoolYear } from "./demo/history.ts";
-import { hasNetwork, openScreen, printDemoLinks } from "./demo/links.ts";
+import { hasNetwork, openScreen, printDemoLinks, printShellHints } from "./demo/links.ts";
 import { openPastBox } from "./demo/past-box.ts";
-import {
-  type StripeServer,
-  startStripe,
-  stripeKey,
-  stripeWebhookSecret,
-} from "./demo/payments/stripe-server.ts";
+import { startStripe } from "./demo/payments/stripe-server.ts";
 import { type DemoPrintResult, printOnce, printWithCups } from "./demo/print-once.ts";
-import {
-  heldDocuments,
-  pupilsList,
-  type SchoolPrinter,
-  schoolMembers,
-  schoolSettings,
-} from "./demo/school.ts";
+import { heldDocuments, type School, type SchoolPrinter, settingsOf } from "./demo/school.ts";
+import { historyStartOf } from "./demo/school-setup.ts";
+import { fillFeatures } from "./demo/school-today.ts";
+import { startSeeAs } from "./demo/see-as.ts";
+import { startSinks } from "./demo/sinks.ts";
+import { playWholeHistory } from "./demo/whole-history.ts";
+import { describeWholeSchool } from "./demo/whole-school.ts";
 import { dateOf, systemClock } from "./runtime/clock.ts";
 import { systemRandom } from "./runtime/random.ts";
 
@@ -39,8 +34,10 @@ const { values: options } = parseArgs({
 const printLine = (line: string): void =>
   void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
 const data = await mkdtemp(join(tmpdir(), "quoin-demo-"));
-const box = new DemoBox(data, process.execPath, printLine);
-let provider: StripeServer | undefined;
+// A box refuses to keep backups in its own data directory, so the school's box gets a folder beside them.
+const boxData = options.once ? data : join(data, "box");
+const box = new DemoBox(boxData, process.execPath, printLine);
+const servers = new AsyncDisposableStack();
 const directory = new DemoDirectory();
 try {
   const result = options.once ? await runOnce() : await runSchoolDemo();
@@ -54,7 +51,7 @@ try {
   reportDemoFailure(error, data, printLine);
   process.exitCode = 1;
 } finally {
-  await provider?.[Symbol.asyncDispose]();
+  await servers.disposeAsync();
   directory.stop();
   box.stop();
 }
@@ -98,59 +95,68 @@ async function runSchoolDemo(): Promise<DemoPrintResult> {
   // The default password is public, so use a random one when the box is reachable from the network.
   const password = onNetwork ? Buffer.from(systemRandom.bytes(9)).toString("base64url") : "quoin-demo";
   await mkdir(join(data, "paper"));
-  await simulateYear(password);
-  await box.start(schoolSettings, onNetwork ? "0.0.0.0" : "127.0.0.1");
-  printLine(
-    `A school's box is running, with three printers, ${schoolMembers.length} people and a year behind it: ${box.ready.ipp}`,
+  await mkdir(boxData, { mode: 0o700 });
+  const school = await simulateHistory(password);
+  const sinks = servers.adopt(await startSinks(join(data, "mail")), (started) => started.close());
+  const ftpPort = await findFreePort();
+  await box.start(
+    `${settingsOf(school)}mail: { server: 127.0.0.1, port: ${sinks.mailPort}, encryption: none, sender: impressions@lycee.example }
+scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
+`,
+    onNetwork ? "0.0.0.0" : "127.0.0.1",
   );
-  await importPupils();
-  await openPaymentPage();
-  if (await directory.startAndImport(box, password))
-    printLine("The pupils come from a list, the teachers from a directory (OpenLDAP).");
-  const screen = await openScreen(box);
+  await box.call("PUT /establishment", {
+    name: "Lycée des Trois-Rives",
+    subtitle: "Lycée général",
+    logo: Buffer.from(drawCrestPng()).toString("base64"),
+  });
+  const seeAs = servers.adopt(
+    await startSeeAs({ box: box.ready.http, password, isPasswordSecret: onNetwork }),
+    (started) => started.close(),
+  );
+  printLine(
+    `A school's box is running, with ${school.printers.length} printers, ${school.members.length} people and two school years behind it: ${box.ready.ipp}`,
+  );
+  printDemoLinks(
+    box,
+    { pages: seeAs.address, screen: await openScreen(box), password, onNetwork },
+    printLine,
+  );
+  await box.call("POST /clock/confirmation", { now: systemClock.now() });
   const result = await printOnce(box, paperFolderOf({ name: "hall" }), printLine);
   for (const { login, title, leaves } of heldDocuments) await box.submit(buildDemoPdf(leaves), login, title);
   await box.waitForPrices(heldDocuments.length);
-  printDemoLinks(box, { screen, password, onNetwork }, printLine);
+  printLine("");
+  const provider = servers.use(await startStripe(undefined, new URL(box.ready.http).hostname));
+  await fillFeatures(
+    { box, password, providerAddress: provider.address, webhookUrl: sinks.webhookUrl, ftpPort },
+    printLine,
+  );
+  if (await directory.startAndImport(box, password))
+    printLine("The pupils come from a list, the teachers from a directory (OpenLDAP).");
+  printLine(
+    `Documents wait for their owners' cards. The printer “profs” is jammed. Mails land in ${join(data, "mail")}.`,
+  );
+  printShellHints(box, printLine);
   return result;
-}
-
-/** Imports the pupils from a CSV file that stays configured as their user source. */
-async function importPupils(): Promise<void> {
-  const list = join(data, "eleves.csv");
-  await writeFile(list, pupilsList);
-  await box.runQuietly("sources", "file", "eleves", list);
-}
-
-/** Sets up web payments with a simulated Stripe, which the guest pages use too. */
-async function openPaymentPage(): Promise<void> {
-  provider = await startStripe(undefined, new URL(box.ready.http).hostname);
-  const { address } = provider;
-  const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address };
-  const amounts = [50_000, 100_000, 200_000];
-  await box.callApi("PUT", "/api/v1/payment-contracts/carte", {
-    provider: "stripe",
-    title: "Carte bancaire",
-    offered: true,
-    fields,
-    amounts,
-  });
 }
 
 function paperFolderOf({ name }: Pick<SchoolPrinter, "name">): string {
   return join(data, "paper", name);
 }
 
-async function simulateYear(password: string): Promise<void> {
+async function simulateHistory(password: string): Promise<School> {
   const now = systemClock.now();
   const midnight = dateOf(now).setHours(0, 0, 0, 0);
-  await using past = await openPastBox(data, historyStartOf(midnight), {
+  const school = describeWholeSchool(midnight);
+  const past = await openPastBox(boxData, historyStartOf(school, midnight), {
     clock: systemClock,
     random: systemRandom,
   });
   const uriOf = (printer: SchoolPrinter): string => `simulated:${paperFolderOf(printer)}${printer.query}`;
-  await playSchoolYear({
+  await playWholeHistory({
     past,
+    school,
     random: systemRandom,
     now,
     midnight,
@@ -158,6 +164,8 @@ async function simulateYear(password: string): Promise<void> {
     password,
     uriOf,
   });
+  await past.save();
+  return school;
 }
 
 async function serve(): Promise<void> {

@@ -6,12 +6,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
-import type { JobRow, Row } from "../domain/ledger.ts";
+import type { Row } from "../domain/ledger.ts";
 import { charsetAndLanguage, group, groupOf, mime, nameValue, numberOf, uri } from "../ipp-protocol/build.ts";
 import { sendIppRequest } from "../ipp-protocol/client.ts";
 import { operations } from "../ipp-protocol/codes.ts";
 import { tags } from "../ipp-protocol/message.ts";
 import { systemClock } from "../runtime/clock.ts";
+import { systemRandom, uuidv7 } from "../runtime/random.ts";
 
 interface BoxAddresses {
   readonly box: string;
@@ -25,6 +26,11 @@ const run = promisify(execFile);
 const timeoutMs = 120_000;
 
 export type PrintLine = (line: string) => void;
+
+/** The headers that identify a signed-in person or a terminal's screen. */
+export type DemoSession = Readonly<Record<string, string>>;
+
+const cookieOf = (response: Response): string => response.headers.get("set-cookie")?.split(";")[0] ?? "";
 
 export class DemoBox {
   readonly data: string;
@@ -111,17 +117,37 @@ export class DemoBox {
     ).stdout;
   }
 
-  /** Calls the API as an operator with the box's token, or as a kiosk screen if `cookie` is given. */
-  async callApi(
-    method: string,
-    path: string,
-    body: object,
-    cookie?: string,
-  ): Promise<{ json: unknown; cookie: string }> {
-    const caller = cookie === undefined ? await this.#operatorHeaders() : { cookie, "quoin-csrf": "kiosk" };
-    const headers = { "content-type": "application/json", ...caller };
-    const response = await this.#request(path, { method, headers, body: JSON.stringify(body) });
-    return { json: await response.json(), cookie: response.headers.get("set-cookie")?.split(";")[0] ?? "" };
+  /**
+   * Calls the API with the box's token, or in a session. `route` is a method and a path below /api/v1, such as
+   * "GET /status". A body of bytes is sent as a file.
+   */
+  async call<Answer = unknown>(route: string, body?: object, session?: DemoSession): Promise<Answer> {
+    return (await this.#send(route, body, session ?? (await this.#operatorHeaders()))).json() as Answer;
+  }
+
+  async signIn(login: string, password: string): Promise<DemoSession> {
+    const response = await this.#send("POST /session", { login, password }, {});
+    return { cookie: cookieOf(response), "quoin-csrf": ((await response.json()) as { csrf: string }).csrf };
+  }
+
+  /** Pairs a screen with its terminal. */
+  async openKiosk(token: string): Promise<DemoSession> {
+    return { cookie: cookieOf(await this.#send("POST /kiosk", { token }, {})), "quoin-csrf": "kiosk" };
+  }
+
+  #send(route: string, body: object | undefined, caller: DemoSession): Promise<Response> {
+    const [method = "", path = ""] = route.split(" ");
+    const headers = { ...caller, "idempotency-key": uuidv7(systemClock.now(), systemRandom) };
+    const [type, content] =
+      body instanceof Uint8Array
+        ? ["application/octet-stream", Buffer.from(body)]
+        : ["application/json", JSON.stringify(body)];
+    return this.#request(
+      `/api/v1${path}`,
+      body === undefined
+        ? { method, headers }
+        : { method, headers: { ...headers, "content-type": type }, body: content },
+    );
   }
 
   /** Reads through the API, because running a CLI command for every poll would take half a second. */
@@ -145,10 +171,6 @@ export class DemoBox {
       .split("\n")
       .filter((line) => line !== "")
       .map((line) => JSON.parse(line) as Row);
-  }
-
-  async ended(): Promise<JobRow[]> {
-    return (await this.rows()).filter((row) => row.kind === "job");
   }
 
   async credit(login: string): Promise<number> {

@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { systemClock } from "../runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
-import { groupByRole, schoolMembers } from "./school.ts";
+import { groupByRole } from "./school.ts";
+import { wholeSchoolMembers } from "./whole-school.ts";
 
 const base = "dc=lycee,dc=example";
 const reader = `cn=reader,${base}`;
@@ -21,7 +22,7 @@ const pollIntervalMs = 50;
  * The demo's LDAP directory holds only the teachers. The administrator is left out because they are a local
  * user of the box, and a directory entry with the same login would count as a different person.
  */
-const staff = schoolMembers.filter(({ role }) => role === "teacher");
+const staff = wholeSchoolMembers.filter(({ role }) => role === "teacher");
 const dnOf = (login: string): string => `uid=${login},${base}`;
 
 const base64Attribute = (name: string, value: string): string =>
@@ -72,7 +73,7 @@ const buildSlapdConfig = (folder: string): string =>
     "",
   ].join("\n");
 
-const findFreePort = (): Promise<number> =>
+export const findFreePort = (): Promise<number> =>
   new Promise((resolve, reject) => {
     const server = createServer().once("error", reject);
     server.listen(0, "127.0.0.1", () => {
@@ -105,9 +106,8 @@ export class DemoDirectory {
       account: reader,
       preset: "openldap",
     };
-    const source = "/api/v1/sources/personnel";
-    await box.callApi("PUT", source, { title: "Annuaire du lycée", directory, password });
-    await box.callApi("POST", `${source}/runs`, {});
+    await box.call("PUT /sources/personnel", { title: "Annuaire du lycée", directory, password });
+    await box.call("POST /sources/personnel/runs", {});
     return true;
   }
 

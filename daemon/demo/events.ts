@@ -1,9 +1,10 @@
-// Generates a year of timestamped events at the demo school: prints, payments and outages. Pure and
+// Generates the timestamped events at the demo school: prints, payments and outages. Pure and
 // deterministic.
 import type { AlertFacts } from "../domain/alert.ts";
 import { dateAt } from "../domain/calendar.ts";
 import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
-import { type SchoolRole, schoolMembers, schoolPrinters } from "./school.ts";
+import { type School, type SchoolMember, type SchoolRole, schoolMembers, schoolZone } from "./school.ts";
+import { createSeededRandom, pick } from "./seeded-random.ts";
 
 export interface PrintedDocument {
   readonly what: "printed";
@@ -50,11 +51,6 @@ export interface PastAlert extends AlertFacts {
 
 export type DemoEvent = PrintedDocument | ForgottenDocument | DemoPayment | PastAlert;
 
-export const historyDays = 365;
-/**
- * Number of recent days that get the full number of jobs, because people who try the demo look at individual
- * jobs there. Earlier days have fewer jobs, and include holidays.
- */
 const recentDays = 30;
 const holidays = [
   ["02-15", "03-01"],
@@ -64,25 +60,28 @@ const holidays = [
   ["12-20", "12-31"],
   ["01-01", "01-04"],
 ] as const;
-const zone = "Europe/Paris";
-const earlierShare = 0.35;
-const isHoliday = (at: number): boolean =>
-  holidays.some(([first, last]) => isBetween(dateAt(at, zone).slice(5), first, last));
-const isBetween = (day: string, first: string, last: string): boolean => day >= first && day <= last;
+/** The start of the school year, the mock exams and the final exams, then the quiet weeks that follow them. */
+const seasons = [
+  { first: "09-01", last: "09-15", share: 1.3 },
+  { first: "01-18", last: "02-01", share: 1.35 },
+  { first: "05-18", last: "06-12", share: 1.3 },
+  { first: "06-20", last: "07-04", share: 0.3 },
+] as const;
+/** The staff printed this much more with each year that lies further back. */
+const yearlyDecline = 0.09;
 
 /**
  * Share of a full day's jobs for each weekday, from Sunday. Wednesday afternoon and Saturday afternoon are
  * free.
  */
 const jobShareByWeekday = [0, 0.95, 1.1, 0.6, 1.15, 1, 0.2] as const;
-const jobsOnAFullDay = 26;
 /** Typical printing hours: before class, during breaks, and the rush before the afternoon. */
 const hours = [
   7.6, 7.8, 8, 8.2, 9.9, 10, 10.1, 11.5, 12.2, 12.6, 13, 13.2, 13.4, 15.4, 16.1, 16.6, 17.2,
 ] as const;
 const morningEnds = 12.7;
 
-const subjects: Readonly<Record<SchoolRole, readonly string[]>> = {
+const subjects: Readonly<Record<Exclude<SchoolRole, "supervisor">, readonly string[]>> = {
   pupil: [
     "Exposé",
     "Rapport de stage",
@@ -114,142 +113,161 @@ const subjects: Readonly<Record<SchoolRole, readonly string[]>> = {
   ],
 };
 
-/** A seeded pseudo-random generator (linear congruential, with the constants from Numerical Recipes). */
-function createSeededRandom(seed: number): () => number {
-  let state = seed >>> 0;
-  return () => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return state / 2 ** 32;
-  };
+interface Day {
+  readonly daysAgo: number;
+  readonly morning: number;
+  /** Sunday is 0. */
+  readonly weekday: number;
+  readonly isHoliday: boolean;
+  /** How busy the day is, compared with a full school day. */
+  readonly share: number;
 }
 
-/**
- * Generates the year's events in order, up to `now`. `midnight` is the start of today in local time, and
- * `weekday` is today's day of the week (Sunday is 0). `holidaysOf` is the date from which holidays are
- * counted back; it defaults to today.
- */
-export function generateDemoEvents(
-  now: number,
-  midnight: number,
-  weekday: number,
-  holidaysOf = midnight,
-): DemoEvent[] {
-  const random = createSeededRandom(2026);
-  const isDayOff = (daysAgo: number): boolean => isHoliday(holidaysOf - daysAgo * dayMs + 12 * hourMs);
-  const demoEvents: DemoEvent[] = initialPayments(midnight - historyDays * dayMs + 7 * hourMs);
-  for (let daysAgo = historyDays; daysAgo >= 0; daysAgo--) {
-    const day = (((weekday - daysAgo) % 7) + 7) % 7;
-    const season = daysAgo <= recentDays ? 1 : isDayOff(daysAgo) ? 0 : earlierShare;
-    const jobs = Math.round(
-      season * jobsOnAFullDay * (jobShareByWeekday[day] as number) * (0.85 + 0.3 * random()),
-    );
-    for (let job = 0; job < jobs; job++)
-      demoEvents.push(generateJob(random, midnight - daysAgo * dayMs, day === 3 || day === 6));
-  }
+export interface Calendar {
+  readonly now: number;
+  /** The start of today in local time, in ms since 1970. */
+  readonly midnight: number;
+  /** Today's day of the week. Sunday is 0. */
+  readonly weekday: number;
+  /**
+   * Makes the history the same on whichever day it is generated. If set, holidays are counted back from this
+   * date instead of today, and the last weeks have none.
+   */
+  readonly holidaysOf?: number;
+}
+
+function listDays({ historyDays }: School, { midnight, weekday: today, holidaysOf }: Calendar): Day[] {
+  return Array.from({ length: historyDays + 1 }, (_, place) => {
+    const daysAgo = historyDays - place;
+    const weekday = (((today - daysAgo) % 7) + 7) % 7;
+    const date = dateAt((holidaysOf ?? midnight) - daysAgo * dayMs + 12 * hourMs, schoolZone).slice(5);
+    const isHoliday =
+      (holidaysOf === undefined || daysAgo > recentDays) &&
+      holidays.some(([first, last]) => date >= first && date <= last);
+    const season = seasons.find(({ first, last }) => date >= first && date <= last)?.share ?? 1;
+    const share = isHoliday ? 0 : season * (jobShareByWeekday[weekday] as number);
+    return { daysAgo, morning: midnight - daysAgo * dayMs, weekday, isHoliday, share };
+  });
+}
+
+/** Generates a school's events in order, up to `now`. */
+export function generateDemoEvents(school: School, calendar: Calendar): DemoEvent[] {
+  const days = listDays(school, calendar);
   return [
-    ...demoEvents,
-    ...generateDeskPayments(midnight, weekday, isDayOff),
-    ...fixedEvents(midnight),
-    ...generateAlerts(midnight, weekday, isDayOff),
+    ...generateJobs(school, days),
+    ...generateDeskPayments(school, days),
+    ...fixedEvents(calendar.midnight),
+    ...generateAlerts(school, days, calendar.midnight),
   ]
-    .filter(({ at }) => at < now)
+    .filter(({ at }) => at < calendar.now)
     .sort((a, b) => a.at - b.at);
 }
 
-const pick = <T>(random: () => number, all: readonly T[]): T => all[Math.floor(random() * all.length)] as T;
+const withRole = (members: readonly SchoolMember[], role: SchoolRole): SchoolMember[] =>
+  members.filter((member) => member.role === role);
+
+function generateJobs(school: School, days: readonly Day[]): DemoEvent[] {
+  const random = createSeededRandom(2026);
+  const office = withRole(school.members, "office");
+  const staff = [...withRole(school.members, "teacher"), ...office];
+  const pupils = withRole(school.members, "pupil");
+  const namedPupils = withRole(schoolMembers, "pupil");
+  const jobs: DemoEvent[] = [];
+  for (const day of days) {
+    const add = (count: number, choose: () => SchoolMember): void => {
+      for (let left = Math.floor(count + random()); left > 0; left--)
+        jobs.push(generateJob(random, school, day, choose()));
+    };
+    add(day.share * school.staffJobs * (1 + (yearlyDecline * day.daysAgo) / 365), () => pick(random, staff));
+    const pupilJobs = day.daysAgo <= recentDays ? school.recentPupilJobs : school.pupilJobs;
+    add(day.share * pupilJobs, () => pick(random, random() < 0.2 ? namedPupils : pupils));
+    // The office stays open on the weekdays of the holidays.
+    if (day.isHoliday && day.weekday % 6 !== 0) add(school.staffJobs / 10, () => pick(random, office));
+  }
+  return jobs;
+}
 
 function generateJob(
   random: () => number,
-  midnight: number,
-  isShort: boolean,
+  { printers, classesPerHandout }: School,
+  { morning, weekday }: Day,
+  { login, role, short }: SchoolMember,
 ): PrintedDocument | ForgottenDocument {
-  const { login, role, short } = pick(
+  const isPupil = role === "pupil";
+  const hour = pick(
     random,
-    random() < 0.35 ? schoolMembers.filter((member) => member.role !== "pupil") : schoolMembers,
+    weekday === 3 || weekday === 6 ? hours.filter((each) => each < morningEnds) : hours,
   );
-  const hour = pick(random, isShort ? hours.filter((each) => each < morningEnds) : hours);
-  const at = midnight + (hour + random() * 0.35) * hourMs;
-  const copies = role === "teacher" && random() < 0.3 ? 24 + Math.floor(random() * 8) : 1;
-  const sides = 1 + Math.floor(random() ** 2 * (copies > 1 ? 3 : role === "pupil" ? 8 : 12));
-  const colored = random() < (role === "office" ? 0.15 : 0.22);
+  const at = morning + (hour + random() * 0.35) * hourMs;
+  const isHandout = !isPupil && random() < (role === "teacher" ? 0.85 : 0.4);
+  const copies = isHandout
+    ? (26 + Math.floor(random() * 8)) * Math.ceil(0.001 + random() * (classesPerHandout - 0.001))
+    : 1;
+  const sides = 1 + Math.floor(random() ** (isHandout ? 1 : 2) * (isHandout ? 4 : isPupil ? 8 : 24));
+  const colored = random() < (isHandout ? 0.16 : 0.25);
   const pages = Array.from({ length: sides }, (_, page) =>
     colored && (page === 0 || random() < 0.25) ? "A" : "a",
   ).join("");
-  const title = `${pick(random, subjects[role])} ${1 + Math.floor(random() * 9)}.pdf`;
-  const station =
-    role === "pupil"
-      ? `PC-CDI-0${1 + Math.floor(random() * 8)}`
-      : `PORTABLE-${short.split(" ").at(-1)?.toUpperCase() ?? ""}`;
+  const title = `${pick(random, subjects[role === "supervisor" ? "office" : role])} ${1 + Math.floor(random() * 9)}.pdf`;
+  const station = isPupil
+    ? `PC-CDI-0${1 + Math.floor(random() * 8)}`
+    : `PORTABLE-${short.split(" ").at(-1)?.toUpperCase() ?? ""}`;
   if (random() < 0.03) return { what: "forgotten", at, login, title, pages, station };
-  const printer = colored
-    ? pick(random, role === "pupil" ? ["hall"] : ["hall", "profs"])
-    : pick(random, role === "pupil" ? ["hall", "cdi", "cdi"] : schoolPrinters.map(({ name }) => name));
+  const fitting = printers.filter(
+    ({ forStaff, query }) => !(isPupil && forStaff) && !(colored && query.includes("color=no")),
+  );
+  const ownRooms = fitting.filter(({ forStaff }) => forStaff);
+  const { name: printer } = pick(random, ownRooms.length > 0 && random() < 0.5 ? ownRooms : fitting);
   const waitedMs = (1 + random() * 25) * minuteMs;
-  return {
-    what: "printed",
-    at,
-    login,
-    title,
-    pages,
-    copies,
-    twoSided: random() < 0.5,
-    printer,
-    station,
-    waitedMs,
-  };
+  const twoSided = random() < 0.5;
+  return { what: "printed", at, login, title, pages, copies, twoSided, printer, station, waitedMs };
 }
 
-/** Ten euros of credit for each pupil on the first morning. */
-const initialPayments = (at: number): DemoPayment[] =>
-  schoolMembers
-    .filter(({ role }) => role === "pupil")
-    .map(({ login }, place) => ({
-      what: "paid",
-      at: at + place * minuteMs,
-      login,
-      amount: 100_000,
-      reason: "Caisse : rentrée",
-    }));
-
-/** Invents payments at the cash desk: on about every other school day a pupil brings a euro before class. */
+/**
+ * Invents payments at the cash desk. The named pupils bring ten euros on the first morning. On most school
+ * days, some pupils bring a few euros before class.
+ */
 function generateDeskPayments(
-  midnight: number,
-  weekday: number,
-  isDayOff: (daysAgo: number) => boolean,
+  { members, pupilJobs, recentPupilJobs }: School,
+  days: readonly Day[],
 ): DemoPayment[] {
   const random = createSeededRandom(7);
-  const pupils = schoolMembers.filter(({ role }) => role === "pupil");
-  return Array.from({ length: historyDays }, (_, i) => historyDays - i).flatMap((daysAgo) => {
-    const day = (((weekday - daysAgo) % 7) + 7) % 7;
-    const at = midnight - daysAgo * dayMs + 7.7 * hourMs;
-    const { login } = pick(random, pupils);
-    if (day === 0 || day === 6 || isDayOff(daysAgo) || random() < 0.5) return [];
-    return [{ what: "paid", at, login, amount: 10_000, reason: "Caisse du secrétariat" }];
+  const pupils = withRole(members, "pupil");
+  const payments = withRole(schoolMembers, "pupil").map(({ login }, place): DemoPayment => {
+    const at = (days[0]?.morning ?? 0) + 7 * hourMs + place * minuteMs;
+    return { what: "paid", at, login, amount: 100_000, reason: "Caisse : rentrée" };
   });
+  for (const { daysAgo, morning, share } of days) {
+    const count = Math.floor((share * (daysAgo <= recentDays ? recentPupilJobs : pupilJobs)) / 5 + random());
+    for (let place = 0; place < count; place++)
+      payments.push({
+        what: "paid",
+        at: morning + 7.6 * hourMs + place * minuteMs,
+        login: pick(random, pupils).login,
+        amount: pick(random, pupils.length > 100 ? [20_000, 50_000, 50_000, 100_000] : [10_000]),
+        reason: "Caisse du secrétariat",
+      });
+  }
+  return payments;
 }
 
 /**
  * Generates past alerts: a jam about every two school weeks, empty trays, low toner every two months, and one
  * overnight power cut.
  */
-function generateAlerts(
-  midnight: number,
-  weekday: number,
-  isDayOff: (daysAgo: number) => boolean,
-): PastAlert[] {
+function generateAlerts({ printers }: School, days: readonly Day[], midnight: number): PastAlert[] {
   const random = createSeededRandom(11);
   const found: PastAlert[] = [];
-  for (let daysAgo = historyDays; daysAgo > 0; daysAgo--) {
-    const day = (((weekday - daysAgo) % 7) + 7) % 7;
-    const morning = midnight - daysAgo * dayMs;
-    for (const [place, { name: printer }] of schoolPrinters.entries()) {
-      const kind = random();
+  for (const { daysAgo, morning, weekday: day, isHoliday } of days.slice(0, -1)) {
+    for (const [place, { name: printer }] of printers.entries()) {
+      // The more printers a school has, the less each is used.
+      const kind = (random() * printers.length) / 3;
       const hour = 8 + 8 * random();
       const part = random();
       const at = morning + hour * hourMs;
       if ((daysAgo + 17 * place) % 61 === 0)
         found.push({ what: "stood", at, ms: 40 * hourMs, printer, cause: "supply", supply: "Black Toner" });
-      if (day === 0 || day === 6 || isDayOff(daysAgo)) continue;
+      if (day === 0 || day === 6 || isHoliday) continue;
       if (kind < 0.08)
         found.push({
           what: "stood",

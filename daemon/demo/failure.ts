@@ -5,7 +5,7 @@ import type { PrintLine } from "./box.ts";
  * Extracts the reason from an error: the JSON output of a failed `quoin` command, or else the message's first
  * line.
  */
-function failureReasonOf(error: unknown): string {
+export function failureReasonOf(error: unknown): string {
   const { stdout = "", message = String(error) } = error as {
     readonly stdout?: string;
     readonly message?: string;

@@ -5,8 +5,7 @@ import { money } from "../domain/money.ts";
 import type { Rule } from "../domain/print-rule.ts";
 import type { Quota } from "../domain/quota.ts";
 import type { PastBox } from "./past-box.ts";
-
-const zone = "Europe/Paris";
+import { type School, schoolZone as zone } from "./school.ts";
 
 /** Group of printers to which the pupils have fewer rights. */
 const adultsOnly = "Salles des adultes";
@@ -25,7 +24,7 @@ const quotas: readonly Omit<Quota, "zone">[] = [
   { owner: { kind: "activity", name: "Fête de la science" }, limits: { pages: 3_000 }, span: "year" },
 ];
 
-const rules: readonly Rule[] = [
+export const schoolRules: readonly Rule[] = [
   {
     id: "recto-verso",
     title: "Longs documents recto verso",
@@ -54,8 +53,19 @@ const rules: readonly Rule[] = [
 ];
 
 /** Sets the school's quotas, the rights of pupils and teachers, and the print rules. */
-export async function setSchoolLimits(past: Pick<PastBox, "must">, at: number, by: Actor): Promise<void> {
-  for (const quota of quotas) await past.must(at, { name: "set-quota", by, quota: { ...quota, zone } });
+export function setSchoolLimits(
+  past: Pick<PastBox, "must">,
+  at: number,
+  by: Actor,
+  { quotaFactor }: School,
+): void {
+  for (const quota of quotas) {
+    const factor = quota.owner.kind === "group" ? 1 : quotaFactor;
+    const limits = Object.fromEntries(
+      Object.entries(quota.limits).map(([unit, limit]) => [unit, limit * factor]),
+    );
+    past.must(at, { name: "set-quota", by, quota: { ...quota, limits, zone } });
+  }
   const pupils = {
     print: true,
     "print-color": true,
@@ -65,20 +75,20 @@ export async function setSchoolLimits(past: Pick<PastBox, "must">, at: number, b
     fax: false,
   };
   const teachers = { ...pupils, "copy-color": true, "scan-file": true, fax: true };
-  await past.must(at, { name: "set-right", by, group: "élèves", ticks: pupils });
-  await past.must(at, {
+  past.must(at, { name: "set-right", by, group: "élèves", ticks: pupils });
+  past.must(at, {
     name: "set-right",
     by,
     group: "élèves",
     ticks: { "print-color": false },
     printerGroup: adultsOnly,
   });
-  await past.must(at, { name: "set-right", by, group: "professeurs", ticks: teachers });
-  await past.must(at, { name: "set-rules", by, zone, rules });
+  past.must(at, { name: "set-right", by, group: "professeurs", ticks: teachers });
+  past.must(at, { name: "set-rules", by, zone, rules: schoolRules });
 }
 
 /** Sets up the pupils' monthly free credit, granted with their first print of the month. */
-export const setPupilGrantPlan = (past: Pick<PastBox, "must">, at: number, by: Actor): Promise<unknown> =>
+export const setPupilGrantPlan = (past: Pick<PastBox, "must">, at: number, by: Actor): unknown =>
   past.must(at, {
     name: "set-grant-plan",
     by,
@@ -87,16 +97,11 @@ export const setPupilGrantPlan = (past: Pick<PastBox, "must">, at: number, by: A
   });
 
 /** Gives the department of letters a budget that pays, with its teacher as the head. */
-export async function openLettersBudget(
-  past: Pick<PastBox, "must">,
-  at: number,
-  by: Actor,
-  manager: UserId,
-): Promise<void> {
+export function openLettersBudget(past: Pick<PastBox, "must">, at: number, by: Actor, manager: UserId): void {
   const owner = { kind: "department", name: "Lettres" } as const;
-  await past.must(at, { name: "set-unit", by, unit: { ...owner, manager } });
+  past.must(at, { name: "set-unit", by, unit: { ...owner, manager } });
   const id = "demo.budget" as CommandId;
-  await past.must(at, {
+  past.must(at, {
     name: "open-budget",
     id,
     by,
@@ -104,16 +109,4 @@ export async function openLettersBudget(
     amount: money(5_000_000),
     reason: "Dotation de l'année",
   });
-}
-
-/** Assigns a user to a group and to their activities. */
-export async function assignGroupAndActivities(
-  past: Pick<PastBox, "must">,
-  at: number,
-  by: Actor,
-  { user, login, group }: { readonly user: UserId; readonly login: string; readonly group: string },
-): Promise<void> {
-  const activities = activitiesByLogin[login] ?? [];
-  const projects = activities.length === 0 ? {} : { activities, asksActivity: activities.length > 1 };
-  await past.must(at, { name: "change-user", by, user, change: { groups: [group], ...projects } });
 }

@@ -3,7 +3,7 @@
 import { networkInterfaces } from "node:os";
 import { renderUnicodeCompact } from "uqr";
 import type { DemoBox, PrintLine } from "./box.ts";
-import { schoolPrinters } from "./school.ts";
+import { wholeSchoolPrinters } from "./whole-school.ts";
 
 /** Says whether this machine has a network a phone could be on. */
 export const hasNetwork = (): boolean =>
@@ -12,33 +12,39 @@ export const hasNetwork = (): boolean =>
   );
 
 /**
- * Pairs a kiosk screen with the terminal and returns its URL. Also jams one printer through the simulation
- * controls, where the viewer can clear the jam.
+ * Pairs a kiosk screen with the terminal and returns its URL. Also jams one printer and switches another off through
+ * the simulation controls, where the viewer can mend both.
  */
 export async function openScreen(box: DemoBox): Promise<string> {
-  const { json } = await box.callApi("POST", "/api/v1/terminals/hall/screens", {});
-  const { address, token } = json as { address: string; token: string };
-  const { cookie } = await box.callApi("POST", "/api/v1/kiosk", { token });
-  for (const { name, jammed } of schoolPrinters)
-    if (jammed)
-      await box.callApi("PUT", `/api/v1/kiosk/simulation/printers/${name}`, { trouble: "jam" }, cookie);
+  const { address, token } = await box.call<{ address: string; token: string }>(
+    "POST /terminals/hall/screens",
+    {},
+  );
+  const kiosk = await box.openKiosk(token);
+  for (const { name, trouble } of wholeSchoolPrinters)
+    if (trouble) await box.call(`PUT /kiosk/simulation/printers/${name}`, { trouble }, kiosk);
   return address;
 }
 
 /** Prints the addresses of the demonstration's pages, with the logins that open them. */
 export function printDemoLinks(
   box: DemoBox,
-  { screen, password, onNetwork }: { screen: string; password: string; onNetwork: boolean },
+  {
+    pages,
+    screen,
+    password,
+    onNetwork,
+  }: { pages: string; screen: string; password: string; onNetwork: boolean },
   printLine: PrintLine,
 ): void {
-  const { http, ipp } = box.ready;
+  const { http } = box.ready;
   const portal = String(new URL("/", http));
   printLine(`\nThe box goes on serving until Ctrl-C. In a browser:
-  console  ${new URL("/admin", http)}  (bernard, ${password})
-  portal   ${portal}  (amelie, ${password})
+  console  ${new URL("/admin", pages)}  (bernard, ${password})
+  portal   ${new URL("/", pages)}  (amelie, ${password})
   guest    ${new URL("/guest", http)}  (without an account; the payment page is simulated)
   kiosk    ${screen}  (at the bottom, Simulation: cards, keys, and hands on the printers)
-Four documents wait for their owners' cards. The printer “profs” is jammed.`);
+The bar at the top of the console and the portal shows them as a pupil, a teacher, the cashier and others.`);
   if (onNetwork) {
     printLine(
       `\nWhoever is on your network reaches this box as long as it runs. Amélie's portal on a phone:\n\n${renderUnicodeCompact(portal, { border: 2 })}`,
@@ -47,9 +53,13 @@ Four documents wait for their owners' cards. The printer “profs” is jammed.`
     printLine(
       `\nOnly this machine reaches it. For a phone, a code to scan, and your network let in: npm run demo -- --lan`,
     );
+}
+
+/** Prints the last lines, which say that the demonstration is complete. */
+export function printShellHints(box: DemoBox, printLine: PrintLine): void {
   printLine(`\nIn another shell:
   npx quoin terminal hall --data ${box.data}
   npx quoin ledger statement amelie --data ${box.data}
   npx quoin ledger verify --data ${box.data}
-Its queue is ${ipp}, its log ${box.log}.`);
+Its queue is ${box.ready.ipp}, its log ${box.log}.`);
 }

@@ -1,8 +1,9 @@
 // Writes the demo's history, using a box that opens no network ports and executes commands with past
-// timestamps. It uses the same store and command logic as a real box. The real box that later starts on this
-// data can therefore verify the ledger.
+// timestamps. It decides them with the logic of a real box, so the real box that later starts on this data can
+// verify the ledger. The records stay in memory until the end, because parsing and storing them for each
+// command takes longer than deciding it.
 import { join } from "node:path";
-import { createExecutor, openEmbeddedStore, type ReadKey } from "../../cluster/index.ts";
+import { openEmbeddedStore, storeLimits } from "../../cluster/index.ts";
 import { anonymizeActionId } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
@@ -11,24 +12,24 @@ import { makeDirectory } from "../runtime/files.ts";
 import { newSalt, type Random, uuidv7 } from "../runtime/random.ts";
 import { openSecrets, type Secrets } from "../runtime/secrets.ts";
 import type { Command, CommandName, Outcome } from "../state/commands.ts";
-import { decideOnKeys } from "../state/decide/on-keys.ts";
-import type { Stamp } from "../state/transaction-view.ts";
+import { decide } from "../state/decide/index.ts";
+import { View } from "../state/transaction-view.ts";
 
 type SuccessfulOutcome<N extends CommandName> = Exclude<Outcome<N>, { readonly refused: unknown }>;
 
-export interface PastBox extends AsyncDisposable {
+export interface PastBox {
   readonly box: BoxId;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "hashSecret">;
-  /** Executes a command at a past time. Concurrent calls are decided in call order. */
-  tell<N extends CommandName>(at: number, command: Command<N>): Promise<Outcome<N>>;
+  /** Executes a command at a past time. */
+  tell<N extends CommandName>(at: number, command: Command<N>): Outcome<N>;
   /** Executes a command at a past time, and throws if it is refused. */
-  must<N extends CommandName>(at: number, command: Command<N>): Promise<SuccessfulOutcome<N>>;
+  must<N extends CommandName>(at: number, command: Command<N>): SuccessfulOutcome<N>;
+  /** Writes the records and the ledger's rows to the store of the data directory. */
+  save(): Promise<void>;
 }
 
-interface DatedCommand {
-  readonly at: number;
-  readonly command: Command;
-}
+/** A box deletes the idempotency records after a day, and nobody repeats a command of the past. */
+const idempotencyPrefix = "/k/receipt/";
 
 /**
  * Creates a box in a new data directory that runs commands at past times, to invent the demo's history. That
@@ -39,31 +40,42 @@ export async function openPastBox(
   startedAt: number,
   { clock, random }: { clock: Clock; random: Random },
 ): Promise<PastBox> {
-  const directory = join(data, "store");
-  await makeDirectory(directory);
-  const store = await openEmbeddedStore({ directory, failed: () => undefined });
   const secrets = await openSecrets({ directory: join(data, "secrets"), random, clock });
   const box = uuidv7(startedAt, random) as BoxId;
-  const executor = createExecutor({
-    store,
-    projection: store.projection,
-    decide: ({ at, command }: DatedCommand, read: ReadKey, stamp: Stamp) =>
-      decideOnKeys(command, read, {
-        ...stamp,
-        at,
-        secrecy: { salt: () => newSalt(random), namelessAct: anonymizeActionId },
-      }),
-    stamp: (order) => ({ at: startedAt, box, order }),
-  });
-  const executeAt = async <N extends CommandName>(at: number, command: Command<N>): Promise<Outcome<N>> =>
-    (await executor.propose({ at: Math.floor(at), command: command as Command })) as Outcome<N>;
-  const must = async <N extends CommandName>(
-    at: number,
-    command: Command<N>,
-  ): Promise<SuccessfulOutcome<N>> => {
-    const outcome = await executeAt(at, command);
+  const secrecy = { salt: () => newSalt(random), namelessAct: anonymizeActionId };
+  // A map keeps the order of insertion, so the ledger's rows are saved in the order of their decisions.
+  const records = new Map<string, unknown>();
+  const read = (key: string) => {
+    const value = records.get(key);
+    return { value, revision: value === undefined ? 0 : 1 };
+  };
+  let order = 0;
+  const tell = <N extends CommandName>(at: number, command: Command<N>): Outcome<N> => {
+    const stamp = { at: Math.floor(at), box, order: order++, secrecy };
+    const view = new View(read, stamp);
+    const outcome = decide(command, view, stamp);
+    if (isRefusal(outcome)) return outcome;
+    for (const [key, value] of view.writes)
+      if (value === undefined) records.delete(key);
+      else records.set(key, value);
+    return outcome;
+  };
+  const must = <N extends CommandName>(at: number, command: Command<N>): SuccessfulOutcome<N> => {
+    const outcome = tell(at, command);
     if (isRefusal(outcome)) throw new Error(`the past refused ${command.name}: ${JSON.stringify(outcome)}`);
     return outcome as SuccessfulOutcome<N>;
   };
-  return { box, secrets, tell: executeAt, must, [Symbol.asyncDispose]: () => store.close() };
+  return { box, secrets, tell, must, save: () => saveRecords(join(data, "store"), records) };
+}
+
+async function saveRecords(directory: string, records: ReadonlyMap<string, unknown>): Promise<void> {
+  await makeDirectory(directory);
+  const store = await openEmbeddedStore({ directory, failed: () => undefined });
+  const writes = [...records]
+    .filter(([key]) => !key.startsWith(idempotencyPrefix))
+    .map(([key, value]) => ({ key, value: JSON.stringify(value) }));
+  const commits: Promise<unknown>[] = [];
+  for (let first = 0; first < writes.length; first += storeLimits.operations)
+    commits.push(store.commit({ compares: [], writes: writes.slice(first, first + storeLimits.operations) }));
+  await Promise.all(commits).finally(() => store.close());
 }

@@ -27,13 +27,12 @@ const homework = (): Uint8Array => buildCalibrationPdf("Quoin demo");
  * hall printer.
  */
 export async function printOnce(box: DemoBox, paper: string, printLine: PrintLine): Promise<DemoPrintResult> {
-  const before = (await box.ended()).length;
   const balanceBefore = await box.credit(login);
   printLine("\nAmélie prints three pages, one in colour, from her computer:");
   const number = await box.submit(homework(), login, "Homework");
   printLine(`  job ${number} is in the box, encrypted, and waits for her card: nothing is printed yet`);
   printLine("\nShe presents her card at the printer and presses print twice: all, then go.");
-  const row = await releaseByCard(box, before);
+  const row = await releaseByCard(box);
   const balanceAfter = await box.credit(login);
   const file = (await readdir(paper))
     .filter((name) => name.endsWith(".pdf"))
@@ -57,7 +56,6 @@ export async function printWithCups(
   const file = join(box.data, "homework.pdf");
   await writeFile(file, homework());
   const { host } = new URL(box.ready.ipp.replace(/^ipp:/, "http:"));
-  const before = (await box.ended()).length;
   try {
     await promisify(execFile)("lp", ["-h", host, "-U", login, "-d", queue, "-t", "Homework again", file]);
   } catch (error) {
@@ -65,18 +63,24 @@ export async function printWithCups(
     throw error;
   }
   printLine("\nThe same from CUPS's own client (lp), printed the same way:");
-  const secondJob = await releaseByCard(box, before);
+  const secondJob = await releaseByCard(box);
   printLine(`  ${secondJob.impressions} pages, ${showMoney(secondJob.charged)}`);
   if (secondJob.charged !== result.charged) throw new Error("the same document had two prices");
 }
 
 /** Taps the card, releases the only held job with the keypad, and returns the job's ledger row. */
-async function releaseByCard(box: DemoBox, endedJobCount: number): Promise<JobRow> {
+async function releaseByCard(box: DemoBox): Promise<JobRow> {
   await box.waitForPrices(1);
-  await box.quoin("sim", "card", card, "--terminal", "hall");
-  await box.quoin("sim", "key", "##", "--terminal", "hall");
-  const row = await box.until("the paper", async () => (await box.ended())[endedJobCount]);
+  const { jobs } = await box.call<{ jobs: { id: string }[] }>("GET /jobs?held=true");
+  const credit = await box.credit(login);
+  await box.call("POST /terminals/hall/card", { number: card });
+  await box.call("POST /terminals/hall/keys", { keys: "##" });
+  // Reading a long ledger takes a while, so it is read only once the credit has changed.
+  await box.until("the paper", async () => (await box.credit(login)) !== credit || undefined);
+  const row = await box.until("the charge", async () =>
+    (await box.rows()).filter((each) => each.kind === "job").find(({ job }) => job === jobs[0]?.id),
+  );
   // Sign out, or the next card tap would continue the same session.
-  await box.quoin("sim", "key", "**", "--terminal", "hall");
+  await box.call("POST /terminals/hall/keys", { keys: "**" });
   return row;
 }

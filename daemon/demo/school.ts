@@ -2,11 +2,20 @@
 import type { CopierName, TerminalName } from "../domain/ids.ts";
 import { money } from "../domain/money.ts";
 import type { Capabilities } from "../domain/printer-capabilities.ts";
+import type { Role } from "../domain/user.ts";
 import type { DemoPage } from "./documents.ts";
 
-export type SchoolRole = "pupil" | "teacher" | "office";
+export const schoolZone = "Europe/Paris";
 
-export const groupByRole = { pupil: "élèves", teacher: "professeurs", office: "administration" } as const;
+/** Nobody pays for a supervisor, who therefore cannot print. */
+export type SchoolRole = "pupil" | "teacher" | "office" | "supervisor";
+
+export const groupByRole = {
+  pupil: "élèves",
+  teacher: "professeurs",
+  office: "administration",
+  supervisor: "vie scolaire",
+} as const;
 
 export interface SchoolMember {
   readonly login: string;
@@ -16,9 +25,10 @@ export interface SchoolMember {
   readonly department: string;
   readonly role: SchoolRole;
   readonly card: string;
+  readonly consoleRole?: Role;
 }
 
-/** The school's users. The first is the secretary, who administers the box. */
+/** The users whom the demo and the manual name. The first is the secretary, who administers the box. */
 export const schoolMembers: readonly SchoolMember[] = [
   {
     login: "bernard",
@@ -119,12 +129,13 @@ export const schoolMembers: readonly SchoolMember[] = [
 ];
 
 /** List of the pupils, as the school's own software exports it. */
-export const pupilsList: string = [
-  "Identifiant;Nom complet;Classe;Carte",
-  ...schoolMembers
-    .filter(({ role }) => role === "pupil")
-    .map(({ login, name, department, card }) => `${login};${name};${department};${card}`),
-].join("\r\n");
+export const listPupils = (members: readonly SchoolMember[]): string =>
+  [
+    "Identifiant;Nom complet;Classe;Carte",
+    ...members
+      .filter(({ role }) => role === "pupil")
+      .map(({ login, name, department, card }) => `${login};${name};${department};${card}`),
+  ].join("\r\n");
 
 /** The cards in the kiosk's simulation bar. Amélie's comes first because the demo follows her. */
 const simulationCards = [...schoolMembers].sort(
@@ -133,20 +144,57 @@ const simulationCards = [...schoolMembers].sort(
 
 export interface SchoolPrinter {
   readonly name: string;
+  readonly title: string;
   /**
    * The query string of the simulated printer's URI. Its parameters turn printer features off and set toner
    * levels.
    */
   readonly query: string;
   readonly price: string;
-  readonly jammed?: true;
+  readonly forStaff?: true;
+  /** What is wrong with the printer when the demo starts. */
+  readonly trouble?: "jam" | "off";
 }
 
 export const schoolPrinters: readonly SchoolPrinter[] = [
-  { name: "hall", query: "", price: "default" },
-  { name: "cdi", query: "?color=no&a3=no", price: "noir" },
-  { name: "profs", query: "?yellow=7", price: "default", jammed: true },
+  { name: "hall", title: "Hall", query: "", price: "default" },
+  { name: "cdi", title: "CDI", query: "?color=no&a3=no", price: "noir" },
+  {
+    name: "profs",
+    title: "Salle des professeurs",
+    query: "?yellow=7",
+    price: "default",
+    forStaff: true,
+    trouble: "jam",
+  },
 ];
+
+/** The size of a school and of its history. The numbers of jobs are those of a full school day. */
+export interface School {
+  readonly members: readonly SchoolMember[];
+  readonly printers: readonly SchoolPrinter[];
+  readonly historyDays: number;
+  readonly staffJobs: number;
+  readonly pupilJobs: number;
+  /** Pupils print more often in the last weeks, because people who try the demo look at single jobs there. */
+  readonly recentPupilJobs: number;
+  /** A teacher prints a handout for up to this many classes at once. */
+  readonly classesPerHandout: number;
+  /** Multiplies the quotas of departments and activities. */
+  readonly quotaFactor: number;
+}
+
+/** The named users and three printers, few enough for the manual's pictures. */
+export const smallSchool: School = {
+  members: schoolMembers,
+  printers: schoolPrinters,
+  historyDays: 365,
+  staffJobs: 3,
+  pupilJobs: 3,
+  recentPupilJobs: 10,
+  classesPerHandout: 1,
+  quotaFactor: 1,
+};
 
 /**
  * The school's price list. Amounts are in ten-thousandths of a euro, and paper sizes in thousandths of an A4
@@ -204,7 +252,7 @@ export const schoolCopier = {
 } as const;
 
 /** The demo box's settings in YAML. Lists are inserted as JSON, which is valid YAML. */
-export const schoolSettings = `version: 1
+export const settingsOf = ({ printers }: Pick<School, "printers">): string => `version: 1
 box:
   name: lycee
 visits:
@@ -214,7 +262,7 @@ devices:
   cards: ${JSON.stringify(simulationCards.map(({ short, card }) => ({ name: short, number: card })))}
 terminals:
   - name: hall
-    printers: ${JSON.stringify(schoolPrinters.map(({ name }) => name))}
+    printers: ${JSON.stringify(printers.map(({ name }) => name))}
     devices:
       - driver: simulated-reader
       - driver: simulated-keypad

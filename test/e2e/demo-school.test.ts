@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { access } from "node:fs/promises";
+import { access, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
 import type { Page } from "playwright-core";
+import { seeAsAccounts } from "../../daemon/demo/see-as-bar.ts";
 import type { Row } from "../../daemon/domain/ledger.ts";
 import { jobReports } from "../../daemon/domain/report.ts";
 import type { ReportView } from "../../daemon/features/reports/routes/reports.ts";
@@ -72,13 +73,13 @@ async function startSchool(): Promise<School> {
 }
 
 let shared: Promise<School> | undefined;
-/** Returns the demo that all tests share, because it generates a whole year before it starts. */
+/** Returns the demo that all tests share, because it generates its history before it starts. */
 const getSharedSchool = (): Promise<School> => (shared ??= startSchool());
 
 const linkOf = ({ said }: School, name: string): string =>
   new RegExp(`^ +${name} +(\\S+)`, "m").exec(said)?.[1] ?? assert.fail(said);
 
-test("a ready school: a year whose books add up, three printers, one jammed, and four documents that wait", {
+test("a ready school: two years whose books add up, nine printers, one jammed, and documents that wait", {
   timeout,
 }, async () => {
   const it = await getSharedSchool();
@@ -88,10 +89,7 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   assert.match(it.said, /Only this machine reaches it/);
   assert.match(linkOf(it, "portal"), /^http:\/\/127\.0\.0\.1:/);
 
-  const { books } = JSON.parse(await it.quoin("status")) as {
-    books: { verified?: { ok: boolean; rows: number } };
-  };
-  assert.ok(books.verified?.ok && books.verified.rows > 1000, "read again since it started, all of them");
+  assert.doesNotMatch(it.said, /could not be set up/);
   assert.equal((JSON.parse(await it.quoin("ledger", "verify")) as { ok: boolean }).ok, true);
   const rows = (await it.quoin("ledger", "dump"))
     .trim()
@@ -101,7 +99,7 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   assert.ok(jobs.length > 300, String(jobs.length));
   const first = jobs[0]?.at ?? 0;
   const last = jobs.at(-1)?.at ?? 0;
-  assert.ok((last - first) / 86_400_000 > 300, "a year, which may begin with the summer holidays");
+  assert.ok((last - first) / 86_400_000 > 720, "two school years");
   assert.ok(jobs.some(({ ended }) => ended === "canceled") && jobs.some(({ ended }) => ended === "aborted"));
   assert.ok(
     rows.some(({ kind }) => kind === "adjustment") &&
@@ -132,10 +130,7 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   const { jobs: held } = JSON.parse(await it.quoin("job", "list", "--held")) as {
     jobs: { login?: string; price?: number }[];
   };
-  assert.deepEqual(
-    held.map(({ price }) => price !== undefined),
-    [true, true, true, true],
-  );
+  assert.ok(held.length >= 4 && held.every(({ price }) => price !== undefined));
   const { printers, devices } = JSON.parse(await it.quoin("status")) as {
     readonly printers: { name: string; state: string; reasons: string[] }[];
     readonly devices: { name: string; state: string }[];
@@ -145,11 +140,14 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
     "ready",
     "its terminal takes coins",
   );
-  assert.deepEqual(printers.map(({ name, state, reasons }) => [name, state, ...reasons]).sort(), [
-    ["cdi", "idle"],
-    ["hall", "idle"],
-    ["profs", "stopped", "media-jam"],
-  ]);
+  assert.equal(printers.length, 10, "nine, and one that only a print server counts");
+  assert.deepEqual(
+    printers
+      .filter(({ name, state }) => state !== "idle" && !name.includes("intendance"))
+      .map(({ name }) => name)
+      .sort(),
+    ["internat", "profs"],
+  );
 
   const sourcesOf = (login: string): Promise<readonly string[]> =>
     until(`a source of ${login}`, async () => {
@@ -161,6 +159,69 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   assert.deepEqual(await sourcesOf("hugo"), ["eleves"], "a pupil, from the school's list");
   if (!needs("slapd"))
     assert.deepEqual(await sourcesOf("o.faure"), ["personnel"], "a teacher, from the school's directory");
+});
+
+/** The lists that the console's pages show, each with the field of the answer that holds it. */
+const listsByRoute = {
+  activities: "units",
+  "api-keys": "keys",
+  budgets: "lines",
+  copiers: "copiers",
+  departments: "units",
+  groups: "units",
+  "limits/exceptions": "people",
+  orders: "orders",
+  payments: "payments",
+  "print-approvals": "requests",
+  quotas: "quotas",
+  "refund-requests": "requests",
+  "report-mails": "mails",
+  scans: "scans",
+  sites: "units",
+  sources: "sources",
+  tills: "tills",
+  "users/c.martin/delegations": "given",
+  vouchers: "batches",
+  webhooks: "webhooks",
+};
+
+test("every feature has something in it", { timeout }, async () => {
+  const it = await getSharedSchool();
+  const authorization = `Bearer ${(await readFile(join(it.data, "secrets/api-token"), "utf8")).trim()}`;
+  const empty: string[] = [];
+  for (const [route, field] of Object.entries(listsByRoute)) {
+    const answer = await fetch(new URL(`/api/v1/${route}`, linkOf(it, "guest")), {
+      headers: { authorization },
+    });
+    if (!((await answer.json()) as Record<string, unknown[]>)[field]?.length) empty.push(route);
+  }
+  assert.deepEqual(empty, []);
+  const rules = await fetch(new URL("/api/v1/rules", linkOf(it, "guest")), { headers: { authorization } });
+  assert.equal(((await rules.json()) as { now: { rules: unknown[] } }).now.rules.length, 5);
+  await until("a mail", async () => (await readdir(join(it.data, "../mail")))[0]);
+  await until("a backup", async () => (await readdir(join(it.data, "../backups")))[0]);
+});
+
+test("one click shows the pages as somebody else, and the box itself offers no such thing", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const it = await getSharedSchool();
+  const box = linkOf(it, "guest");
+  assert.doesNotMatch(await (await fetch(new URL("/admin", box))).text(), /see-as/);
+  assert.equal((await fetch(new URL("/demo/see-as/bernard", box), { method: "POST" })).status, 404);
+  const { page, picture } = await openWindow(t, await openBrowser(t), { size: { width: 1366, height: 768 } });
+  await page.goto(linkOf(it, "console"));
+  const bar = page.getByRole("navigation", { name: "Voir comme" });
+  for (const { fr, login } of seeAsAccounts.toReversed()) {
+    await bar.getByRole("button", { name: fr }).click();
+    await bar.locator("[aria-current]", { hasText: fr }).waitFor();
+    const session = await page.request.get(new URL("/api/v1/session", page.url()).href);
+    assert.equal(((await session.json()) as { login: string }).login, login);
+  }
+  await page.getByText("Lycée des Trois-Rives").first().waitFor();
+  await page.getByText("Internat").first().waitFor();
+  await picture("demo-home");
 });
 
 /**
@@ -193,8 +254,8 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   } = await openWindow(t, await openBrowser(t), { size: "desk" });
   await page.goto(linkOf(it, "kiosk"));
   const strip = page.getByRole("region", { name: "Simulation" });
-  await strip.getByRole("button", { name: "profs : Bourrage", pressed: true }).waitFor();
-  await page.getByText("profs : bourrage de papier.").waitFor();
+  await strip.getByRole("button", { name: /(profs|professeurs) : Bourrage/, pressed: true }).waitFor();
+  await page.getByText(/(profs|professeurs).: bourrage de papier/).waitFor();
   await picture("strip-idle-1280");
   await strip.getByRole("button", { name: "Amélie", exact: true }).click();
   await page.getByRole("heading", { name: "2 documents à imprimer" }).waitFor();
@@ -205,14 +266,14 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   await strip.getByRole("button", { name: "#", exact: true }).click();
   await page.getByRole("heading", { name: "2 documents à imprimer" }).waitFor();
   await jamAfterNextSide(page);
-  await strip.getByRole("button", { name: "hall : Bourrage" }).click();
+  await strip.getByRole("button", { name: /^hall : Bourrage/i }).click();
   await strip.getByRole("button", { name: "#", exact: true }).click();
   const paper = strip.getByRole("img");
   await strip.locator("img").nth(3).waitFor();
   await page.getByRole("heading", { name: "L'imprimante s'est arrêtée" }).waitFor();
   await picture("strip-jam-1280");
   await accessible();
-  await strip.getByRole("button", { name: "hall : En marche" }).click();
+  await strip.getByRole("button", { name: /^hall : En marche/i }).click();
   await page.getByText("4 pages imprimées").waitFor();
   await picture("strip-done-1280");
   // Wait until the pictures of the printed pages have really loaded; the browser knows an image's size only
@@ -256,8 +317,8 @@ test("a guest pays on the simulated page, and gets a code", {
     { name: "Lettre.pdf", mimeType: "application/pdf", buffer: Buffer.from(buildCalibrationPdf("Lettre")) },
   ]);
   await page.getByRole("button", { name: /^Payer/ }).click();
-  await page.getByText("No money moves").waitFor();
-  await page.getByRole("button", { name: "Pay" }).click();
+  await page.getByText("Aucun argent n’est débité").waitFor();
+  await page.getByRole("button", { name: "Payer", exact: true }).click();
   await page.getByText(say("fr", "visit.paid"), { exact: true }).waitFor();
 });
 

@@ -3,14 +3,18 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { buildDemoPdf } from "../../daemon/demo/documents.ts";
-import { historyStartOf, playSchoolYear } from "../../daemon/demo/history.ts";
+import { generateDemoEvents } from "../../daemon/demo/events.ts";
+import { playEvents } from "../../daemon/demo/history.ts";
+import { openLettersBudget, setPupilGrantPlan } from "../../daemon/demo/limits.ts";
 import { openPastBox } from "../../daemon/demo/past-box.ts";
 import {
   heldDocuments,
   type SchoolPrinter,
   schoolMembers,
-  schoolSettings,
+  settingsOf,
+  smallSchool,
 } from "../../daemon/demo/school.ts";
+import { enrolMembers, historyStartOf, operator, setUpSchool } from "../../daemon/demo/school-setup.ts";
 import { dateOf, systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import {
@@ -51,7 +55,7 @@ export async function openSchool(t: CleanupContext): Promise<School> {
   // Provide a network directory as on an appliance, so that the box offers to change its network.
   const network = join(data, "network");
   await mkdir(network);
-  const config = `${schoolSettings}network:\n  directory: ${JSON.stringify(network)}\n`;
+  const config = `${settingsOf(smallSchool)}network:\n  directory: ${JSON.stringify(network)}\n`;
   const box = await startBoxProcess({
     data,
     config,
@@ -83,12 +87,13 @@ async function generateHistory(data: string, paper: string): Promise<void> {
   const now = dateOf(systemClock.now()).setHours(0, 0, 0, 0);
   const midnight = now + 24 * 60 * 60_000;
   const uriOf = ({ name, query }: SchoolPrinter): string => `simulated:${join(paper, name)}${query}`;
-  await using past = await openPastBox(data, historyStartOf(midnight), {
+  const past = await openPastBox(data, historyStartOf(smallSchool, midnight), {
     clock: systemClock,
     random: systemRandom,
   });
-  await playSchoolYear({
+  const parts = {
     past,
+    school: smallSchool,
     random: systemRandom,
     now,
     midnight,
@@ -96,7 +101,14 @@ async function generateHistory(data: string, paper: string): Promise<void> {
     holidaysOf,
     password,
     uriOf,
-  });
+  };
+  setUpSchool(parts);
+  const userOf = await enrolMembers(parts);
+  playEvents(parts, userOf, generateDemoEvents(smallSchool, parts));
+  // The free credit and the budget start only today, so that no balance depends on the day of the month.
+  setPupilGrantPlan(past, now, operator);
+  openLettersBudget(past, now, operator, userOf("c.martin"));
+  await past.save();
 }
 
 /**

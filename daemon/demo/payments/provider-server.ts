@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { defined } from "../../domain/defined.ts";
+import { renderCheckoutPage } from "./checkout-page.ts";
 
 /**
  * "pending" is a debit that the bank has yet to confirm. "purged" means the provider has deleted the payment.
@@ -113,7 +114,9 @@ export async function startProvider(
     );
     if (server.away) return void response.writeHead(503).end();
     if (payment && request.method === "GET")
-      return void response.writeHead(200, { "content-type": "text/html" }).end(renderCheckoutPage(payment));
+      return void response
+        .writeHead(200, { "content-type": "text/html" })
+        .end(renderCheckoutPage(payment.cents, request.headers["accept-language"]));
     if (payment && url.searchParams.get("idop") !== null) return void (await finish(payment, body, response));
     if (payment && url.pathname.startsWith("/pay/")) return void (await finish(payment, body, response));
     const plain = handle(request, url, body, server) ?? { status: 404, body: "" };
@@ -149,17 +152,6 @@ export async function startProvider(
   };
   return server;
 }
-
-const renderCheckoutPage = ({
-  cents,
-  order,
-}: ProviderPayment): string => `<!doctype html><title>Payment page</title>
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<style>body{font:18px system-ui;max-width:22em;margin:3em auto;padding:0 1em;text-align:center}
-button{font:inherit;padding:.7em 1.5em;margin:.3em;min-height:48px}</style>
-<p>Simulated payment page. No money moves.</p>
-<h1>${(cents / 100).toFixed(2)} €</h1><p>${order.replaceAll(/[^\w-]/g, "")}</p>
-<form method="post"><button name="end" value="paid">Pay</button><button name="end" value="canceled">Cancel</button></form>`;
 
 /** Sends a notification to a URL and returns the HTTP status. */
 export async function deliverNotification(

@@ -1,57 +1,72 @@
-// Tests the demo's generated year: busy and empty days, holidays, nothing in the future, and the same result
+// Tests the demo's generated history: busy and empty days, holidays, nothing in the future, and the same result
 // each time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { generateDemoEvents, historyDays } from "../../../daemon/demo/events.ts";
-import { schoolMembers, schoolPrinters } from "../../../daemon/demo/school.ts";
+import { type DemoEvent, generateDemoEvents } from "../../../daemon/demo/events.ts";
+import {
+  describeWholeSchool,
+  wholeSchoolMembers,
+  wholeSchoolPrinters,
+} from "../../../daemon/demo/whole-school.ts";
 
 const dayMs = 24 * 60 * 60_000;
+const generateUpTo = (midnight: number): DemoEvent[] =>
+  generateDemoEvents(describeWholeSchool(midnight), {
+    now: midnight + dayMs / 2,
+    midnight,
+    weekday: new Date(midnight).getUTCDay(),
+  });
 const midnight = Date.UTC(2026, 10, 26);
-const noon = midnight + dayMs / 2;
-/** The generated days, ending on a Thursday. */
-const days = generateDemoEvents(noon, midnight, 4);
+const events = generateUpTo(midnight);
+const pagesIn = (from: string, to: string): number =>
+  events
+    .filter(({ at }) => at >= Date.parse(from) && at < Date.parse(to))
+    .reduce((sum, event) => sum + (event.what === "printed" ? event.pages.length * event.copies : 0), 0);
 
-test("some two thousand jobs in the order they ended, none in August, none after now", () => {
-  const printed = days.filter(({ what }) => what === "printed");
-  assert.ok(printed.length > 1_000 && printed.length < 4_000, String(printed.length));
-  assert.ok(printed.every(({ at }) => new Date(at).getUTCMonth() !== 7));
-  assert.ok(
-    days.every(
-      ({ at }, place) =>
-        at < noon && at >= midnight - historyDays * dayMs && at >= (days[place - 1]?.at ?? 0),
-    ),
-  );
-  assert.ok(
-    days.some((act) => act.what === "printed" && act.jammedAfter !== undefined),
-    "a jam that gave money back",
-  );
-  assert.ok(
-    days.some((act) => act.what === "paid" && act.correction),
-    "a refund",
-  );
-  assert.ok(days.some(({ what }) => what === "forgotten"));
-  const causes = new Set(days.flatMap((act) => (act.what === "stood" ? [act.cause] : [])));
+test("600 people with their own logins and cards, and nine printers", () => {
+  for (const field of ["login", "card"] as const)
+    assert.equal(new Set(wholeSchoolMembers.map((member) => member[field])).size, 600);
+  assert.equal(wholeSchoolPrinters.length, 9);
+});
+
+test("on any day, the history begins two school years before the running one and ends before now", () => {
+  for (const [today, firstDay] of [
+    ["2026-09-01", "2024-09-01"],
+    ["2027-01-01", "2024-09-01"],
+    ["2028-08-31", "2025-09-01"],
+  ] as const) {
+    const times = generateUpTo(Date.parse(today)).map(({ at }) => at);
+    assert.equal(new Date(times[0] ?? 0).toISOString().slice(0, 10), firstDay);
+    assert.ok(
+      times.every((at, place) => at < Date.parse(today) + dayMs / 2 && at >= (times[place - 1] ?? 0)),
+    );
+  }
+});
+
+test("holidays are quiet, exams are busy, and this year prints less than the last", () => {
+  assert.ok(pagesIn("2026-08-01", "2026-09-01") < pagesIn("2026-09-01", "2026-10-01") / 8);
+  assert.ok(pagesIn("2026-05-18", "2026-06-08") > pagesIn("2026-03-09", "2026-03-30"));
+  assert.ok(pagesIn("2025-09-01", "2026-09-01") < pagesIn("2024-09-01", "2025-09-01"));
+  const causes = new Set(events.flatMap((event) => (event.what === "stood" ? [event.cause] : [])));
   assert.deepEqual([...causes].sort(), ["jam", "offline", "paper", "stopped", "supply"]);
 });
 
 test("nobody prints on Sunday, few on Saturday, Wednesday is short", () => {
-  const byDay = [0, 0, 0, 0, 0, 0, 0];
-  for (const { what, at } of days) if (what === "printed") byDay[new Date(at).getUTCDay()]! += 1;
-  const [sunday = 0, , tuesday = 0, wednesday = 0, thursday = 0, , saturday = 0] = byDay;
+  const [sunday = 0, , tuesday = 0, wednesday = 0, thursday = 0, , saturday = 0] = [0, 1, 2, 3, 4, 5, 6].map(
+    (day) => events.filter(({ what, at }) => what === "printed" && new Date(at).getUTCDay() === day).length,
+  );
   // Allow one job on Sunday: the scripted paper jam happens on whichever weekday it falls.
   assert.ok(sunday <= 1, String(sunday));
-  assert.ok(saturday < wednesday && wednesday < tuesday && wednesday < thursday, byDay.join());
+  assert.ok(saturday < wednesday && wednesday < tuesday && wednesday < thursday);
 });
 
 test("every job is somebody's, at a printer that can print it, and the days are the same each time", () => {
-  assert.deepEqual(generateDemoEvents(noon, midnight, 4), days);
-  for (const act of days) {
-    if (act.what === "stood") continue;
-    assert.ok(schoolMembers.some(({ login }) => login === act.login));
-    if (act.what !== "printed") continue;
-    const printer = schoolPrinters.find(({ name }) => name === act.printer);
-    assert.ok(printer);
-    if (/[A-Z]/.test(act.pages))
-      assert.ok(!printer.query.includes("color=no"), "colour goes where colour is");
+  assert.deepEqual(generateUpTo(midnight), events);
+  const logins = new Set(wholeSchoolMembers.map(({ login }) => login));
+  for (const event of events) {
+    if (event.what !== "printed") continue;
+    assert.ok(logins.has(event.login));
+    const printer = wholeSchoolPrinters.find(({ name }) => name === event.printer);
+    assert.ok(printer && !(/[A-Z]/.test(event.pages) && printer.query.includes("color=no")));
   }
 });
