@@ -16,8 +16,7 @@ test("the API is read in French, found by a word, opened, and an example copied"
 }, async (t) => {
   const { box } = await startHall(t);
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
-  await openConsolePage(page, "Boîtiers");
-  await page.getByRole("link", { name: "Lire l'API" }).click();
+  await openConsolePage(page, "Réglages", "API");
   await page.getByRole("heading", { level: 1, name: "API" }).waitFor();
   await page.getByRole("heading", { level: 2, name: "Les personnes et leur crédit" }).waitFor();
   await picture("admin-api");

@@ -258,23 +258,70 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
     .getByText("imprimée", { exact: true })
     .waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
-  await openConsolePage(page, "Boîtiers");
+  await openConsolePage(page, "Réglages", "Boîtiers");
   await page.getByText("lecteur de cartes").waitFor();
   await picture("admin-system");
   if (isSweep) await accessible();
 });
 
-test("the menu fits a small laptop, whichever of its heads is unfolded", { skip, timeout }, async () => {
-  const { page, picture } = await consoleOn("/admin", { width: 1280, height: 739 });
+test("eight heads never unfold, and their tabs fit one line of a small laptop", {
+  skip,
+  timeout,
+}, async () => {
+  const { page } = await consoleOn("/admin", { width: 1280, height: 739 });
   const menu = page.getByRole("navigation", { name: "Pages de la console" });
-  const heads = menu.locator("a[data-open]");
-  await heads.nth(7).waitFor();
-  for (const head of await heads.all()) {
-    const name = (await head.textContent()) ?? "";
-    await head.click();
-    await menu.locator("a[data-open=true]", { hasText: name }).waitFor();
-    const { needs, has } = await menu.evaluate((nav) => ({ needs: nav.scrollHeight, has: nav.clientHeight }));
-    assert.ok(needs <= has, `${name}: ${needs} px of ${has}`);
-    if (name === "Rapports") await picture("admin-menu-full");
+  await menu.getByRole("link", { name: "Accueil" }).waitFor();
+  for (const name of [
+    "Impressions",
+    "Imprimantes",
+    "Personnes",
+    "Qui peut quoi",
+    "Argent",
+    "Rapports",
+    "Réglages",
+  ]) {
+    await menu.getByRole("link", { name }).click();
+    const tabs = page.getByRole("main").getByRole("navigation", { name, exact: true });
+    await tabs.locator("[aria-current=page]").waitFor();
+    assert.equal((await tabs.boundingBox())?.height, 40, name);
+    assert.equal(await menu.getByRole("link").count(), 8);
   }
+});
+
+test("an undo covers nothing, lasts ten seconds, and ends at the next action", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  const { page } = await openConsole(t, box, { size: { width: 1366, height: 768 } }, "/admin/queues");
+  await page.clock.install();
+  const undo = page.getByRole("status").getByRole("button", { name: "Annuler" });
+  const stopClock = async (): Promise<void> =>
+    page.clock.pauseAt(await page.evaluate<number>("Date.now() + 5000"));
+  const removeQueue = async (name: string): Promise<void> => {
+    await box.client.call("PUT /api/v1/queues/{queue}", {
+      params: { queue: name },
+      body: { mode: "pull", printers: ["hall"] },
+    });
+    await page.getByRole("link", { name }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Retirer" }).click();
+    await undo.waitFor();
+  };
+  await removeQueue("annexe");
+  const toast = await page.locator("[data-toast]").boundingBox();
+  const sheet = await page.getByRole("main").boundingBox();
+  const lastHead = await page.getByRole("link", { name: "Réglages" }).boundingBox();
+  const account = await page.getByRole("button", { name: /^Mon compte/ }).boundingBox();
+  assert.ok(toast && sheet && lastHead && account);
+  assert.ok(toast.x + toast.width <= sheet.x, "beside the page");
+  assert.ok(toast.y >= lastHead.y + lastHead.height && toast.y + toast.height <= account.y, "below the menu");
+  await stopClock();
+  await page.clock.runFor(10_000);
+  await undo.waitFor({ state: "detached" });
+
+  await page.clock.resume();
+  await removeQueue("internat");
+  await stopClock();
+  await page.getByRole("button", { name: "English" }).click();
+  await page.locator("[data-toast]").waitFor({ state: "detached" });
 });

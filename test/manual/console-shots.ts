@@ -66,7 +66,7 @@ export const consoleShots: readonly Shot[] = [
     see: async ({ page, say }) => {
       await page.keyboard.press("Control+k");
       await page
-        .getByPlaceholder(say("admin.find"))
+        .getByPlaceholder(say("admin.find.placeholder"), { exact: true })
         .fill(`${say("admin.find.top-up").split(",")[0]} amelie 5`);
       await page.getByRole("option").first().waitFor();
     },

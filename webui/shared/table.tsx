@@ -354,7 +354,7 @@ function HeaderRow<Row>({ columns, view, keys, selection }: HeaderRowProps<Row>)
             );
           const sorted = view.sort?.key === key ? (view.sort.down ? "descending" : "ascending") : undefined;
           return (
-            <Table.Th key={key} ta={figures ? "right" : "left"} aria-sort={sorted}>
+            <Table.Th key={key} ta={figures ? "right" : "left"} aria-sort={sorted} data-figures={figures}>
               <UnstyledButton className={classes.head} onClick={() => view.sortBy(key)}>
                 {head}
                 {sorted === "ascending" && <IconArrowUp size={14} aria-hidden />}

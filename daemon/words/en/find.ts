@@ -1,5 +1,6 @@
 // English texts for the console's search box: its results, and the commands that can be typed into it.
 export const find = {
+  "admin.find.placeholder": "Search",
   "admin.find": "Find a person, a printer, a page",
   "admin.find.keys": "Ctrl K",
   "admin.find.help": "In the manual, in a tab of its own",

@@ -3,6 +3,7 @@ import type { find as english } from "../en/find.ts";
 import type { Translation } from "../shape.ts";
 
 export const find: Translation<typeof english> = {
+  "admin.find.placeholder": "Chercher",
   "admin.find": "Chercher une personne, une imprimante, une page",
   "admin.find.keys": "Ctrl K",
   "admin.find.help": "Dans le manuel, dans un onglet à part",

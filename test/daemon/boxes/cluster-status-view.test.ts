@@ -96,7 +96,7 @@ test("of a box whose clock is another day's it is told by how much, and what to 
     attic: { ...neighbourStatus(100), aheadMs: -day },
   });
   const sentenceOf = (name: string): string => views.find((one) => one.name === name)?.sentence ?? "";
-  assert.match(sentenceOf("hall"), /^Its clock is 24 hours fast\. Set it under System/);
+  assert.match(sentenceOf("hall"), /^Its clock is 24 hours fast\. Set it under Settings/);
   assert.match(sentenceOf("attic"), /24 hours slow/);
 });
 

@@ -1,18 +1,16 @@
 // Ledger page: verifies the ledger, and shows the entries of one user or of all.
-import { Alert, Button, Group, Progress, Stack, Text } from "@mantine/core";
-import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
+import { Box, Button, Group, Progress, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
-import { Section } from "../parts/section.tsx";
 import { LedgerMistakes } from "./book-mistakes.tsx";
 import { LedgerSearch } from "./entries.tsx";
 import { AccountStatement } from "./statement.tsx";
@@ -24,21 +22,19 @@ export function LedgerPage() {
   return (
     <>
       <PageHead title={say("admin.page.ledger")} hint={say("admin.ledger.hint")} />
-      <Stack>
+      <Stack gap="sm">
         <Allowed to="ledger.verify">
           <LedgerMistakes />
           <Verification />
         </Allowed>
-        <Section title={say("admin.statement")}>
-          <Group>
-            <PersonSelect
-              label={say("admin.job.user")}
-              chosen={login}
-              choose={(chosenLogin) => setSearch(chosenLogin === undefined ? {} : { of: chosenLogin })}
-            />
-          </Group>
-          {login === undefined ? <LedgerSearch /> : <AccountStatement of={login} />}
-        </Section>
+        <Group>
+          <PersonSelect
+            label={say("admin.job.user")}
+            chosen={login}
+            choose={(chosenLogin) => setSearch(chosenLogin === undefined ? {} : { of: chosenLogin })}
+          />
+        </Group>
+        {login === undefined ? <LedgerSearch /> : <AccountStatement of={login} />}
       </Stack>
     </>
   );
@@ -54,16 +50,21 @@ function Verification() {
   });
   const start = useAction(() => callApi("POST /api/v1/ledger/verification"));
   return (
-    <Section title={say("admin.verify")}>
-      <Text>{say("admin.verify.hint")}</Text>
-      <div role="status">{data && <VerificationStatus {...data} />}</div>
-      <ProblemNotice error={start.error} />
-      <Group>
-        <Button loading={start.isPending || data?.running !== undefined} onClick={() => start.mutate()}>
+    <>
+      <Group justify="space-between" gap="xs" component="section" aria-label={say("admin.verify")}>
+        <Box role="status" flex="1 1 280px">
+          {data && <VerificationStatus {...data} />}
+        </Box>
+        <Button
+          variant="default"
+          loading={start.isPending || data?.running !== undefined}
+          onClick={() => start.mutate()}
+        >
           {say("admin.verify.act")}
         </Button>
       </Group>
-    </Section>
+      <ProblemNotice error={start.error} />
+    </>
   );
 }
 
@@ -91,14 +92,21 @@ function VerificationStatus({
         </Text>
       </Stack>
     );
-  if (!last) return null;
-  return (
-    <Alert
-      color={last.ok ? "green" : "red"}
-      icon={last.ok ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />}
-    >
-      {last.ok ? say("ledger.right", { n: last.rows ?? 0 }) : last.sentence}
-      <Text size="sm">{say("verify.at", { at: when(last.at) })}</Text>
-    </Alert>
+  if (!last) return <Text size="sm">{say("admin.verify.hint")}</Text>;
+  const checkedAt = (
+    <Text size="sm" c="dimmed">
+      {say("verify.at", { at: when(last.at) })}
+    </Text>
+  );
+  return last.ok ? (
+    <Group gap="xs">
+      <StatusBadge tone="ready">{say("ledger.right", { n: last.rows ?? 0 })}</StatusBadge>
+      {checkedAt}
+    </Group>
+  ) : (
+    <ErrorAlert role="alert">
+      {last.sentence}
+      {checkedAt}
+    </ErrorAlert>
   );
 }

@@ -43,7 +43,7 @@ export function SearchPalette() {
           rightSectionWidth={52}
           rightSectionPointerEvents="none"
           aria-label={say("admin.find")}
-          placeholder={say("admin.find")}
+          placeholder={say("admin.find.placeholder")}
           value={typed}
           onChange={(event) => {
             write(event.currentTarget.value);

@@ -112,7 +112,7 @@ export const boxes = {
   "boxes.token.shown": "Token, shown only once",
   "boxes.token.left": "Valid for another {left}.",
   "boxes.token.over": "This token has expired.",
-  "boxes.token.page": "On the new box: Boxes, Join a cluster",
+  "boxes.token.page": "On the new box: Settings, Boxes, Join a cluster",
   "boxes.token.command": "Or by command",
   "boxes.token.came": "{name} is part of the cluster.",
   "boxes.token.came.see": "See {name}",

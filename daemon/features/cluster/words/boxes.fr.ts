@@ -119,7 +119,7 @@ export const boxes: Translation<typeof english> = {
   "boxes.token.shown": "Jeton, affiché une seule fois",
   "boxes.token.left": "Valable encore {left}.",
   "boxes.token.over": "Ce jeton a expiré.",
-  "boxes.token.page": "Sur le nouveau boîtier : Boîtiers, Rejoindre un ensemble",
+  "boxes.token.page": "Sur le nouveau boîtier : Réglages, Boîtiers, Rejoindre un ensemble",
   "boxes.token.command": "Ou en ligne de commande",
   "boxes.token.came": "{name} fait partie de l'ensemble.",
   "boxes.token.came.see": "Voir {name}",

@@ -31,8 +31,8 @@ export const cluster: Translation<typeof english> = {
   "cluster.upgrade.soon": "Tous les boîtiers sont à jour. Les nouveautés commencent dans quelques minutes.",
   "cluster.box.passed-over": "Mises à jour continuées sans lui le {at}. Mettez-le à jour pour le réutiliser.",
   "cluster.box.reached": "Tout fonctionne.",
-  "cluster.box.ahead": "Son horloge avance de {by}. Réglez-la sous Système, Réseau et heure.",
-  "cluster.box.late": "Son horloge retarde de {by}. Réglez-la sous Système, Réseau et heure.",
+  "cluster.box.ahead": "Son horloge avance de {by}. Réglez-la sous Réglages, Réseau et heure.",
+  "cluster.box.late": "Son horloge retarde de {by}. Réglez-la sous Réglages, Réseau et heure.",
   "cluster.box.behind": "Fonctionne, avec {behind} modifications de retard.",
   "cluster.box.undrained": "Fonctionne, {undrained} mouvements à synchroniser.",
   "cluster.box.silent":
