@@ -64,7 +64,7 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   );
   await picture("admin-home-supplies");
   await page.getByRole("link", { name: "Voir l'imprimante" }).first().click();
-  const shown = page.getByRole("region", { name: "Consommables" });
+  const shown = page.getByRole("list", { name: "Consommables" });
   const displayed = ((await shown.textContent()) ?? "").replaceAll(/\s/g, " ");
   for (const words of [
     "TN-321K64 %",
@@ -75,13 +75,13 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
     "bientôt plein95 %",
   ])
     assert.ok(displayed.includes(words), `${words}: ${displayed}`);
-  const paper = ((await page.getByRole("region", { name: "Papier" }).textContent()) ?? "").replaceAll(
+  const paper = ((await page.getByRole("list", { name: "Papier" }).textContent()) ?? "").replaceAll(
     /\s/g,
     " ",
   );
   assert.equal(
     paper,
-    "PapierCassette 170 %, environ 350 feuillesBac 2niveau inconnu, pas videBypassvideRollniveau non mesuré",
+    "Cassette 170 %, environ 350 feuillesBac 2niveau inconnu, pas videBypassvideRollniveau non mesuré",
   );
   await picture("admin-printer-supplies");
   await accessible();

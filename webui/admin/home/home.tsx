@@ -1,13 +1,14 @@
 // The console's home page, on one screen: what waits for the reader, the month's cost, and the printers.
 import { Button } from "@mantine/core";
 import { IconCashRegister, IconPlus } from "@tabler/icons-react";
-import { Link } from "wouter";
+import { useEffect } from "react";
+import { Link, Redirect } from "wouter";
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { useSession } from "../../shared/session.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { UnfinishedSetupNotice } from "./first-steps.tsx";
 import classes from "./home.module.css";
 import { Inbox } from "./inbox.tsx";
@@ -15,7 +16,19 @@ import { PrinterTiles } from "./printer-tiles.tsx";
 
 const MonthCost = lazySection(() => import("./month-cost.tsx").then((file) => file.MonthCost), 300);
 
+/** True until the page with which the console was opened has been shown. */
+let isArrival = location.pathname.replace(/\/$/, "") === "/admin";
+
+/** Somebody who is only a cashier arrives at the cash desk, and reaches the home page by the menu. */
 export function HomePage() {
+  const may = usePermissions();
+  useEffect(() => {
+    isArrival = false;
+  }, []);
+  return isArrival && may("money.add") && !may("jobs.see") ? <Redirect to="/admin/cash-desk" replace /> : <Home />;
+}
+
+function Home() {
   const { say, language } = useWords();
   const today = dateFormat(language, { weekday: "long", day: "numeric", month: "long" }, useZone()).format(
     Date.now(),

@@ -1,5 +1,6 @@
 // Queries of the home page. The menu uses the first for its count.
 import { queryOptions, useQuery } from "@tanstack/react-query";
+import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
 import type { InboxView } from "../../../daemon/features/system/routes/inbox.ts";
 import { callApi } from "../../shared/api.ts";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -24,10 +25,13 @@ export function useInbox(findFix: FindFix) {
   return { tasks, total, error, refetch };
 }
 
+/** A month with more pages than this is fetched at intervals, instead of after every change. */
+const busyMonthPages = 50_000;
+
 export const monthQuery = queryOptions({
   queryKey: ["month"],
   queryFn: () => callApi("GET /api/v1/overview/month"),
-  meta: { isCostly: () => true },
+  meta: { isCostly: (month: MonthView | undefined) => (month?.pages ?? 0) > busyMonthPages },
   refetchInterval: slowPollMs,
 });
 

@@ -60,7 +60,7 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
           </div>
         ))}
       </div>
-      <div>
+      <div className={classes.sections}>
         <div className={classes.levels}>
           <Supplies supplies={printer.supplies} />
           <PaperLevels trays={printer.paperLevels} />

@@ -1,96 +1,81 @@
 // Shows a printer's toner, ink, waste box and paper levels as bars with figures, and flags those that are
 // low.
-import { Group, Stack, Text, Title } from "@mantine/core";
+import { Text } from "@mantine/core";
+import type { ReactNode } from "react";
 import type { PrinterView, SupplyView } from "../../../daemon/features/printers/routes/printers.ts";
 import { paperLevelText, trayName } from "../../../daemon/words/paper-levels.ts";
 import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
 import { tonerColorOf } from "./printer-state.tsx";
 import classes from "./supplies.module.css";
 
 /** Section with a level bar for each of a printer's supplies, such as toner or ink. */
 export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
-  const { say } = useWords();
-  return (
-    <section aria-label={say("supplies.head")}>
-      <Title order={2} size="h5" mb="xs">
-        {say("supplies.head")}
-      </Title>
-      {supplies.length === 0 && <Text c="dimmed">{say("supplies.none")}</Text>}
-      <Stack gap="xs">
-        {supplies.map((supply, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a printer may name two alike, and their place is all that tells them apart
-          <SupplyRow key={i} supply={supply} />
-        ))}
-      </Stack>
-    </section>
-  );
-}
-
-function SupplyRow({ supply }: { readonly supply: SupplyView }) {
   const { say, language } = useWords();
-  const { name, level, colors, low, waste } = supply;
   return (
-    <div>
-      <Group justify="space-between" wrap="nowrap" gap="sm">
-        <Text dir="auto" style={{ overflowWrap: "anywhere" }}>
-          {supplyName(language, name)}
-        </Text>
-        <Group gap="xs" wrap="nowrap">
-          {low && (
-            <StatusBadge tone="waiting">
-              {say(waste ? "supply.nearly-full" : level === 0 ? "supply.empty" : "supply.low")}
-            </StatusBadge>
-          )}
-          <Text className="figures" {...(level === undefined ? { c: "dimmed", size: "sm" } : {})} ta="right">
-            {supplyLevelText(language, supply)}
-          </Text>
-        </Group>
-      </Group>
-      {level !== undefined && <Bar level={level} colors={colors} />}
-    </div>
+    <Section title={say("supplies.head")} isBare>
+      {supplies.length === 0 && <Text c="dimmed">{say("supplies.none")}</Text>}
+      {supplies.length > 0 && (
+        <ul className={classes.levels} aria-label={say("supplies.head")}>
+          {supplies.map((supply, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a printer may name two alike, and their place is all that tells them apart
+            <LevelRow key={i} name={supplyName(language, supply.name)} level={supply.level} colors={supply.colors}>
+              {supply.low && (
+                <StatusBadge tone="waiting">
+                  {say(supply.waste ? "supply.nearly-full" : supply.level === 0 ? "supply.empty" : "supply.low")}
+                </StatusBadge>
+              )}
+              {supplyLevelText(language, supply)}
+            </LevelRow>
+          ))}
+        </ul>
+      )}
+    </Section>
   );
 }
-
-const Bar = ({ level, colors }: { readonly level: number; readonly colors: readonly string[] }) => (
-  <div className={classes.bar} aria-hidden>
-    <div className={classes.full} style={{ width: `${level}%`, background: toBarBackground(colors) }} />
-  </div>
-);
 
 /** Section with a bar for each paper tray. Renders nothing if the printer reports none. */
 export function PaperLevels({ trays = [] }: { readonly trays: PrinterView["paperLevels"] }) {
   const { say, language } = useWords();
   if (trays.length === 0) return null;
   return (
-    <section aria-label={say("paper-level.head")}>
-      <Title order={2} size="h5" mb="xs">
-        {say("paper-level.head")}
-      </Title>
-      <Stack gap="xs">
+    <Section title={say("paper-level.head")} isBare>
+      <ul className={classes.levels} aria-label={say("paper-level.head")}>
         {trays.map((tray, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: some printers do not name their trays
-          <div key={i}>
-            <Group justify="space-between" wrap="nowrap" gap="sm">
-              <Text dir="auto" style={{ overflowWrap: "anywhere" }}>
-                {trayName(language, tray.name, i)}
-              </Text>
-              <Text
-                className="figures"
-                {...(tray.level === undefined ? { c: "dimmed", size: "sm" } : {})}
-                ta="right"
-              >
-                {paperLevelText(language, tray)}
-              </Text>
-            </Group>
-            {tray.level !== undefined && <Bar level={tray.level} colors={[]} />}
-          </div>
+          <LevelRow key={i} name={trayName(language, tray.name, i)} level={tray.level} colors={[]}>
+            {tray.state === "empty" ? (
+              <StatusBadge tone="waiting">{paperLevelText(language, tray)}</StatusBadge>
+            ) : (
+              paperLevelText(language, tray)
+            )}
+          </LevelRow>
         ))}
-      </Stack>
-    </section>
+      </ul>
+    </Section>
   );
 }
+
+interface LevelRowProps {
+  readonly name: string;
+  readonly level: number | undefined;
+  readonly colors: readonly string[];
+  readonly children: ReactNode;
+}
+
+const LevelRow = ({ name, level, colors, children }: LevelRowProps) => (
+  <li>
+    <span dir="auto">{name}</span>
+    {level !== undefined && (
+      <span className={classes.bar} aria-hidden>
+        <span style={{ width: `${level}%`, background: toBarBackground(colors) }} />
+      </span>
+    )}
+    <span className={classes.level}>{children}</span>
+  </li>
+);
 
 /** Returns the bar's CSS background, striped if a cartridge holds several colours. */
 const toBarBackground = (colors: readonly string[]): string =>
