@@ -17,7 +17,7 @@ import { PrinterTiles } from "./printer-tiles.tsx";
 const MonthCost = lazySection(() => import("./month-cost.tsx").then((file) => file.MonthCost), 300);
 
 /** True until the page with which the console was opened has been shown. */
-let isArrival = location.pathname.replace(/\/$/, "") === "/admin";
+let isArrival = /^\/admin\/?$/.test(globalThis.location?.pathname ?? "");
 
 /** Somebody who is only a cashier arrives at the cash desk, and reaches the home page by the menu. */
 export function HomePage() {

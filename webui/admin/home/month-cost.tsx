@@ -25,7 +25,7 @@ export function MonthCost() {
   const percent = (share: number, signDisplay: "auto" | "exceptZero"): string =>
     share.toLocaleString(language, { style: "percent", signDisplay });
   const reportLink = (
-    <Anchor component={Link} href="/admin/reports" fz={13} fw={500}>
+    <Anchor component={Link} href="/admin/reports/departments" fz={13} fw={500}>
       {say("home.month.report")}
     </Anchor>
   );
