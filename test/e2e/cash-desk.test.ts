@@ -61,8 +61,8 @@ test("a cashier serves a queue of people by card, amount and Enter, undoes one, 
   const menu = await page.getByRole("navigation").first().locator("a").allTextContents();
   assert.deepEqual(
     menu.map((text) => text.trim()),
-    [words("menu.money"), words("admin.page.cash-desk"), words("menu.refunds")],
-    "money alone",
+    [words("menu.home"), words("menu.money")],
+    "home and money alone",
   );
   await page.getByLabel(words("till.float")).fill("50");
   await page.keyboard.press("Enter");
