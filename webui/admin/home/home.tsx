@@ -25,7 +25,11 @@ export function HomePage() {
   useEffect(() => {
     isArrival = false;
   }, []);
-  return isArrival && may("money.add") && !may("jobs.see") ? <Redirect to="/admin/cash-desk" replace /> : <Home />;
+  return isArrival && may("money.add") && !may("jobs.see") ? (
+    <Redirect to="/admin/cash-desk" replace />
+  ) : (
+    <Home />
+  );
 }
 
 function Home() {

@@ -140,9 +140,7 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
     });
   }, done);
   return (
-    <form
-      onSubmit={form.onSubmit(({ version }) => mutate(version))}
-    >
+    <form onSubmit={form.onSubmit(({ version }) => mutate(version))}>
       <Stack>
         {queue ? (
           <>
@@ -171,11 +169,20 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
         />
         <QueueDefaults printers={printers} defaults={defaults} onChange={set("defaults")} />
         <AdvancedSection>
-          <DefaultQueueSwitch checked={isDefault} change={set("isDefault")} isAlready={queue?.default ?? false} />
+          <DefaultQueueSwitch
+            checked={isDefault}
+            change={set("isDefault")}
+            isAlready={queue?.default ?? false}
+          />
           <DriverFields value={driverChoice} change={set("driverChoice")} printers={printers} />
         </AdvancedSection>
         {queue && (
-          <QueueStateSwitches closed={closed} setClosed={set("closed")} paused={paused} setPaused={set("paused")} />
+          <QueueStateSwitches
+            closed={closed}
+            setClosed={set("closed")}
+            paused={paused}
+            setPaused={set("paused")}
+          />
         )}
         <ProblemOrConflict
           error={error}

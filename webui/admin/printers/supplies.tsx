@@ -21,10 +21,17 @@ export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
         <ul className={classes.levels} aria-label={say("supplies.head")}>
           {supplies.map((supply, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a printer may name two alike, and their place is all that tells them apart
-            <LevelRow key={i} name={supplyName(language, supply.name)} level={supply.level} colors={supply.colors}>
+            <LevelRow
+              key={i}
+              name={supplyName(language, supply.name)}
+              level={supply.level}
+              colors={supply.colors}
+            >
               {supply.low && (
                 <StatusBadge tone="waiting">
-                  {say(supply.waste ? "supply.nearly-full" : supply.level === 0 ? "supply.empty" : "supply.low")}
+                  {say(
+                    supply.waste ? "supply.nearly-full" : supply.level === 0 ? "supply.empty" : "supply.low",
+                  )}
                 </StatusBadge>
               )}
               {supplyLevelText(language, supply)}
