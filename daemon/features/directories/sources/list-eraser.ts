@@ -69,9 +69,10 @@ export class ListEraser {
       if (options.headerRow && row === list.headerRow) kept = Array.from({ length: row - 2 }, () => []);
       if (!isTheirs) kept.push(cleaned);
     }
-    if (!isChanged) return true;
-    await this.#files.rewrite(file, found, formatList(kept));
-    if (sheet.sheets.length > 1)
+    // The box does not understand a workbook's other sheets, so it cannot tell whom they name and drops them.
+    const hasOtherSheets = sheet.sheets.length > 1;
+    if (isChanged || hasOtherSheets) await this.#files.rewrite(file, found, formatList(kept));
+    if (hasOtherSheets)
       this.#parts.log.warn("an erasure kept only the sheet of a workbook that is read", { file });
     return true;
   }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import writeWorkbook from "write-excel-file/node";
 import { ErasedPeople, hashUserIdentifiers } from "../../../../../daemon/books/index.ts";
-import type { SourceName } from "../../../../../daemon/domain/ids.ts";
+import type { SourceName, UserId } from "../../../../../daemon/domain/ids.ts";
 import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { requestApi, startTestApi } from "../../../http/api-fixture.ts";
 
@@ -96,7 +96,7 @@ test("an erasure takes the person's row out of the file, and leaves their namesa
   assert.deepEqual([user("lea.martin"), user("lea.martin2")?.department], [undefined, "5A"]);
 });
 
-test("a run and its preview name the sheets of a workbook that are not read", async () => {
+test("a run and its preview name the unread sheets of a workbook, and an erasure deletes them", async () => {
   await using school = await openSchool();
   const { web } = school.it;
   const sheets = Object.entries({ "6A": "ALPHA", "6B": "BRAVO", "6C": "ECHO" }).map(([sheet, name]) => ({
@@ -116,6 +116,12 @@ test("a run and its preview name the sheets of a workbook that are not read", as
   const sentence = "Only the sheet “6A” is read. Left out: 6B, 6C.";
   assert.equal(await readSentence(), sentence);
   assert.equal((await requestApi(web, "POST", "/api/v1/sources/pupils/preview")).json.unreadSheets, sentence);
-  await school.send(["Nom;Prénom", "ALPHA;Léa"]);
+  // Léa Bravo stands only on a sheet that is not read.
+  const { sources } = school.it.box.deps;
+  const user = "u-bravo" as UserId;
+  const marks = hashUserIdentifiers("salt", { user, logins: ["lea.bravo"], names: ["Léa Bravo"] });
+  await sources.eraseFromLists(new ErasedPeople([{ user, at: clock.now() + 1_000, marks }]));
+  await sources.run(source, { by, full: true });
+  assert.deepEqual(await school.waitForRun(), { counts: [0, 0, 0], problem: undefined, rows: [] });
   assert.equal(await readSentence(), undefined);
 });
