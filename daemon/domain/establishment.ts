@@ -1,6 +1,9 @@
 // The name and logo of the school or company that a cluster serves.
 
 export const maxEstablishmentNameLength = 80;
+
+/** The size of the largest logo file that an administrator may upload. */
+export const maxLogoUploadBytes = 1_500_000;
 /** In base64, a logo of this size still fits into one record of the store. */
 export const maxLogoBytes = 45_000;
 

@@ -2,11 +2,8 @@
 // pages without user forms do not load it.
 export {
   directoryPresets,
-  fieldsOfKind,
   freeTextFields,
-  mapFields,
   type OwnField,
   ownFields,
   personFields,
-  textFields,
 } from "../domain/person-fields.ts";

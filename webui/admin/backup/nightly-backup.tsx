@@ -11,7 +11,7 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { type UseFormReturnType, useForm } from "@mantine/form";
 import { IconAlertTriangle, IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -99,6 +99,15 @@ function BackupStatus({ backup: { plan, running, last, failure } }: { readonly b
   );
 }
 
+interface ScheduleValues {
+  readonly at: string;
+  readonly folder: string;
+  readonly user: string;
+  readonly password: string;
+  readonly passphrase: string;
+  readonly keep: number | string;
+}
+
 interface ScheduleFormProps {
   readonly backup: NightlyBackupView;
   readonly onKeyGenerated: (key: string | undefined) => void;
@@ -109,14 +118,14 @@ function ScheduleForm({
   onKeyGenerated: drawn,
 }: ScheduleFormProps) {
   const { say } = useWords();
-  const form = useForm({
+  const form = useForm<ScheduleValues>({
     initialValues: {
       at: plan?.at ?? defaults.at,
       folder: plan?.folder ?? "",
       user: plan?.user ?? "",
       password: "",
       passphrase: "",
-      keep: (plan?.keep ?? defaults.keep) as number | string,
+      keep: plan?.keep ?? defaults.keep,
     },
   });
   const { at, folder, user, password, passphrase, keep } = form.values;
@@ -150,21 +159,8 @@ function ScheduleForm({
           autoComplete="off"
           required
         />
-        {isNetworkShare && (
-          <ShareCredentials
-            user={user}
-            setUser={(value) => form.setFieldValue("user", value)}
-            password={password}
-            setPassword={(value) => form.setFieldValue("password", value)}
-            isKept={plan?.user !== undefined}
-          />
-        )}
-        <Schedule
-          at={at}
-          setAt={(value) => form.setFieldValue("at", value)}
-          keep={keep}
-          setKeep={(value) => form.setFieldValue("keep", value)}
-        />
+        {isNetworkShare && <ShareCredentials form={form} isKept={plan?.user !== undefined} />}
+        <Schedule form={form} />
         <PasswordInput
           label={say("backup.nightly.passphrase")}
           description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
@@ -186,29 +182,15 @@ function ScheduleForm({
   );
 }
 
-interface ScheduleProps {
-  readonly at: string;
-  readonly setAt: (at: string) => void;
-  readonly keep: number | string;
-  readonly setKeep: (keep: number | string) => void;
-}
-
 /** Fields for the time of the backup and the number of backups to keep. */
-function Schedule({ at, setAt, keep, setKeep }: ScheduleProps) {
+function Schedule({ form }: { readonly form: UseFormReturnType<ScheduleValues> }) {
   const { say } = useWords();
   return (
     <SimpleGrid cols={2} style={{ alignItems: "end" }}>
-      <TextInput
-        type="time"
-        label={say("backup.nightly.at")}
-        value={at}
-        onChange={(event) => setAt(event.currentTarget.value)}
-        required
-      />
+      <TextInput type="time" label={say("backup.nightly.at")} {...form.getInputProps("at")} required />
       <NumberInput
         label={say("backup.nightly.keep")}
-        value={keep}
-        onChange={setKeep}
+        {...form.getInputProps("keep")}
         min={1}
         max={366}
         required
@@ -218,28 +200,19 @@ function Schedule({ at, setAt, keep, setKeep }: ScheduleProps) {
 }
 
 interface ShareCredentialsProps {
-  readonly user: string;
-  readonly setUser: (user: string) => void;
-  readonly password: string;
-  readonly setPassword: (password: string) => void;
+  readonly form: UseFormReturnType<ScheduleValues>;
   readonly isKept: boolean;
 }
 
-function ShareCredentials({ user, setUser, password, setPassword, isKept }: ShareCredentialsProps) {
+function ShareCredentials({ form, isKept }: ShareCredentialsProps) {
   const { say } = useWords();
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} style={{ alignItems: "end" }}>
-      <TextInput
-        label={say("backup.nightly.user")}
-        value={user}
-        onChange={(event) => setUser(event.currentTarget.value)}
-        autoComplete="off"
-      />
+      <TextInput label={say("backup.nightly.user")} {...form.getInputProps("user")} autoComplete="off" />
       <PasswordInput
         label={say("backup.nightly.password")}
         {...(isKept ? { placeholder: say("backup.nightly.kept") } : {})}
-        value={password}
-        onChange={(event) => setPassword(event.currentTarget.value)}
+        {...form.getInputProps("password")}
         autoComplete="new-password"
       />
     </SimpleGrid>

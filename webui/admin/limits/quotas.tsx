@@ -12,7 +12,7 @@ import {
   Switch,
   Text,
 } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { type UseFormReturnType, useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import type { QuotaLineView, QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
@@ -134,6 +134,16 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
   );
 }
 
+interface QuotaValues {
+  readonly pages: number | undefined;
+  readonly color: number | undefined;
+  readonly amount: number | undefined;
+  readonly span: (typeof quotaSpans)[number];
+  readonly sheets: boolean;
+  readonly pays: WhoPays;
+  readonly appliesNow: boolean;
+}
+
 interface QuotaFormProps extends QuotaOwnerProps {
   readonly quota: QuotaView | undefined;
   readonly close: () => void;
@@ -141,14 +151,14 @@ interface QuotaFormProps extends QuotaOwnerProps {
 
 function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
   const { say } = useWords();
-  const form = useForm({
+  const form = useForm<QuotaValues>({
     initialValues: {
       pages: quota?.pages,
       color: quota?.color,
       amount: quota?.amount,
       span: quota?.span ?? "month",
       sheets: quota?.sheets ?? false,
-      pays: (quota?.beyond ?? "cap") as WhoPays,
+      pays: quota?.beyond ?? "cap",
       appliesNow: false,
     },
   });
@@ -174,44 +184,11 @@ function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
   return (
     <form onSubmit={form.onSubmit(() => (isEmpty ? undefined : mutate()))}>
       <Stack gap="sm">
-        <SimpleGrid type="container" cols={{ base: 1, "340px": 2 }} spacing="sm">
-          <CountInput
-            label={say("quota.pages")}
-            value={pages}
-            change={(value) => form.setValues({ pages: value })}
-          />
-          <CountInput
-            label={say("quota.color")}
-            value={color}
-            change={(value) => form.setValues({ color: value })}
-          />
-          <MoneyInput
-            label={say("quota.amount")}
-            {...omitUndefined({ first: amount })}
-            onAmount={(value) => form.setValues({ amount: value })}
-          />
-          <Select
-            label={say("quota.span")}
-            value={span}
-            allowDeselect={false}
-            data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-            onChange={(value) =>
-              form.setFieldValue("span", quotaSpans.find((each) => each === value) ?? span)
-            }
-          />
-        </SimpleGrid>
+        <QuotaLimitFields form={form} />
         <WhoPaysChoice value={pays} change={(value) => form.setValues({ pays: value })} />
-        <Switch
-          label={say("quota.sheets")}
-          checked={sheets}
-          onChange={(event) => form.setFieldValue("sheets", event.currentTarget.checked)}
-        />
+        <Switch label={say("quota.sheets")} {...form.getInputProps("sheets", { type: "checkbox" })} />
         {quota && (
-          <Switch
-            label={say("quota.now")}
-            checked={appliesNow}
-            onChange={(event) => form.setFieldValue("appliesNow", event.currentTarget.checked)}
-          />
+          <Switch label={say("quota.now")} {...form.getInputProps("appliesNow", { type: "checkbox" })} />
         )}
         <ProblemNotice error={error ?? remove.error} />
         <Group>
@@ -229,6 +206,37 @@ function QuotaForm({ kind, name, quota, close }: QuotaFormProps) {
         </Group>
       </Stack>
     </form>
+  );
+}
+
+/** Fields for the limits of a quota and the period that they apply to. */
+function QuotaLimitFields({ form }: { readonly form: UseFormReturnType<QuotaValues> }) {
+  const { say } = useWords();
+  const { pages, color, amount } = form.values;
+  return (
+    <SimpleGrid type="container" cols={{ base: 1, "340px": 2 }} spacing="sm">
+      <CountInput
+        label={say("quota.pages")}
+        value={pages}
+        change={(value) => form.setValues({ pages: value })}
+      />
+      <CountInput
+        label={say("quota.color")}
+        value={color}
+        change={(value) => form.setValues({ color: value })}
+      />
+      <MoneyInput
+        label={say("quota.amount")}
+        {...omitUndefined({ first: amount })}
+        onAmount={(value) => form.setValues({ amount: value })}
+      />
+      <Select
+        label={say("quota.span")}
+        allowDeselect={false}
+        data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+        {...form.getInputProps("span")}
+      />
+    </SimpleGrid>
   );
 }
 

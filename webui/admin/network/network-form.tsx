@@ -11,35 +11,32 @@ import {
   Stack,
   Text,
   TextInput,
+  type TextInputProps,
 } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { type UseFormReturnType, useForm } from "@mantine/form";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useHostCheck } from "../parts/uncovered-hosts.tsx";
 
 const splitList = (typed: string): string[] => typed.split(/[\s,;]+/).filter((each) => each !== "");
 
-/** Renders a one-line address field without autocorrection. */
-const renderAddressField = (
-  label: string,
-  value: string,
-  set: (value: string) => void,
-  description?: string,
-) => (
-  <TextInput
-    label={label}
-    {...omitUndefined({ description })}
-    value={value}
-    onChange={(event) => set(event.currentTarget.value)}
-    maxLength={255}
-    spellCheck={false}
-    autoCapitalize="none"
-    autoComplete="off"
-  />
+interface NetworkValues {
+  readonly isFixed: boolean;
+  readonly address: string;
+  readonly prefix: number;
+  readonly gateway: string;
+  readonly nameServers: string;
+  readonly timeServers: string;
+  readonly proxy: string;
+  readonly vlan: number | undefined;
+}
+
+/** One-line field for addresses, without autocorrection. */
+const AddressInput = (props: TextInputProps) => (
+  <TextInput {...props} maxLength={255} spellCheck={false} autoCapitalize="none" autoComplete="off" />
 );
 
 interface IntegerInputProps {
@@ -80,7 +77,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
     .flatMap(({ addresses }) => addresses)
     .filter((address) => !address.includes(":"));
   const [currentAddress = "", currentPrefix = "24"] = currentCidr.split("/");
-  const form = useForm({
+  const form = useForm<NetworkValues>({
     initialValues: {
       isFixed: plan?.fixed !== undefined,
       address: plan?.fixed?.address ?? currentAddress,
@@ -93,8 +90,6 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
     },
   });
   const { isFixed, address, prefix, gateway, nameServers, timeServers, proxy, vlan } = form.values;
-  const keepPrefix = (typed = prefix): void => form.setFieldValue("prefix", typed);
-  const serversHint = say("network.servers.hint");
   const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }) };
   const hostCheck = useHostCheck(isFixed && address !== currentAddress ? address : "");
   const link = { ...(isFixed && { fixed }), ...(vlan !== undefined && { vlan }) };
@@ -120,24 +115,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
           onChange={(value) => form.setFieldValue("isFixed", value === "fixed")}
           data={listAddressModes(say)}
         />
-        {isFixed && (
-          <SimpleGrid cols={{ base: 1, xs: 2 }}>
-            {renderAddressField(say("network.address"), address, (value) =>
-              form.setFieldValue("address", value),
-            )}
-            <IntegerInput
-              label={say("network.prefix")}
-              title={say("network.prefix.hint")}
-              min={8}
-              max={30}
-              value={prefix}
-              set={keepPrefix}
-            />
-            {renderAddressField(say("network.gateway"), gateway, (value) =>
-              form.setFieldValue("gateway", value),
-            )}
-          </SimpleGrid>
-        )}
+        {isFixed && <FixedAddressFields form={form} />}
         <IntegerInput
           label={say("network.vlan")}
           title={say("network.vlan.hint")}
@@ -146,24 +124,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
           value={vlan}
           set={(value) => form.setFieldValue("vlan", value)}
         />
-        {renderAddressField(
-          say("network.name-servers"),
-          nameServers,
-          (value) => form.setFieldValue("nameServers", value),
-          serversHint,
-        )}
-        {renderAddressField(
-          say("network.time-servers"),
-          timeServers,
-          (value) => form.setFieldValue("timeServers", value),
-          serversHint,
-        )}
-        {renderAddressField(
-          say("network.proxy"),
-          proxy,
-          (value) => form.setFieldValue("proxy", value),
-          say("network.proxy.form"),
-        )}
+        <ServerFields form={form} />
         {hostCheck.notice}
         <ProblemNotice error={error} />
         {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}
@@ -174,6 +135,49 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
         </Group>
       </Stack>
     </form>
+  );
+}
+
+function FixedAddressFields({ form }: { readonly form: UseFormReturnType<NetworkValues> }) {
+  const { say } = useWords();
+  const { prefix } = form.values;
+  return (
+    <SimpleGrid cols={{ base: 1, xs: 2 }}>
+      <AddressInput label={say("network.address")} {...form.getInputProps("address")} />
+      <IntegerInput
+        label={say("network.prefix")}
+        title={say("network.prefix.hint")}
+        min={8}
+        max={30}
+        value={prefix}
+        set={(typed = prefix) => form.setFieldValue("prefix", typed)}
+      />
+      <AddressInput label={say("network.gateway")} {...form.getInputProps("gateway")} />
+    </SimpleGrid>
+  );
+}
+
+/** Fields for the name servers, the time servers and the proxy. */
+function ServerFields({ form }: { readonly form: UseFormReturnType<NetworkValues> }) {
+  const { say } = useWords();
+  return (
+    <>
+      <AddressInput
+        label={say("network.name-servers")}
+        description={say("network.servers.hint")}
+        {...form.getInputProps("nameServers")}
+      />
+      <AddressInput
+        label={say("network.time-servers")}
+        description={say("network.servers.hint")}
+        {...form.getInputProps("timeServers")}
+      />
+      <AddressInput
+        label={say("network.proxy")}
+        description={say("network.proxy.form")}
+        {...form.getInputProps("proxy")}
+      />
+    </>
   );
 }
 

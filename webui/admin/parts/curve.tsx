@@ -41,25 +41,14 @@ const characterWidth = 7.2;
 const cent = 100;
 
 export function Curve({ title, points, unit, isCumulative = false, height = 208 }: CurveProps) {
-  const { language, currency, count } = useWords();
   const { ref, width } = useElementSize<HTMLDivElement>();
   const [active, setActive] = useState<number>();
   const describe = usePointFigures(unit);
   const gradient = useId();
-  const formatTick = (tick: number): string =>
-    unit === "money" ? formatRoundMoney(language, tick, currency) : count(tick);
-
-  const ticks = listAxisTicks(
-    points.flatMap(({ value = 0, before = 0, forecast = 0, soFar = 0 }) => [value, before, forecast, soFar]),
-    unit === "money" ? cent : 1,
+  const { ticks, formatTick, lowest, left, step, xOf, yOf } = useScales(
+    { points, unit, isCumulative, height },
+    width,
   );
-  const lowest = ticks[0] ?? 0;
-  const highest = ticks.at(-1) ?? 1;
-  const left = 10 + characterWidth * Math.max(...ticks.map((tick) => formatTick(tick).length));
-  const step = (width - left) / Math.max(1, points.length - (isCumulative ? 1 : 0));
-  const xOf = (index: number): number => left + step * (index + (isCumulative ? 0 : 0.5));
-  const yOf = (value: number): number =>
-    margin.top + ((height - margin.top - margin.bottom) * (highest - value)) / (highest - lowest);
   const lines = placeChartLines(points, (index, value) => [xOf(index), yOf(value)]);
   const lastFinished = points.findLastIndex(({ value }) => value !== undefined);
   const current = active ?? Math.max(0, lastFinished);
@@ -161,6 +150,29 @@ export function Curve({ title, points, unit, isCumulative = false, height = 208 
       </VisuallyHidden>
     </div>
   );
+}
+
+/** Chooses the ticks of the vertical axis, and returns the functions that turn points and values into pixels. */
+function useScales(
+  { points, unit, isCumulative, height }: Required<Omit<CurveProps, "title">>,
+  width: number,
+) {
+  const { language, currency, count } = useWords();
+  const formatTick = (tick: number): string =>
+    unit === "money" ? formatRoundMoney(language, tick, currency) : count(tick);
+
+  const ticks = listAxisTicks(
+    points.flatMap(({ value = 0, before = 0, forecast = 0, soFar = 0 }) => [value, before, forecast, soFar]),
+    unit === "money" ? cent : 1,
+  );
+  const lowest = ticks[0] ?? 0;
+  const highest = ticks.at(-1) ?? 1;
+  const left = 10 + characterWidth * Math.max(...ticks.map((tick) => formatTick(tick).length));
+  const step = (width - left) / Math.max(1, points.length - (isCumulative ? 1 : 0));
+  const xOf = (index: number): number => left + step * (index + (isCumulative ? 0 : 0.5));
+  const yOf = (value: number): number =>
+    margin.top + ((height - margin.top - margin.bottom) * (highest - value)) / (highest - lowest);
+  return { ticks, formatTick, lowest, left, step, xOf, yOf };
 }
 
 type PointFigures = readonly (readonly [name: string, figure: string])[];

@@ -1,6 +1,6 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
 import { Button, Menu, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { type UseFormReturnType, useForm } from "@mantine/form";
 import { IconChevronDown, IconCoins } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UserAct } from "../../../daemon/features/people/routes/user-acts.ts";
@@ -187,6 +187,16 @@ function buildUndoRequests(
   );
 }
 
+interface ActionFields {
+  readonly amount: number | undefined;
+  /** The reason, the department or the group, depending on the action. */
+  readonly text: string;
+  /** The number of accounts that the operator types to confirm that they are to be closed. */
+  readonly typed: string;
+  readonly limited: boolean;
+  readonly move: "join" | "leave";
+}
+
 interface ActionFormProps {
   readonly form: ActionKind;
   readonly chosen: readonly UserView[];
@@ -197,13 +207,13 @@ interface ActionFormProps {
 
 function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
   const { say, money } = useWords();
-  const fields = useForm({
+  const fields = useForm<ActionFields>({
     initialValues: {
-      amount: undefined as number | undefined,
+      amount: undefined,
       text: form === "top-up" ? say("people.credit.reason") : "",
       typed: "",
       limited: true,
-      move: "join" as "join" | "leave",
+      move: "join",
     },
   });
   const { amount, text, typed, limited, move } = fields.values;
@@ -238,32 +248,14 @@ function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
           <Text fw={550}>{say("acts.users.takings", { total: money(amount * n) })}</Text>
         )}
         {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
-        {form === "groups" ? (
-          <GroupMoveFields
-            move={move}
-            setMove={(value) => fields.setValues({ move: value })}
-            group={text}
-            setGroup={(value) => fields.setValues({ text: value })}
-          />
-        ) : form === "department" ? (
-          <UnitInput
-            kind="department"
-            value={text}
-            change={(value) => fields.setValues({ text: value })}
-            description={say("acts.users.department.hint")}
-          />
-        ) : form === "limit" ? (
-          <LimitSwitch limited={limited} change={(value) => fields.setValues({ limited: value })} />
-        ) : (
-          <TextInput
-            label={say(form === "close" ? "admin.close.reason" : "admin.credit.reason")}
-            value={text}
-            onChange={(event) => fields.setFieldValue("text", event.currentTarget.value)}
-            maxLength={200}
-          />
-        )}
+        <ActionDetail form={form} fields={fields} />
         {form === "close" && (
-          <CountConfirmation n={n} typed={typed} change={(value) => fields.setValues({ typed: value })} />
+          <TextInput
+            label={say("acts.users.typed", { n })}
+            {...fields.getInputProps("typed")}
+            inputMode="numeric"
+            autoComplete="off"
+          />
         )}
         <ActPreviewList {...preview} />
         <ProblemNotice error={error} />
@@ -281,41 +273,47 @@ function ActionForm({ form, chosen, act, error, isPending }: ActionFormProps) {
   );
 }
 
-interface CountConfirmationProps {
-  readonly n: number;
-  readonly typed: string;
-  readonly change: (typed: string) => void;
+interface ActionDetailProps {
+  readonly form: ActionKind;
+  readonly fields: UseFormReturnType<ActionFields>;
 }
 
-/** Asks the operator to type how many accounts are about to be closed. */
-function CountConfirmation({ n, typed, change }: CountConfirmationProps) {
+/** Asks for the group, the department, the limit or the reason, depending on the action. */
+function ActionDetail({ form, fields }: ActionDetailProps) {
   const { say } = useWords();
-  return (
-    <TextInput
-      label={say("acts.users.typed", { n })}
-      value={typed}
-      onChange={(event) => change(event.currentTarget.value)}
-      inputMode="numeric"
-      autoComplete="off"
-    />
-  );
+  const { text, limited } = fields.values;
+  switch (form) {
+    case "groups":
+      return <GroupMoveFields fields={fields} />;
+    case "department":
+      return (
+        <UnitInput
+          kind="department"
+          value={text}
+          change={(value) => fields.setValues({ text: value })}
+          description={say("acts.users.department.hint")}
+        />
+      );
+    case "limit":
+      return <LimitSwitch limited={limited} change={(value) => fields.setValues({ limited: value })} />;
+    default:
+      return (
+        <TextInput
+          label={say(form === "close" ? "admin.close.reason" : "admin.credit.reason")}
+          {...fields.getInputProps("text")}
+          maxLength={200}
+        />
+      );
+  }
 }
 
-interface GroupMoveProps {
-  readonly move: "join" | "leave";
-  readonly setMove: (move: "join" | "leave") => void;
-  readonly group: string;
-  readonly setGroup: (group: string) => void;
-}
-
-function GroupMoveFields({ move, setMove, group, setGroup }: GroupMoveProps) {
+function GroupMoveFields({ fields }: Pick<ActionDetailProps, "fields">) {
   const { say } = useWords();
   return (
     <>
       <SegmentedControl
         aria-label={say("admin.account.groups")}
-        value={move}
-        onChange={(value) => setMove(value === "join" ? "join" : "leave")}
+        {...fields.getInputProps("move")}
         data={(["join", "leave"] as const).map((value) => ({
           value,
           label: say(`acts.users.${value}.choice`),
@@ -324,8 +322,8 @@ function GroupMoveFields({ move, setMove, group, setGroup }: GroupMoveProps) {
       <GroupInput
         label={say("right.group")}
         description={say("acts.users.groups.hint")}
-        value={group}
-        change={setGroup}
+        value={fields.values.text}
+        change={(value) => fields.setValues({ text: value })}
       />
     </>
   );
@@ -352,11 +350,7 @@ function LimitSwitch({
   );
 }
 
-interface ActionFormValues {
-  readonly amount: number | undefined;
-  readonly text: string;
-  readonly limited: boolean;
-  readonly move: "join" | "leave";
+interface ActionFormValues extends Omit<ActionFields, "typed"> {
   readonly isSure: boolean;
 }
 

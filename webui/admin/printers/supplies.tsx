@@ -20,8 +20,8 @@ export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
       {supplies.length > 0 && (
         <ul className={classes.levels} aria-label={say("supplies.head")}>
           {supplies.map((supply, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a printer may name two alike, and their place is all that tells them apart
             <LevelRow
+              // biome-ignore lint/suspicious/noArrayIndexKey: a printer may give two supplies the same name
               key={i}
               name={supplyName(language, supply.name)}
               level={supply.level}

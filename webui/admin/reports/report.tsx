@@ -101,37 +101,11 @@ function Report({ tab, name, allowed }: ReportProps) {
         (entry): entry is [string, string] => Boolean(entry[1]),
       ),
     );
-  // The filters of one report may not fit another, so only the period is carried over.
-  const switchReport = (report: string): void =>
-    setSearch([["report", report], ...[...search].filter(([key]) => ["from", "to", "period"].includes(key))]);
   const isOverview = name === "costs" || name === "savings";
   return (
     <>
       <PageHead title={isOverview ? say(`admin.page.report-${tab}`) : say(`report.${name}`)}>
-        <div className={classes.actions}>
-          {allowed.length > 1 && (
-            <NativeSelect
-              aria-label={say("report.choose")}
-              value={name}
-              onChange={(event) => switchReport(event.currentTarget.value)}
-              data={allowed.map((value) => ({ value, label: say(`report.${value}`) }))}
-            />
-          )}
-          {data && (
-            <ExportMenu name={name} query={query} isLong={data.left !== undefined && !isAboutDevices(name)} />
-          )}
-          {name !== "statement" && (
-            <Allowed to="settings.change">
-              <Button
-                component={Link}
-                href={`${scheduledMailsUrl}?add=${name === "costs" && tab !== "departments" ? allowed[1] : name}`}
-                leftSection={<IconMail size={16} aria-hidden />}
-              >
-                {say("report.mail.monthly")}
-              </Button>
-            </Allowed>
-          )}
-        </div>
+        <ReportActions tab={tab} name={name} allowed={allowed} query={query} data={data} />
       </PageHead>
       {data && <PrintHeading report={data} />}
       <Allowed to="reports.see">
@@ -178,6 +152,46 @@ function Report({ tab, name, allowed }: ReportProps) {
         </Text>
       ))}
     </>
+  );
+}
+
+interface ReportActionsProps extends ReportProps {
+  readonly query: Query;
+  readonly data: ReportView | undefined;
+}
+
+/** Controls beside the page's title: choose another report of the tab, export this one, or have it mailed. */
+function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) {
+  const { say } = useWords();
+  const [search, setSearch] = useSearchParams();
+  // The filters of one report may not fit another, so only the period is carried over.
+  const switchReport = (report: string): void =>
+    setSearch([["report", report], ...[...search].filter(([key]) => ["from", "to", "period"].includes(key))]);
+  return (
+    <div className={classes.actions}>
+      {allowed.length > 1 && (
+        <NativeSelect
+          aria-label={say("report.choose")}
+          value={name}
+          onChange={(event) => switchReport(event.currentTarget.value)}
+          data={allowed.map((value) => ({ value, label: say(`report.${value}`) }))}
+        />
+      )}
+      {data && (
+        <ExportMenu name={name} query={query} isLong={data.left !== undefined && !isAboutDevices(name)} />
+      )}
+      {name !== "statement" && (
+        <Allowed to="settings.change">
+          <Button
+            component={Link}
+            href={`${scheduledMailsUrl}?add=${name === "costs" && tab !== "departments" ? allowed[1] : name}`}
+            leftSection={<IconMail size={16} aria-hidden />}
+          >
+            {say("report.mail.monthly")}
+          </Button>
+        </Allowed>
+      )}
+    </div>
   );
 }
 

@@ -2,8 +2,9 @@
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { readFileArgument } from "../../../cli/list-files.ts";
 import { defined } from "../../../domain/defined.ts";
+import { maxLogoUploadBytes } from "../../../domain/establishment.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { type EstablishmentView, maxLogoUploadBytes } from "../routes/establishment.ts";
+import type { EstablishmentView } from "../routes/establishment.ts";
 
 export const establishmentCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(

@@ -1,10 +1,8 @@
 // Routes for the establishment's name and logo.
 import { z } from "zod";
-import { maxEstablishmentNameLength } from "../../../domain/establishment.ts";
+import { maxEstablishmentNameLength, maxLogoUploadBytes } from "../../../domain/establishment.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { version } from "../../../http/schemas/shapes.ts";
-
-export const maxLogoUploadBytes = 1_500_000;
 
 const line = z
   .string()

@@ -1,6 +1,6 @@
 // Shows a chosen list in the setup wizard, asks whether it holds pupils or staff, and creates accounts and slips.
 import { Button, Stack, Text } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { type UseFormReturnType, useForm } from "@mantine/form";
 import { useRef } from "react";
 import type { ImportPreview } from "../../../../daemon/features/directories/routes/imports.ts";
 import type { SlipResult } from "../../../../daemon/features/people/routes/slips.ts";
@@ -41,6 +41,21 @@ interface Values {
 
 const countPeople = ({ added, changed, unchanged }: ImportPreview): number => added + changed + unchanged;
 
+/** Works out what the wizard must ask about a list: the classes without colour, and the missing budgets. */
+function findQuestions(school: School, preview: ImportPreview | undefined, values: Values) {
+  const departments = preview?.departments?.flatMap(({ name }) => name || []) ?? [];
+  const asksClasses = values.kind === "pupils" && school.forbidsColor && departments.length > 0;
+  const noColorClasses =
+    values.noColorClasses ??
+    (school.noColor.departments.length > 0 ? school.noColor.departments : findYoungestClasses(departments));
+  const usesBudgets = values.kind === "staff" && school.staffPayer === "department";
+  const lacking = usesBudgets ? listWithoutBudget(school, departments) : [];
+  const withoutDepartment = usesBudgets
+    ? (preview?.departments?.find(({ name }) => name === "")?.people ?? 0)
+    : 0;
+  return { departments, asksClasses, noColorClasses, lacking, withoutDepartment };
+}
+
 export function SchoolList({ list, school, back, skip, finish }: Props) {
   const { say } = useWords();
   const form = useForm<Values>({
@@ -49,14 +64,8 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
   const { kind, budget = 0 } = form.values;
   const importing = useListImport(list, school[kind].group);
   const preview = importing.preview?.needsColumns ? undefined : importing.preview;
-  const departments = preview?.departments?.flatMap(({ name }) => name || []) ?? [];
-  const asksClasses = kind === "pupils" && school.forbidsColor && departments.length > 0;
-  const noColorClasses =
-    form.values.noColorClasses ??
-    (school.noColor.departments.length > 0 ? school.noColor.departments : findYoungestClasses(departments));
-  const usesBudgets = kind === "staff" && school.staffPayer === "department";
-  const lacking = usesBudgets ? listWithoutBudget(school, departments) : [];
-  const withoutDepartment = preview?.departments?.find(({ name }) => name === "")?.people ?? 0;
+  const questions = findQuestions(school, preview, form.values);
+  const { departments, asksClasses, noColorClasses, lacking } = questions;
   // A second try after a failure continues behind the import, which keeps its one entry in the list to undo.
   const imported = useRef<ImportResult>(undefined);
   const { mutate, error, isPending, variables } = useAction(
@@ -108,38 +117,12 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
         <Stack>
           <ProblemNotice error={error} />
           {preview && (
-            <Stack gap="xs">
-              <Choices
-                label={say("first-run.list.kind")}
-                choices={(["pupils", "staff"] as const).map((value) => ({
-                  value,
-                  label: say(`first-run.list.${value}`),
-                  hint: describePayer(say, school, value),
-                }))}
-                value={kind}
-                change={(value) => imported.current ?? form.setFieldValue("kind", value)}
-              />
-              {asksClasses && (
-                <NoColorClasses
-                  classes={departments}
-                  chosen={noColorClasses}
-                  change={(chosen) => form.setFieldValue("noColorClasses", chosen)}
-                />
-              )}
-              {lacking.length > 0 && (
-                <BudgetInput
-                  departments={lacking}
-                  amount={form.values.budget}
-                  error={form.errors["budget"]}
-                  change={(amount) => form.setFieldValue("budget", amount)}
-                />
-              )}
-              {usesBudgets && withoutDepartment > 0 && (
-                <Text role="status" size="sm" fw={500}>
-                  {say("first-run.list.no-department", { n: withoutDepartment })}
-                </Text>
-              )}
-            </Stack>
+            <ListQuestions
+              school={school}
+              form={form}
+              questions={questions}
+              changeKind={(value) => imported.current ?? form.setFieldValue("kind", value)}
+            />
           )}
           <ListReview importing={importing} />
           {preview && <RefusedRows rows={preview.refused} count={preview.refusedInAll} />}
@@ -150,6 +133,52 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
         {preview?.departments && <ListedSlips departments={preview.departments} />}
       </div>
     </WizardStep>
+  );
+}
+
+interface ListQuestionsProps {
+  readonly school: School;
+  readonly form: UseFormReturnType<Values>;
+  readonly questions: ReturnType<typeof findQuestions>;
+  readonly changeKind: (kind: Values["kind"]) => void;
+}
+
+function ListQuestions({ school, form, questions, changeKind }: ListQuestionsProps) {
+  const { say } = useWords();
+  const { departments, asksClasses, noColorClasses, lacking, withoutDepartment } = questions;
+  return (
+    <Stack gap="xs">
+      <Choices
+        label={say("first-run.list.kind")}
+        choices={(["pupils", "staff"] as const).map((value) => ({
+          value,
+          label: say(`first-run.list.${value}`),
+          hint: describePayer(say, school, value),
+        }))}
+        value={form.values.kind}
+        change={changeKind}
+      />
+      {asksClasses && (
+        <NoColorClasses
+          classes={departments}
+          chosen={noColorClasses}
+          change={(chosen) => form.setFieldValue("noColorClasses", chosen)}
+        />
+      )}
+      {lacking.length > 0 && (
+        <BudgetInput
+          departments={lacking}
+          amount={form.values.budget}
+          error={form.errors["budget"]}
+          change={(amount) => form.setFieldValue("budget", amount)}
+        />
+      )}
+      {withoutDepartment > 0 && (
+        <Text role="status" size="sm" fw={500}>
+          {say("first-run.list.no-department", { n: withoutDepartment })}
+        </Text>
+      )}
+    </Stack>
   );
 }
 
