@@ -1,6 +1,7 @@
 // Section for the user's cards. The user can remove a lost card or add a card by its number. A card can also
 // be added by presenting it at a terminal and then confirming it here.
 import { Alert, Button, Group, Select, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCreditCard, IconNfc } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -39,10 +40,11 @@ export function MyCards() {
     queryFn: () => callApi("GET /api/v1/me/cards"),
     refetchInterval: ({ state }) => (state.data?.reading ? pollMs : false),
   });
-  const [number, setNumber] = useState("");
+  const form = useForm({ initialValues: { number: "" } });
+  const { number } = form.values;
   const { mutate, error, isPending } = useMutation({
     mutationFn: sendCardChange,
-    onSuccess: () => setNumber(""),
+    onSuccess: () => form.setFieldValue("number", ""),
     onSettled: () => client.invalidateQueries({ queryKey: ["me", "cards"] }),
   });
   return (
@@ -53,19 +55,13 @@ export function MyCards() {
       {data?.cards.map((card) => (
         <CardRow key={card.id} card={card} remove={() => mutate({ remove: card.id })} />
       ))}
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          mutate({ add: number.trim() });
-        }}
-      >
+      <form onSubmit={form.onSubmit(() => mutate({ add: number.trim() }))}>
         <Group align="flex-end">
           <TextInput
             flex={1}
             label={say("portal.card.add")}
             placeholder={say("portal.card.number")}
-            value={number}
-            onChange={(event) => setNumber(event.currentTarget.value)}
+            {...form.getInputProps("number")}
             maxLength={64}
             autoComplete="off"
             autoCapitalize="characters"

@@ -1,9 +1,9 @@
 // Section for the user's code and PIN. The code is typed in place of a card; the box generates it and shows
 // it only once. The PIN is entered after a card or a code.
 import { Alert, Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -60,21 +60,17 @@ function CodeGenerator({ me }: { readonly me: MeView }) {
 function PinForm({ me }: { readonly me: MeView }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const [pin, setPin] = useState("");
+  const form = useForm({ initialValues: { pin: "" } });
+  const { pin } = form.values;
   const { mutate, error, isPending, isSuccess } = useMutation({
     mutationFn: () => callApi("PUT /api/v1/me/pin", { body: { pin } }),
     onSuccess: (updated) => {
       client.setQueryData(["me"], updated);
-      setPin("");
+      form.setFieldValue("pin", "");
     },
   });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack gap="xs">
         <Group align="flex-end">
           <PasswordInput
@@ -83,7 +79,7 @@ function PinForm({ me }: { readonly me: MeView }) {
             description={say(me.pin ? "portal.pin.there" : "portal.pin.none")}
             placeholder={say("portal.pin.new")}
             value={pin}
-            onChange={(event) => setPin(event.currentTarget.value.replaceAll(/\D/g, ""))}
+            onChange={(event) => form.setFieldValue("pin", event.currentTarget.value.replaceAll(/\D/g, ""))}
             inputMode="numeric"
             autoComplete="off"
             maxLength={16}

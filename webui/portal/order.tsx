@@ -10,6 +10,7 @@ import {
   Textarea,
   TextInput,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
@@ -58,10 +59,16 @@ interface OrderFormProps {
 
 function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
   const { say } = useWords();
-  const [copies, setCopies] = useState<number | string>(job.copies ?? 1);
-  const [{ paper, binding, due, note }, setFields] = useState({ paper: "", binding: "", due: "", note: "" });
-  const change = (part: Partial<{ paper: string; binding: string; due: string; note: string }>): void =>
-    setFields((previous) => ({ ...previous, ...part }));
+  const form = useForm({
+    initialValues: {
+      copies: (job.copies ?? 1) as number | string,
+      paper: "",
+      binding: "",
+      due: "",
+      note: "",
+    },
+  });
+  const { copies, paper, binding, due, note } = form.values;
   const filledFields = Object.fromEntries(
     Object.entries({ paper, binding, due, note: note.trim() }).filter(([, text]) => text !== ""),
   );
@@ -70,50 +77,36 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
   );
   const refusal = useOrderRefusal(job, Number(copies));
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack gap="xs">
         <Group grow align="flex-end">
           <NumberInput
             label={say("portal.copies")}
-            value={copies}
-            onChange={setCopies}
+            {...form.getInputProps("copies")}
             min={1}
             max={9_999}
             allowDecimal={false}
           />
-          <TextInput
-            type="date"
-            label={say("orders.due")}
-            value={due}
-            onChange={(event) => change({ due: event.currentTarget.value })}
-          />
+          <TextInput type="date" label={say("orders.due")} {...form.getInputProps("due")} />
         </Group>
         {papers.length > 0 && (
           <NativeSelect
             label={say("orders.paper")}
-            value={paper}
-            onChange={(event) => change({ paper: event.currentTarget.value })}
+            {...form.getInputProps("paper")}
             data={[{ value: "", label: say("order.paper.usual") }, ...papers]}
           />
         )}
         {bindings.length > 0 && (
           <NativeSelect
             label={say("orders.binding")}
-            value={binding}
-            onChange={(event) => change({ binding: event.currentTarget.value })}
+            {...form.getInputProps("binding")}
             data={[{ value: "", label: say("order.binding.none") }, ...bindings]}
           />
         )}
         <Textarea
           size="md"
           label={say("orders.note")}
-          value={note}
-          onChange={(event) => change({ note: event.currentTarget.value })}
+          {...form.getInputProps("note")}
           maxLength={1_000}
           autosize
         />

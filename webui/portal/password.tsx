@@ -1,7 +1,7 @@
 // Form that changes the user's password. It requires the current one.
 import { Button, Group, PasswordInput, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
 import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -10,37 +10,30 @@ import { CollapsibleSection } from "./collapsible-section.tsx";
 export function PasswordForm() {
   const { say } = useWords();
   const client = useQueryClient();
-  const [currentPassword, setCurrentPassword] = useState("");
-  const [password, setPassword] = useState("");
+  const form = useForm({ initialValues: { currentPassword: "", password: "" } });
+  const { currentPassword, password } = form.values;
   const { mutate, error, isPending, isSuccess } = useMutation({
     mutationFn: () => callApi("PUT /api/v1/me/password", { body: { before: currentPassword, password } }),
     onSuccess: () => {
-      setPassword("");
+      form.setFieldValue("password", "");
       void client.invalidateQueries({ queryKey: ["me", "browsers"] });
     },
-    onSettled: () => setCurrentPassword(""),
+    onSettled: () => form.setFieldValue("currentPassword", ""),
   });
   return (
     <CollapsibleSection title={say("portal.mine.password")}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          mutate();
-        }}
-      >
+      <form onSubmit={form.onSubmit(() => mutate())}>
         <Stack>
           <PasswordInput
             label={say("portal.mine.password.before")}
-            value={currentPassword}
-            onChange={(event) => setCurrentPassword(event.currentTarget.value)}
+            {...form.getInputProps("currentPassword")}
             autoComplete="current-password"
             required
             withAsterisk={false}
           />
           <PasswordInput
             label={say("portal.mine.password.new")}
-            value={password}
-            onChange={(event) => setPassword(event.currentTarget.value)}
+            {...form.getInputProps("password")}
             autoComplete="new-password"
             minLength={8}
             required

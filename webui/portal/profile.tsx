@@ -1,7 +1,7 @@
 // The user's profile: name, email address, language, and whether a card releases jobs automatically.
 import { Button, Group, Select, Switch, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { type OwnField, ownFields, personFields } from "../../daemon/words/person-fields.ts";
 import { callApi } from "../shared/api.ts";
@@ -71,22 +71,17 @@ interface OwnFieldFormProps {
 
 function OwnFieldForm({ field, saved, isSaving, save }: OwnFieldFormProps) {
   const { say } = useWords();
-  const [value, setValue] = useState(saved);
+  const form = useForm({ initialValues: { value: saved } });
+  const { value } = form.values;
   const { kind, maxLength } = personFields[field];
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        save(value.trim());
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => save(value.trim()))}>
       <Group align="flex-end">
         <TextInput
           flex={1}
           label={say(`portal.mine.${field}`)}
           description={say(`portal.mine.${field}.hint`)}
-          value={value}
-          onChange={(event) => setValue(event.currentTarget.value)}
+          {...form.getInputProps("value")}
           maxLength={maxLength}
           {...(kind === "email" ? { type: "email", autoComplete: "email" } : {})}
         />

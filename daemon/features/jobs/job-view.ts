@@ -142,7 +142,6 @@ const toEndedJobView = (
   ...(row.report?.saved ? { saved: amountsOf(row.report.saved) } : {}),
   ...defined({
     login: row.login,
-    name: (row.login && row.user && core.accounting.query({ name: "user", id: row.user })?.name) || undefined,
     printer: row.printer,
     price: row.price,
     offered: row.offered,

@@ -34,7 +34,7 @@ export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView
       </Anchor>
     ),
     detail: [
-      job.name ?? job.login,
+      job.userName ?? job.login,
       say("person.pages", { n: job.impressions ?? 0 }),
       job.printer && printerName(job.printer),
     ]

@@ -42,8 +42,6 @@ export const jobView = z
     reasons: z.array(z.string()),
     held: z.boolean(),
     login: z.string().exactOptional(),
-    /** The name of the owner of an ended job, as long as that person is known. */
-    name: z.string().exactOptional(),
     /** The name of the person with this login. */
     userName: z.string().exactOptional(),
     named: z.string(),
