@@ -19,7 +19,7 @@ export const establishmentCommand = (cli: Cli, run: RunCommand, language: Langua
         .conflicts("logo", "remove-logo"),
     run(async (context, args) => {
       const before = await context.client.call("GET /api/v1/establishment", {});
-      if ((args.name ?? args.subtitle ?? args.logo ?? args.removeLogo) === undefined)
+      if ((args.name ?? args.subtitle ?? args.logo ?? args["remove-logo"]) === undefined)
         return { value: before, lines: describe(context, before) };
       const name = args.name ?? before.name;
       if (name === undefined) throw new UsageError(say(context.language, "cli.usage.establishment"));
@@ -28,7 +28,7 @@ export const establishmentCommand = (cli: Cli, run: RunCommand, language: Langua
         body: {
           name,
           ...defined({ subtitle: args.subtitle ?? before.subtitle, logo }),
-          ...(args.removeLogo ? { logo: null } : {}),
+          ...(args["remove-logo"] ? { logo: null } : {}),
           version: before.version,
         },
       });
