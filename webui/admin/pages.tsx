@@ -39,7 +39,7 @@ import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
 
-/** A head of the menu. Its tabs stand above its pages. */
+/** An entry of the main menu. Its tabs are shown above each of its pages. */
 interface MenuHead {
   readonly key: MenuKey;
   readonly Icon: typeof IconHome;
@@ -50,7 +50,10 @@ interface MenuHead {
 const asTabs = (...lists: (readonly ConsolePage[])[]): MenuTab[] =>
   lists.flat().map((page) => ({ key: page.label, pages: [page] }));
 
-/** Makes one tab that opens the first page. Buttons in that page's head lead to the others. */
+/**
+ * Puts several pages under one tab. The tab opens the first page, and buttons beside its title lead to the
+ * others.
+ */
 const asOneTab = (key: MenuTab["key"], ...lists: (readonly ConsolePage[])[]): MenuTab => ({
   key,
   pages: lists.flat(),
@@ -131,7 +134,10 @@ interface Place {
   readonly page: ConsolePage;
 }
 
-/** Finds where a path is in the user's menu. For a record, that is the place of its list. */
+/**
+ * Finds the menu entry, tab and page for a path. The page of a record, such as a printer, belongs to its
+ * list.
+ */
 export function findPlace(path: string, may: HasPermission): Place | undefined {
   const places = filterMenu(may).flatMap((head) =>
     head.tabs.flatMap((tab) => tab.pages.map((page) => ({ head, tab, page }))),

@@ -1,4 +1,4 @@
-// The establishment's logo and name. Quoin's own stand in while none is set.
+// Shows the establishment's logo and name, or Quoin's if the administrator has set none.
 import { useQuery } from "@tanstack/react-query";
 import type { EstablishmentView } from "../../daemon/features/system/routes/establishment.ts";
 import { callApi } from "./api.ts";

@@ -51,7 +51,10 @@ export const sessionQuery = {
 interface SignedInProps {
   readonly why?: string | undefined;
   readonly start?: ComponentType<{ readonly entered: (session: SessionView) => void }>;
-  /** Set on a page that restarts the box itself and says so. A lost connection is then not announced. */
+  /**
+   * Set on a page that restarts the box and tells the user so. The notice of a lost connection is then
+   * hidden.
+   */
   readonly expectsRestarts?: boolean;
   readonly children: ReactNode;
 }

@@ -43,13 +43,13 @@ function ToastBar({ toast, close }: { readonly toast: Toast; readonly close: () 
     onSettled: () => void client.invalidateQueries(),
   });
   const dismiss = useEffectEvent(close);
-  // Once the user has pressed "Undo" the toast stays, so that they can read a refusal.
+  // Once the user has pressed "Undo" the toast stays, so that they can read the error if the undo fails.
   useEffect(() => {
     if (!toast || !isIdle) return;
     const timer = setTimeout(() => dismiss(), undoWithinS * 1_000);
     return () => clearTimeout(timer);
   }, [toast, isIdle]);
-  // The next action ends the offer, because "Undo" would seem to be about that action.
+  // The user's next action withdraws "Undo", because the button would seem to undo that action.
   useEffect(
     () =>
       client.getMutationCache().subscribe(({ type, mutation }) => {

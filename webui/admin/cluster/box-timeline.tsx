@@ -1,4 +1,4 @@
-// What happened to one box, newest first.
+// Timeline of the events and changes of one box, newest first.
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import type { StatusView } from "../../../daemon/features/system/routes/status.ts";
@@ -12,7 +12,7 @@ import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 
 interface Props {
   readonly box: ClusterBoxView | undefined;
-  /** Only the box that serves the page has a status. */
+  /** The detailed status, which is known only for the box that serves this page. */
   readonly status: StatusView | undefined;
 }
 
@@ -27,7 +27,8 @@ const maxChanges = 20;
 export function BoxTimeline({ box, status }: Props) {
   const words = useWords();
   const { say, language } = words;
-  // In a cluster, the audit does not say at which box a setting was changed, so only rows that name the box fit.
+  // Audit rows do not say on which box a setting was changed, so in a cluster the timeline shows only the
+  // rows that name this box.
   const search = box && box.role !== "alone" ? { search: box.name } : {};
   const { data, error } = useQuery({
     queryKey: ["box-changes", search, language],

@@ -1,4 +1,4 @@
-// The record of one box: how it is, its figures, what happened to it, and the actions on it.
+// Page of one box: its state, its figures, its timeline, and the actions on it.
 import { Button, Menu, Skeleton, Stack } from "@mantine/core";
 import {
   IconArrowDown,
@@ -51,7 +51,7 @@ interface Props {
   readonly read: BoxSelection["read"];
 }
 
-/** Leads from an address without a name to the record of the box that serves the page. */
+/** Redirects a URL that names no box to the page of the box that the browser is connected to. */
 export function ThisBoxRedirect() {
   const { data: status, error, refetch } = useQuery(statusQuery);
   if (error && !status) return <LoadError error={error} again={() => void refetch()} />;
@@ -66,7 +66,7 @@ export function BoxPage() {
   const { data: cluster, error, refetch } = useQuery({ ...clusterQuery(language), enabled: seesCluster });
   const chosen = useBoxSelection();
   const { notice, follow } = useRestartNotice(cluster);
-  // The page keeps showing a box whose name is changed on it.
+  // Remember the box's id, because the URL still holds the old name after the box is renamed on this page.
   const lastFound = useRef<{ name: string; id: string }>(undefined);
   if (own.error && !own.data) return <LoadError error={own.error} again={() => void own.refetch()} />;
   if (error && !cluster) return <LoadError error={error} again={() => void refetch()} />;
@@ -93,7 +93,7 @@ export function BoxPage() {
 interface Known {
   /** Undefined for a reader who may not see the cluster. */
   readonly box: ClusterBoxView | undefined;
-  /** Only the box that serves the page has a status. */
+  /** The detailed status, which is known only for the box that serves this page. */
   readonly status: StatusView | undefined;
 }
 

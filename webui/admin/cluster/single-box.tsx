@@ -1,4 +1,4 @@
-// Shown on a box that is in no cluster: leads to its record, and offers to found or join a cluster.
+// Shown on a box that is in no cluster. It links to the box's page, and offers to create or join a cluster.
 import { Button, Group, Text } from "@mantine/core";
 import { IconArrowsJoin, IconServer2 } from "@tabler/icons-react";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";

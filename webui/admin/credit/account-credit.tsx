@@ -16,7 +16,7 @@ import { ReasonInput } from "../parts/reason-input.tsx";
 
 export interface CreditAct {
   readonly kind: "top-up" | "grant" | "adjustment";
-  /** The amount that the form starts with, such as what a refused job lacks. */
+  /** The amount that the form starts with, such as the credit that was missing for a refused job. */
   readonly amount?: number | undefined;
 }
 

@@ -20,7 +20,10 @@ export interface ImportResult extends Pick<ImportPreview, "added" | "changed" | 
   readonly logins: readonly string[];
 }
 
-/** Previews a list with the operator's choices. `run` imports it as it was last shown, into `group` if one is named. */
+/**
+ * Previews a list with the operator's choices. The returned `run` imports the list as it was last previewed,
+ * and puts its people into `group` unless that is empty.
+ */
 export function useListImport(list: Blob, group: string) {
   const form = useForm<{ reading: ReadingQuery; from: Product; credit: CreditChoice }>({
     initialValues: { reading: {}, from: "list", credit: {} },
@@ -44,7 +47,7 @@ export function useListImport(list: Blob, group: string) {
 
 export type ListImporting = ReturnType<typeof useListImport>;
 
-/** Shows the columns, the credit and the people of a list. The children stand below the columns. */
+/** Shows the columns, the credit and the people of a list. `children` are rendered below the columns. */
 export function ListReview({
   importing,
   children,

@@ -1,4 +1,4 @@
-// Ranks pages, settings and acts by how well they fit the typed words.
+// Ranks pages, settings and actions by how well they match the words typed into the console's search.
 import { type Key, type Language, say } from "../../../daemon/words/index.ts";
 import { toSearchWords } from "../../help/find.ts";
 import { findSettingGroup, settingGroupNames } from "../parts/setting-groups.ts";
@@ -8,7 +8,7 @@ import { acts, otherNames } from "./vocabulary.ts";
 export interface Place {
   readonly at: string;
   readonly name: string;
-  /** Says what kind of place it is. */
+  /** The text beside the name: "page", "action", or the group that a setting belongs to. */
   readonly more: string;
 }
 
@@ -29,7 +29,10 @@ const toStems = (text: string): string[] =>
     .filter((word) => word !== "" && !fillers.has(word))
     .map((word) => (word.length > 3 ? word.replace(/(?<=ss|x)es$|(?<!s)s$|(?<=u)x$/, "") : word));
 
-/** Scores 3 for the same words, 2 if the name has all typed words, and 1 if it has words that begin so. */
+/**
+ * Scores 3 if the name consists of exactly the typed words, 2 if it contains them all, 1 if each of them
+ * begins one of its words, and otherwise 0.
+ */
 function scoreName(typed: readonly string[], name: string): number {
   const stems = toStems(name);
   if (typed.every((word) => stems.includes(word))) return stems.length === typed.length ? 3 : 2;
@@ -42,9 +45,9 @@ export function findPlaces(text: string, language: Language, reachable: Reachabl
   return listCandidates(language, reachable)
     .map(({ words = "", ...place }) => {
       const names = [place.name, ...words.split(", ")];
-      // Among equal matches, a place wins if the match comes earlier among its names.
+      // To break ties, a match counts slightly less the later it comes in a place's list of names.
       const best = Math.max(...names.map((name, n) => scoreName(typed, name) - n / 1000));
-      // A page or an act comes before an advanced setting that fits equally well.
+      // A page or an action ranks above an advanced setting that matches equally well.
       return { place, score: place.at.includes("?group=") ? best - 0.5 : best };
     })
     .filter(({ score }) => score > 0)

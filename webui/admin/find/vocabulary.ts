@@ -1,5 +1,5 @@
-// The words by which people look for pages, settings and acts, in French and in English. The search takes both
-// languages at once, because people use the words of their trade whatever the page's language is.
+// The French and English words by which people search for pages, settings and actions. The search accepts
+// both languages at once, because people use the terms of their trade whatever the page's language is.
 import type { Key } from "../../../daemon/words/index.ts";
 import type { Permission } from "../parts/permissions.tsx";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
@@ -57,7 +57,7 @@ export const otherNames: Readonly<Record<string, string>> = {
 
 export interface Act {
   readonly name: Extract<Key, `find.act.${string}`>;
-  /** Where the act begins. */
+  /** The URL of the page on which the user starts this action. */
   readonly at: string;
   readonly permission: Permission;
   readonly words: string;

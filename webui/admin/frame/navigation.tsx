@@ -1,4 +1,4 @@
-// The console's menu: eight heads that never unfold.
+// The console's main menu: eight entries without submenus.
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
 import { useInbox } from "../home/queries.ts";

@@ -1,4 +1,4 @@
-// What the frame shows above a page: the room for its head, and the tabs or the way back.
+// Renders the top of every page: the slot for the page's title and buttons, and the tabs or the breadcrumbs.
 import { Box, Button } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import { Link, useLocation } from "wouter";
@@ -27,7 +27,7 @@ export function PageTop({ children }: { readonly children: ReactNode }) {
       key === place?.tab.key ||
       pages.some(({ service }) => !service || unused?.names.includes(service) === false),
   );
-  // A record draws its own head.
+  // The page of a record, such as a user or a printer, renders its own title and breadcrumbs.
   if (place?.page.at !== path) return children;
   const { head, tab } = place;
   const isTab = addressOf(tab) === path;

@@ -1,4 +1,4 @@
-// The checklist of first steps that are still waiting. A line leaves once its step is done or declined.
+// Checklist of the setup steps that remain. A step disappears once it is done or declined.
 import { Button, Group, Stack, Text, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";

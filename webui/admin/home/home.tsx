@@ -1,4 +1,5 @@
-// The console's home page, on one screen: what waits for the reader, the month's cost, and the printers.
+// The console's home page, which fits on one screen: the operator's tasks, the month's cost, and the
+// printers.
 import { Button } from "@mantine/core";
 import { IconCashRegister, IconPlus } from "@tabler/icons-react";
 import { useEffect } from "react";
@@ -16,10 +17,13 @@ import { PrinterTiles } from "./printer-tiles.tsx";
 
 const MonthCost = lazySection(() => import("./month-cost.tsx").then((file) => file.MonthCost), 300);
 
-/** True until the page with which the console was opened has been shown. */
+/** True if the console was opened at its home URL, until that first page has been shown. */
 let isArrival = /^\/admin\/?$/.test(globalThis.location?.pathname ?? "");
 
-/** Somebody who is only a cashier arrives at the cash desk, and reaches the home page by the menu. */
+/**
+ * An operator who is only a cashier is sent to the cash desk on opening the console, but can still open the
+ * home page from the menu.
+ */
 export function HomePage() {
   const may = usePermissions();
   useEffect(() => {

@@ -1,4 +1,5 @@
-// The list of what waits for the reader: what it is, why, and the button that mends it.
+// The operator's tasks on the home page. Each line says what is wrong and why, and has a button that fixes
+// it.
 import { Button, Skeleton, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
@@ -149,7 +150,10 @@ function PileLine({ task: { of, count, since } }: TaskOf<"pile">) {
   );
 }
 
-/** A finding leads to the page where it is mended. If there is none, the line opens the box's advice. */
+/**
+ * Links a problem that the box reports to the page that fixes it. Without such a page, the line expands to
+ * show the box's advice.
+ */
 function FindingLine({ task: { finding } }: TaskOf<"finding">) {
   const { say } = useWords();
   const { level, code, subject, sentence, remedy, command } = finding;

@@ -1,4 +1,5 @@
-// The tasks that are settled on the home page itself: a request for a refund, and a till that is short.
+// The tasks that an operator settles directly on the home page: a refund request, and cash missing from a
+// till.
 import { Button } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconArrowBackUp, IconCashRegister } from "@tabler/icons-react";
@@ -13,7 +14,9 @@ import { TaskLine, type TaskOf, useRecent } from "./task-line.tsx";
 
 const ReasonForm = lazy(() => import("./reason-form.tsx").then((file) => ({ default: file.ReasonForm })));
 
-/** A refund is granted with one click. A refusal asks for the answer that the person will read. */
+/**
+ * A refund is granted with one click. To refuse it, the operator types an answer for the person who asked.
+ */
 export function RefundLine({ task: { reservation, name, pages, amount, reason, at } }: TaskOf<"refund">) {
   const { say, money } = useWords();
   const showToast = useToast();

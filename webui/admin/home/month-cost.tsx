@@ -57,7 +57,10 @@ export function MonthCost() {
 /** A forecast from fewer days than this would swing too much to be of use. */
 const minForecastDays = 7;
 
-/** The forecast follows last year's curve at this year's pace, so that it knows about the holidays. */
+/**
+ * Lists the chart's point for each day of the month. The forecast is last year's curve scaled to this year's
+ * cost so far, so that it allows for holidays.
+ */
 function listPoints(
   { language }: Words,
   { month, length, cost, costs, costsBefore }: MonthView,

@@ -1,4 +1,4 @@
-// Queries of the home page. The menu uses the first for its count.
+// Queries of the home page. The menu also uses the query for tasks, to show their number.
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
 import type { InboxView } from "../../../daemon/features/system/routes/inbox.ts";
@@ -14,7 +14,10 @@ const inboxQuery = queryOptions({
   refetchInterval: slowPollMs,
 });
 
-/** Returns the reader's tasks, without the findings that are mended on a page which the reader may not open. */
+/**
+ * Returns the operator's tasks, leaving out problems that are fixed on a page which the operator may not
+ * open.
+ */
 export function useInbox(findFix: FindFix) {
   const may = usePermissions();
   const { data, error, refetch } = useQuery(inboxQuery);

@@ -1,4 +1,4 @@
-// Form of one sentence that opens below a task.
+// Form that opens below a task and asks the operator for a reason or an answer.
 import { Button, Group, TextInput } from "@mantine/core";
 import { isNotEmpty, useForm } from "@mantine/form";
 import { useAction } from "../../shared/actions.ts";
@@ -10,7 +10,7 @@ interface Props {
   readonly label: string;
   readonly submit: string;
   readonly send: (reason: string) => Promise<unknown>;
-  /** The message that confirms the act. */
+  /** The confirmation that is shown once the form has been sent. */
   readonly done: string;
 }
 

@@ -87,7 +87,7 @@ function BudgetBody({ budget }: Props) {
     at,
     Icon: icons[kind],
     title: kind === "charge" ? name : say(`budget.movement.${kind}`, { name }),
-    // An allocation by hand is also a change, which names its author and its reason.
+    // A manual allocation also appears in the list of changes, which supplies its author and its reason.
     detail: changes.filter((change) => change.id === id).map(({ title, detail }) => `${title} ${detail}`)[0],
     end: amount > 0 ? `+${money(amount)}` : money(amount),
   }));

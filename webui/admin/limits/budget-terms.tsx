@@ -1,4 +1,5 @@
-// The facts of a budget, each edited alone: its head, when it pays, its refill, its warning and its code.
+// The terms of a budget, each edited separately: who is in charge, when it pays, its refill, its warning and
+// its code.
 import { NativeSelect, Switch, Text, TextInput } from "@mantine/core";
 import type { BudgetView } from "../../../daemon/features/limits/routes/budgets.ts";
 import { callApi } from "../../shared/api.ts";
@@ -31,7 +32,7 @@ interface Props {
   readonly budget: BudgetView;
 }
 
-/** Returns a function that makes the props of a fact which saves one term of the budget. */
+/** Returns a function that builds the props for editing and saving one term of the budget. */
 function useSaving({ kind, name, version }: BudgetView) {
   const mayChange = usePermissions()("prices.change");
   return <Value,>(term: string, toBody: (value: Value) => unknown = (value) => value) => ({

@@ -1,4 +1,4 @@
-// The console's list of budgets. Quotas of money are offered to become budgets.
+// The console's list of budgets. It also offers to convert quotas of money into budgets.
 import { Button, Group, Select, Stack, Text } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

@@ -1,4 +1,4 @@
-// Form for the site's own mail server, whose settings make sense only together.
+// Form for the site's own mail server. Its settings are saved together, because they depend on each other.
 import { Skeleton } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useWords } from "../../shared/words.tsx";

@@ -50,7 +50,7 @@ export function MailPage() {
   );
 }
 
-/** The forms for Microsoft, Google and the site's own server, which open by the page's address. */
+/** Drawers with the forms for Microsoft, Google and the site's own server. The URL says which one is open. */
 export function MailDrawers({ mail }: { readonly mail: MailStateView | undefined }) {
   const { say } = useWords();
   const aside = useAside();

@@ -31,11 +31,11 @@ export interface ConsolePage extends RecordPage {
   readonly service?: ServiceName;
 }
 
-/** A tab of one of the menu's heads. It opens its first page, whose head has buttons for the others. */
+/** A tab under an entry of the main menu. It opens its first page, which has buttons for the other pages. */
 export interface MenuTab {
   readonly key: TitleKey | MenuKey;
   readonly pages: readonly ConsolePage[];
-  /** The first page links to the others by itself, so its head gets no buttons for them. */
+  /** Set if the first page has its own links to the others, so that the frame adds no buttons for them. */
   readonly linksItsPages?: true;
 }
 

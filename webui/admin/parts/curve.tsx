@@ -20,7 +20,10 @@ export interface CurvePoint extends ChartValues {
   readonly name: string;
   /** The name of the same point one year earlier. */
   readonly nameBefore?: string | undefined;
-  /** What an unfinished month has come to. It is never on the solid line; without a forecast it is a ring. */
+  /**
+   * The total so far of a month that is not over. It is not part of the solid line, and is drawn as a ring if
+   * the month has no forecast.
+   */
   readonly soFar?: number | undefined;
 }
 
@@ -213,7 +216,10 @@ function placeLabels(
   return placed;
 }
 
-/** The tip slides with the point, so that it stays inside the chart at both ends. */
+/**
+ * Tooltip with the figures of one point. It shifts with the point's position, so that it stays inside the
+ * chart.
+ */
 function Tip({ figures, x, width }: { readonly figures: PointFigures; x: number; width: number }) {
   return (
     <div
@@ -238,7 +244,7 @@ interface CurveLegendProps {
   readonly before: string;
 }
 
-/** Names the lines that a chart of these points has. */
+/** Legend that names only the lines for which these points have values. */
 export function CurveLegend({ points, now, before }: CurveLegendProps) {
   const { say } = useWords();
   const names = { value: now, forecast: say("curve.forecast"), before };

@@ -1,4 +1,4 @@
-// The facts of a record. They are text, and each is edited alone, on demand.
+// Shows the fields of a record ("facts") as plain text. The user opens one at a time to edit it.
 import { Button, Group, UnstyledButton } from "@mantine/core";
 import { type UseFormInput, type UseFormReturnType, useForm } from "@mantine/form";
 import { IconPencil } from "@tabler/icons-react";
@@ -9,7 +9,7 @@ import { useWords } from "../../shared/words.tsx";
 import classes from "./facts.module.css";
 
 interface FactsProps {
-  /** Facts that are only read. Those without a value are left out. */
+  /** Read-only facts. Those without a value are left out. */
   readonly facts?: readonly (readonly [name: string, value: ReactNode])[];
   /** Puts the values at the right edge, for sums. */
   readonly isSpread?: boolean;
@@ -33,7 +33,7 @@ export function Facts({ facts = [], isSpread, children }: FactsProps) {
 interface EditableFactProps {
   readonly name: string;
   readonly value: ReactNode;
-  /** Returns the fact's form, usually a {@link FactForm}. Without it the fact is only read. */
+  /** Returns the fact's form, usually a {@link FactForm}. Without it the fact is read-only. */
   readonly edit?: ((close: () => void) => ReactNode) | false | undefined;
   /** Opens the form at once, for a link that leads to this fact. */
   readonly startsOpen?: boolean;
@@ -83,13 +83,15 @@ interface FactFormProps<Values extends Record<string, unknown>> {
   readonly validate?: UseFormInput<Values>["validate"];
   readonly save: (values: Values) => Promise<unknown>;
   readonly close: () => void;
-  /** Replaces the plain notice of a refusal, to offer a choice after an edit conflict for example. */
+  /** Replaces the default error notice, for example to offer a choice after an edit conflict. */
   readonly showError?: (error: unknown, values: Values, saveAgain: () => void) => ReactNode;
   /** Returns the fields. Each needs a label or an `aria-label`. */
   readonly children: (form: UseFormReturnType<Values>) => ReactNode;
 }
 
-/** The form of one fact. Enter saves, Escape cancels, and a refusal keeps what was typed. */
+/**
+ * The form of one fact. Enter saves and Escape cancels. If the box refuses the change, the typed values stay.
+ */
 export function FactForm<Values extends Record<string, unknown>>(props: FactFormProps<Values>) {
   const { initialValues, validate = {}, save, close, showError, children } = props;
   const { say } = useWords();

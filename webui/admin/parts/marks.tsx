@@ -1,4 +1,4 @@
-// Small marks that stand beside a text: a person's initials, an icon on a tint, a count, a bar.
+// Small graphics shown beside a text: a person's initials, an icon on a tinted background, a count, a bar.
 import type { Icon } from "@tabler/icons-react";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -26,7 +26,7 @@ export function Glyph({ Icon, tone = "held" }: { readonly Icon: Icon; readonly t
   );
 }
 
-/** Number beside a heading, a tab or a head of the menu. Zero is not shown. */
+/** Number beside a heading, a tab or a menu entry. Zero is not shown. */
 export function Count({ value, isStrong }: { readonly value: number; readonly isStrong?: boolean }) {
   const { count } = useWords();
   if (value === 0) return null;

@@ -10,7 +10,7 @@ import classes from "./page-head.module.css";
 interface HeadSlot {
   /** The element above the frame's tabs, into which the page's head is drawn. */
   readonly element: HTMLElement | null;
-  /** The name of the menu's head, which is the visible title of all its tabs. */
+  /** The name of the menu entry, which all of its tabs show as their title. */
   readonly title?: string | undefined;
   /** Links to the further pages of the open tab. */
   readonly links?: ReactNode;
@@ -21,7 +21,7 @@ export const HeadSlotContext = createContext<HeadSlot | undefined>(undefined);
 
 interface Props {
   readonly title: string;
-  /** A few quiet words beside the title, such as the date. */
+  /** Short dimmed text beside the title, such as the date. */
   readonly beside?: ReactNode;
   /** A sentence at the top of the page, below the tabs. */
   readonly hint?: string;
@@ -76,7 +76,7 @@ export interface Crumb {
   readonly label: string;
 }
 
-/** The way back from a record, or from a page that is no tab. */
+/** Breadcrumbs that lead back from the page of a record, or from a page that has no tab of its own. */
 export function Crumbs({ crumbs }: { readonly crumbs: readonly Crumb[] }) {
   const { say } = useWords();
   return (

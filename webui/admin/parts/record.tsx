@@ -1,4 +1,4 @@
-// The parts of a record's page: its head, its rare acts, its figures and its two columns.
+// The parts of a record's page: its header, its menu of rare actions, its figures and its two columns.
 import { ActionIcon, Menu } from "@mantine/core";
 import { IconDots } from "@tabler/icons-react";
 import type { ReactNode } from "react";
@@ -41,7 +41,7 @@ export function RecordHead({ crumbs, picture, title, state, subtitle, lead, chil
   );
 }
 
-/** The "…" button, for rare or destructive acts. Its children are `Menu.Item`s. */
+/** The "…" button, for rare or destructive actions. Its children are `Menu.Item`s. */
 export function MoreMenu({ label, children }: { readonly label?: string; readonly children: ReactNode }) {
   const { say } = useWords();
   return (
@@ -56,7 +56,10 @@ export function MoreMenu({ label, children }: { readonly label?: string; readonl
   );
 }
 
-/** A band of a few {@link Figure}s. A bare band has no tint and smaller figures, to stand below a chart. */
+/**
+ * A row of a few {@link Figure}s. With `isBare` it has no background and smaller figures, for use below a
+ * chart.
+ */
 export function Figures({ isBare, children }: { readonly isBare?: boolean; readonly children: ReactNode }) {
   return (
     <dl className={classes.figures} data-bare={isBare || undefined}>
@@ -68,11 +71,11 @@ export function Figures({ isBare, children }: { readonly isBare?: boolean; reado
 interface FigureProps {
   readonly name: string;
   readonly value: ReactNode;
-  /** Quiet words after the value, such as "left of 100". */
+  /** Dimmed text after the value, such as "left of 100". */
   readonly unit?: ReactNode;
   /** A `StatusBadge` at the right of the name. */
   readonly state?: ReactNode;
-  /** A quiet line or a `Bar` below the value. */
+  /** A line of dimmed text or a `Bar` below the value. */
   readonly children?: ReactNode;
 }
 

@@ -1,4 +1,5 @@
-// A section of a page: a heading and its content, parted from the one before by space and a hairline.
+// A section of a page: a heading and its content, separated from the previous section by space and a thin
+// line.
 import { Stack } from "@mantine/core";
 import type { ReactNode } from "react";
 import classes from "./section.module.css";
@@ -7,11 +8,11 @@ interface Props {
   readonly title: string;
   /** Element id, so that a URL fragment can link to the section. */
   readonly id?: string;
-  /** A count or a few quiet words beside the heading. */
+  /** A count or a short dimmed text beside the heading. */
   readonly beside?: ReactNode;
   /** A link or buttons at the right of the heading. */
   readonly aside?: ReactNode;
-  /** Leaves out the hairline, for a section that stands beside another or is parted by space alone. */
+  /** Leaves out the line above the section, for example where two sections are side by side. */
   readonly isBare?: boolean;
   readonly children: ReactNode;
 }

@@ -1,4 +1,5 @@
-// The input that fits a setting's kind of value. Every value is edited as the text that the API takes.
+// Renders the right input for a setting's type. Every value is edited as text, in the form that the API
+// accepts.
 import { NativeSelect, Switch, Textarea, TextInput } from "@mantine/core";
 import type { ReactNode } from "react";
 import type { SettingView } from "../../../daemon/features/system/routes/settings.ts";

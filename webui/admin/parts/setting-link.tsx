@@ -21,7 +21,7 @@ function LinkTo({ at }: { readonly at: string | undefined }) {
   );
 }
 
-/** Follows the text with the key `after`. */
+/** Link to the setting that a text mentions. `after` is the translation key of that text. */
 export const SettingLink = ({ after }: { readonly after: string }) => <LinkTo at={findSettingLink(after)} />;
 
 export const RefusalLink = ({ problem }: { readonly problem: Problem }) => (

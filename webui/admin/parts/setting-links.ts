@@ -1,4 +1,4 @@
-// Says where the console takes a reader whom a finding, a refusal or a hint sends to a setting.
+// Maps each finding, refusal or hint that mentions a setting to the URL where that setting is changed.
 import type { Key } from "../../../daemon/words/index.ts";
 import { settingGroupUrl, settingUrl } from "./urls.ts";
 

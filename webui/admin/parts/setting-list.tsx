@@ -1,4 +1,4 @@
-// Lists settings as text. The address names the one setting that is open for editing.
+// Lists settings as text. The URL says which setting is open for editing.
 import { Anchor, Skeleton, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useSearchParams } from "wouter";

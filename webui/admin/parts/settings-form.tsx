@@ -22,7 +22,10 @@ interface Props {
 /** Typed texts by setting name. A setting that the user has not touched has no entry. */
 type Edits = Readonly<Record<string, string>>;
 
-/** The settings whose values the box's authority must permit. */
+/**
+ * The settings that hold host names. Before saving, the form checks that the box's certificate authority may
+ * issue certificates for them.
+ */
 const hostSettings = ["names", "network.domains"];
 
 export function SettingsForm({ view, names, close }: Props) {
@@ -32,7 +35,8 @@ export function SettingsForm({ view, names, close }: Props) {
   const errors = new Map(
     error instanceof Problem ? error.errors.map(({ field, detail }) => [field, detail]) : [],
   );
-  // The box may ask for a second setting, such as the password for a new server, so the form grows by it.
+  // The box may refuse a change until another setting is given too, such as the password for a new server.
+  // The form then adds a field for that setting.
   const shown = [...new Set([...names, ...Object.keys(edits), ...errors.keys()])].flatMap(
     (name) => view.settings.find((setting) => setting.name === name) ?? [],
   );
@@ -81,7 +85,10 @@ export function SettingsForm({ view, names, close }: Props) {
   );
 }
 
-/** An emptied field of a setting that is empty by default goes back to that default. */
+/**
+ * Converts the edits to the request's values. Emptying a setting whose default is empty resets it to the
+ * default.
+ */
 const toChanges = (edits: Edits, settings: readonly SettingView[]): Record<string, string | null> =>
   Object.fromEntries(
     settings.flatMap(({ name, default: standard }) => {
@@ -90,7 +97,10 @@ const toChanges = (edits: Edits, settings: readonly SettingView[]): Record<strin
     }),
   );
 
-/** Holds the edits and saves them. All but secrets are kept in sessionStorage, so that a reload loses nothing. */
+/**
+ * Holds the edits and saves them. Edits other than secrets are kept in sessionStorage, so that they survive a
+ * reload.
+ */
 function useSettingsEdits({ view, names, close }: Props) {
   const { language } = useWords();
   const client = useQueryClient();

@@ -1,4 +1,4 @@
-// The frame of the console and of the first run: a side bar on the ground, and one sheet for the page.
+// The layout of the console and of the setup wizard: a side bar, and one panel that holds the page.
 import { ActionIcon, Anchor, Burger, Tooltip } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconLogout } from "@tabler/icons-react";
@@ -18,7 +18,10 @@ import { OwnAccountButton } from "./own-account.tsx";
 import classes from "./shell.module.css";
 
 interface Props {
-  /** The heads of the console, or the steps of the first run. A choice calls `close` to close a phone's menu. */
+  /**
+   * Renders the console's menu or the wizard's steps. Each entry calls `close`, which closes the menu on a
+   * phone.
+   */
   readonly menu: (close: () => void) => ReactNode;
   readonly search?: ReactNode;
   /** Where "Help" opens the manual. */

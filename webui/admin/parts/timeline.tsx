@@ -8,7 +8,7 @@ import classes from "./timeline.module.css";
 interface TimelineProps {
   /** Name of the list, for screen readers. */
   readonly name: string;
-  /** Makes the lines as low as a table's rows. */
+  /** Makes the lines as compact as a table's rows. */
   readonly isTight?: boolean;
   readonly children: ReactNode;
 }
@@ -26,9 +26,9 @@ interface TimelineItemProps {
   readonly Icon: Icon;
   readonly tone?: Tone;
   readonly title: ReactNode;
-  /** Quiet words after the title, such as the pages and the printer. */
+  /** Dimmed text after the title, such as the pages and the printer. */
   readonly detail?: ReactNode;
-  /** What stands at the right edge, such as an amount or a duration. */
+  /** Shown at the right edge, such as an amount or a duration. */
   readonly end?: ReactNode;
   /** Tints the line, because somebody has to act on it. */
   readonly isOpen?: boolean;

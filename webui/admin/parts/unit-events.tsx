@@ -15,7 +15,10 @@ type UnitEvent = ComponentProps<typeof TimelineItem> & { readonly id: string; re
 /** How many events of one kind are fetched. */
 export const maxEvents = 20;
 
-/** Returns the last changes of a unit and its budget, or none to a reader who may not see who changed what. */
+/**
+ * Returns the latest changes to a unit and its budget. The list is empty for an operator who may not see the
+ * audit.
+ */
 export function useUnitChanges({ kind, name }: Pick<UnitView, "kind" | "name">): UnitEvent[] {
   const { language } = useWords();
   const { data } = useQuery({

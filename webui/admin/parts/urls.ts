@@ -20,7 +20,7 @@ export const settingGroupUrl = (group: SettingGroupName): string => `/admin/sett
 export const settingUrl = (name: string): string =>
   `${settingGroupUrl(findSettingGroup(name) ?? "general")}&setting=${encodeURIComponent(name)}`;
 export const boxUrl = (name: string): string => `/admin/boxes/${encodeURIComponent(name)}`;
-/** This address leads to the record of the box that serves the page, whatever its name is. */
+/** This URL redirects to the page of the box that the browser is connected to, whatever its name is. */
 export const thisBoxUrl = "/admin/system";
 
 /** Returns the URL of the jobs that ended in a date range and match a report's filters. */

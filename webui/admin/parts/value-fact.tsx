@@ -1,4 +1,4 @@
-// A fact that holds one value of a record, with the form that saves this value alone.
+// Shows one field of a record, with a form that saves only this field.
 import { Input } from "@mantine/core";
 import { type ReactNode, useRef, useState } from "react";
 import { useWords } from "../../shared/words.tsx";
@@ -35,7 +35,8 @@ function ValueForm<Value>(props: Props<Value> & { readonly close: () => void }) 
   const { say } = useWords();
   const [opened] = useState({ value, version });
   const overwrites = useRef(false);
-  // A change of another fact raises the record's version too, so only a change of this value is a conflict.
+  // Changing any other field also raises the record's version. That is a conflict only if this field changed
+  // too.
   const isUnchanged = (other: unknown): boolean => JSON.stringify(other) === JSON.stringify(opened.value);
   const saveChange = async (typed: Value): Promise<unknown> =>
     isUnchanged(typed) || save?.(typed, overwrites.current || isUnchanged(value) ? version : opened.version);

@@ -1,4 +1,4 @@
-// The buttons in the head of a user's page, and the menu of rare or destructive acts.
+// The buttons in the header of a user's page, and the menu of rare or destructive actions.
 import { Button, Menu } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconCashRegister, IconGift } from "@tabler/icons-react";

@@ -1,4 +1,4 @@
-// The fact that lists a user's cards by their last characters, with the expiry date of cards on loan.
+// Lists a user's cards by their last characters, with the expiry date of cards on loan.
 import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconX } from "@tabler/icons-react";

@@ -1,4 +1,4 @@
-// The fact that names the people who may print a user's documents.
+// Shows and edits the people who may print a user's documents.
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";

@@ -1,4 +1,4 @@
-// The band of figures on a user's page: who pays, the credit, and what is left of the quotas.
+// The row of figures on a user's page: who pays, the credit, and what is left of the quotas.
 import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { payerLabel } from "../../../daemon/words/purses.ts";

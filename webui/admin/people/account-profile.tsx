@@ -1,4 +1,4 @@
-// The facts of a user's profile. Each is text until somebody edits it, and is saved alone.
+// The fields of a user's profile. Each is shown as text, and is edited and saved separately.
 import { NativeSelect, Switch, TagsInput, Text, Textarea, TextInput } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { freeTextFields, personFields } from "../../../daemon/words/person-fields.ts";
@@ -20,7 +20,9 @@ interface Props {
   readonly user: UserView;
 }
 
-/** Returns the props of a fact that saves one field. A field that a directory or a list supplies is locked. */
+/**
+ * Returns the props for editing and saving one field. A field that a directory or a list supplies is locked.
+ */
 function useField(user: UserView, field: keyof UserView) {
   const { say } = useWords();
   const source = user.sources?.find(({ fields }) => fields.includes(field))?.title;
@@ -50,7 +52,7 @@ function useField(user: UserView, field: keyof UserView) {
   };
 }
 
-/** The facts that a help desk needs every day. */
+/** The profile fields that a help desk needs every day. */
 export function AccountProfile({ user }: Props) {
   const { say } = useWords();
   const [source] = user.sources ?? [];
@@ -71,7 +73,7 @@ export function AccountProfile({ user }: Props) {
   );
 }
 
-/** The facts that seldom change, and how the user prints. */
+/** The profile fields that seldom change, and the user's print settings. */
 export function AccountSettings({ user }: Props) {
   const { say } = useWords();
   return (

@@ -1,4 +1,4 @@
-// The fact that holds a user's roles, and the sites and departments to which the roles apply.
+// Shows and edits a user's roles, and the sites and departments to which the roles apply.
 import { Checkbox, TagsInput } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi } from "../../shared/api.ts";

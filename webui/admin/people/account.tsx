@@ -1,4 +1,4 @@
-// Page of one user: who they are, what they may do and have left, then their timeline beside their facts.
+// Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
 import { Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";

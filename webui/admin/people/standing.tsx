@@ -1,4 +1,4 @@
-// Says in a word whether a person can print now.
+// Shows a short status that says whether a person can print now.
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";

@@ -55,8 +55,8 @@ interface Props {
 }
 
 /**
- * Missing credit opens a payment or a gift of that amount, and a deletion is undone at once. Every other remedy
- * links to the job or to the setting concerned.
+ * Shows the buttons that fix an event. For missing credit they open a payment or a gift of that amount, and
+ * for a deleted job the button restores it. Every other button links to the job or to the setting concerned.
  */
 export function Remedies({ entry, changeCredit }: Props) {
   const { say, money } = useWords();

@@ -1,4 +1,4 @@
-// The facts of a site, group, department or activity, each edited alone, and the menu that closes or deletes it.
+// The editable fields of a site, group, department or activity, and the menu that closes or deletes it.
 import { Menu, MultiSelect, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
@@ -21,7 +21,7 @@ interface Props {
   readonly unit: UnitDetails;
 }
 
-/** Returns a function that makes the props of a fact which saves one field of the unit. */
+/** Returns a function that builds the props for editing and saving one field of the unit. */
 function useSaving({ kind, name, version }: UnitView) {
   const mayChange = usePermissions()("settings.change");
   return (field: keyof UnitChange) => ({

@@ -1,4 +1,5 @@
-// The first tab of a printer: its drawing with what to do, its supplies, its counter and its history.
+// The first tab of a printer's page: a drawing with advice on any fault, the supplies, the counter and the
+// history.
 import { Anchor, Skeleton, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -107,7 +108,10 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
   );
 }
 
-/** The end of an alert is recorded some minutes late. Until then, the line says that the fault is over. */
+/**
+ * One alert in the printer's history. The box records an alert's end some minutes late, so until then the
+ * line says that the fault is over but gives no duration.
+ */
 function HistoryLine({
   alert,
   printer,

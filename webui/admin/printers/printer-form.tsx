@@ -32,7 +32,10 @@ interface PrinterValues {
   usage: ReturnType<typeof usageRulesOf>;
   /** The version of the printer's record, once a first attempt has saved it. */
   version: number;
-  /** The site and the queue follow their defaults until somebody chooses one. */
+  /**
+   * The site and the queue are undefined until the operator chooses them, and the form then uses their
+   * defaults.
+   */
   site?: string;
   queue?: string | null;
   snmp?: SnmpFields | undefined;

@@ -1,4 +1,4 @@
-// The settings of a printer, as facts of which one at a time is opened for editing.
+// Shows the settings of a printer as text. The operator opens one at a time to edit it.
 import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { ReactNode } from "react";

@@ -1,4 +1,5 @@
-// Says how a printer is and since when, in the same words on the home page, in the list and on its own page.
+// Describes a printer's state and how long it has lasted, for the home page, the list and the printer's own
+// page.
 import type {
   CurrentAlertView,
   PrinterView,
@@ -19,7 +20,7 @@ export const toneOfAlert = ({ cause }: CurrentAlertView): Tone =>
 export const describeAlert = ({ say }: Words, { cause }: CurrentAlertView): string =>
   say(`printer.alert.${cause}`);
 
-/** Returns what the printer said beyond the cause of an alert, or which supply is low. */
+/** Returns the details that the printer reported with an alert, or the name of the supply that is low. */
 export function describeStopReasons(
   { language }: Words,
   { cause, reasons, supply }: CurrentAlertView,

@@ -1,4 +1,4 @@
-// Console pages for reports: a few tabs, and the former address of each report.
+// Console pages for reports: a few tabs, and redirects from the former URL of each report.
 import { Redirect, useLocation, useSearchParams } from "wouter";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage, MenuTab, RecordPage } from "../parts/console-page.ts";

@@ -8,7 +8,10 @@ import { useWords, useZone } from "../../shared/words.tsx";
 import { type DayRange, listPeriodPresets } from "./periods.ts";
 import classes from "./report.module.css";
 
-/** Returns the periods that have begun at the site, and the name of the one that covers these days. */
+/**
+ * Returns the preset periods that have begun in the site's time zone, and the name of the one that equals
+ * `period`.
+ */
 export function usePeriodPresets(period: DayRange | undefined, preferred: string | undefined) {
   const zone = useZone();
   const today = new Intl.DateTimeFormat("en-CA", zone === undefined ? {} : { timeZone: zone }).format();

@@ -6,7 +6,7 @@ export type { ReportName };
 export const basePath = "/admin/reports/";
 
 interface ReportTabSpec {
-  /** What the lines of the tab's costs stand for. */
+  /** What the tab's report of costs is grouped by, such as the department or the printer. */
   readonly by: ReportKey;
   /** The tab opens on the first of these that its reader may see. */
   readonly reports: readonly ReportName[];

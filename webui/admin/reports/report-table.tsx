@@ -21,11 +21,13 @@ interface ReportTableProps {
   readonly isByPages: boolean;
 }
 
-/** Returns the places in a row's values that are shown, in their order. Costs leave out empty columns. */
+/**
+ * Returns the indexes of the columns to show, in display order. The report of costs leaves out empty columns.
+ */
 function listShownColumns({ total, trend, bars }: ReportView): number[] {
   const all = total.values.map((_, at) => at);
   if (trend) return all.filter((at) => at !== costColumnAt.before && total.values[at] !== null);
-  // A report with one main figure, such as the savings, begins with it.
+  // If a report has one main figure, such as the savings, that column comes first.
   return bars.length === 1 ? [...new Set([...bars, ...all])] : all;
 }
 
@@ -42,7 +44,7 @@ export function ReportTable({ report, query, isByPages }: ReportTableProps) {
       )
     : report.rows;
   const longest = Math.max(1, ...rows.filter(({ isRest }) => !isRest).map(lengthOf));
-  // The bar of black and colour pages stands beside their sum, which is the next column.
+  // A bar that stacks black and colour pages is drawn in the column of their sum, which follows those two.
   const barAt = bars.length > 1 ? Math.max(...bars) + 1 : bars[0];
   const hasBar = (at: number): boolean => at === barAt || (trend !== undefined && at === costColumnAt.spent);
   const shown = listShownColumns(report);

@@ -89,7 +89,7 @@ function Report({ tab, name, allowed }: ReportProps) {
   };
   const needsUser = name === "statement" && query["user"] === undefined;
   const { data, error, refetch } = useReport(name, query, !needsUser);
-  // The savings take their months from the report of costs.
+  // The chart of the savings gets its monthly figures from the report of costs.
   const { data: costs } = useReport("costs", { ...query, by: "department" }, name === "savings", 1);
   const trend = data?.trend ?? costs?.trend;
   const { chosen } = usePeriodPresets(data, preferred);

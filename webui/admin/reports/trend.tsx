@@ -1,4 +1,5 @@
-// The top of a report: its one figure against last year, a few facts, and the months as a curve.
+// The top of a report: its main figure compared with last year, a few other figures, and a chart of the
+// months.
 import type { CostTrend, Measures } from "../../../daemon/features/reports/routes/reports.ts";
 import { describeYearChange, formatCents, formatShortMonth, nameYear } from "../../../daemon/words/costs.ts";
 import { formatMonth, formatRoundMoney } from "../../../daemon/words/format.ts";
@@ -10,7 +11,7 @@ interface TrendProps {
   readonly trend: CostTrend;
   readonly measure: keyof Measures;
   readonly isSchoolYear: boolean;
-  /** What all budgets were given in this school year. */
+  /** The total allocated to all budgets in this school year. */
   readonly budget: number | undefined;
 }
 

@@ -15,7 +15,7 @@ import { maxLogoFileMegabytes, type ScaledLogo, scaleLogoFile } from "./logo-fil
 const maxLineLength = 80;
 
 interface Props {
-  /** With an id the form has no button of its own: the page submits it with one that names this id. */
+  /** If set, the form has no submit button. The page provides one whose `form` attribute is this id. */
   readonly id?: string;
   readonly onSaved?: () => void;
 }

@@ -25,7 +25,7 @@ export async function scaleLogoFile(file: File): Promise<ScaledLogo> {
   const scale = Math.min(1, frame.width / outer.width, frame.height / outer.height);
   const target = createCanvas(outer.width * scale, outer.height * scale);
   const { width, height } = target.canvas;
-  // A white logo would vanish on paper, so it gets a dark ground.
+  // A white logo would be invisible on paper, so it gets a dark background.
   target.fillStyle = isWhite ? darkGround : "white";
   target.fillRect(0, 0, width, height);
   target.scale(scale, scale);

@@ -1,4 +1,4 @@
-// Queries about the box's place, version and first run.
+// Queries for the box's locale, its version and the progress of the setup wizard.
 import { queryOptions } from "@tanstack/react-query";
 import { callApi } from "../../shared/api.ts";
 import { slowPollMs } from "../parts/queries.ts";

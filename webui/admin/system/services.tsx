@@ -17,7 +17,10 @@ import { settingUrl } from "../parts/urls.ts";
 import { ServiceCard, servicePlaces } from "./service-card.tsx";
 import classes from "./services.module.css";
 
-/** Sends a bookmark of a search among the settings on to the advanced settings. */
+/**
+ * Shows the services. A URL with `?q=` is a search for a setting, and is redirected to that setting or its
+ * matches.
+ */
 export function ServicesPage() {
   const filter = useSearchParams()[0].get("q");
   if (filter === null) return <Services />;

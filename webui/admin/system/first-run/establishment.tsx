@@ -1,5 +1,5 @@
-// Setup wizard step for the establishment's name and logo, with its language, currency and time zone, and the
-// ways out for a box that needs network settings, joins a cluster or is restored.
+// Setup wizard step for the establishment's name, logo, language, currency and time zone. It also lets the
+// administrator set up the network, join a cluster or restore a backup.
 import { Anchor, Button, Select, Skeleton, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
@@ -44,7 +44,8 @@ function LoadedStep({ place, run, next }: StepProps & { readonly place: LocaleVi
   const { zone } = form.values;
   const currencies = useCurrencies(uiLanguage);
   const zones = useMemo(() => [...new Set([zone, ...Intl.supportedValuesOf("timeZone")])], [zone]);
-  // Skipping the name also saves these, because quotas and budgets keep the time zone that they were set in.
+  // The language, currency and time zone are saved even if the step is skipped, because quotas and budgets
+  // keep the time zone that they were created in.
   const { mutate, error, isPending } = useAction(async () => {
     const { language, currency } = form.values;
     if (language === place.language && currency === place.currency && zone === place.zone) return;

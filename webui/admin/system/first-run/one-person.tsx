@@ -18,7 +18,7 @@ import {
 const defaultCredit = 50_000;
 
 interface Values extends Omit<NewPerson, "login"> {
-  /** Undefined while the login follows the name. */
+  /** Undefined until the administrator types a login. Until then, the form derives one from the name. */
   readonly login: string | undefined;
 }
 

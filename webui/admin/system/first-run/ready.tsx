@@ -1,4 +1,5 @@
-// Last step of the setup wizard: offers a test print, explains how users print, and lists what still waits.
+// Last step of the setup wizard: offers a test print, explains how users print, and lists the steps that
+// remain.
 import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";

@@ -1,4 +1,5 @@
-// The two questions that need both the choice of who pays and a list. They are asked in whichever step comes second.
+// Fields for the classes without colour and for the departments' budgets. Both depend on who pays and on an
+// imported list, so the wizard shows them in whichever of those two steps is done second.
 import { Chip, Fieldset, Group } from "@mantine/core";
 import type { ReactNode } from "react";
 import { MoneyInput } from "../../../shared/money-input.tsx";

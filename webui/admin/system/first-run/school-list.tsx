@@ -20,7 +20,10 @@ import { findYoungestClasses } from "./youngest-classes.ts";
 
 export interface ListOutcome {
   readonly imported: ImportResult;
-  /** Absent if the administrator wanted none, or the box made none. The page then offers them. */
+  /**
+   * Undefined if the administrator wanted no slips or the box could not make them. The page then offers to
+   * make them.
+   */
   readonly slips: SlipResult | undefined;
 }
 
@@ -66,7 +69,8 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
   const preview = importing.preview?.needsColumns ? undefined : importing.preview;
   const questions = findQuestions(school, preview, form.values);
   const { departments, asksClasses, noColorClasses, lacking } = questions;
-  // A second try after a failure continues behind the import, which keeps its one entry in the list to undo.
+  // If a later request fails, a retry skips the import, so that the list is imported once and one undo
+  // reverts it.
   const imported = useRef<ImportResult>(undefined);
   const { mutate, error, isPending, variables } = useAction(
     async (withSlips: boolean): Promise<ListOutcome> => {

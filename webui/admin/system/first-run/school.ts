@@ -33,7 +33,10 @@ async function fetchSchool() {
 
 export type School = Awaited<ReturnType<typeof fetchSchool>>;
 
-/** Only the reader's own changes refresh this, because an import reports hundreds of changes. */
+/**
+ * This query is refetched after the administrator's own actions but not on the box's change events, because
+ * an import causes hundreds of those.
+ */
 export const schoolQuery = queryOptions({
   queryKey: ["first-run-school"],
   queryFn: fetchSchool,

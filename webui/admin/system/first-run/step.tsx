@@ -15,7 +15,7 @@ interface Props {
   readonly head?: ReactNode;
   readonly back?: StepProps["back"];
   readonly skip?: (() => void) | undefined;
-  /** The step's own buttons, at the right of its foot. */
+  /** The step's own buttons, at the right of its footer. */
   readonly actions?: ReactNode;
   readonly children: ReactNode;
 }

@@ -38,7 +38,7 @@ const defaultPrice = { mono: 500, color: 2000 };
 const pupilWays = ["offered", "prepaid", "mixed"] as const;
 const staffWays = ["department", "establishment", "credit"] as const;
 
-/** An amount that cannot be read is NaN. */
+/** The form's values. An amount is NaN if the typed text is not a valid amount. */
 interface Values extends PayingPlan {
   readonly noColorClasses: string[];
   readonly budget: number;

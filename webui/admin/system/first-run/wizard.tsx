@@ -33,7 +33,10 @@ const pages: Readonly<Record<StepName, ComponentType<StepProps>>> = {
   ready: ReadyStep,
 };
 
-/** Saved progress and bookmarks may name the network or the calibration, which are parts of other steps. */
+/**
+ * Finds a step by its name. Saved progress and bookmarks may name the network or the calibration, which are
+ * parts of other steps.
+ */
 const findStep = (name: string | undefined): StepName | undefined =>
   name === "network" ? "place" : name === "calibration" ? "printer" : stepNames.find((each) => each === name);
 
