@@ -63,8 +63,8 @@ test("every finding has a page of the console or a command", async () => {
 test("each of those pages is one of the console's", async () => {
   for (const code of await codes()) {
     const path = findFix(code, "hall")?.at.split("?")[0];
-    // Map a user's page to the user list, which is its parent route.
-    const listed = path?.replace(/^(\/admin\/accounts)\/.*/, "$1");
+    // Map the page of a user or a printer to its list, which is its parent route.
+    const listed = path?.replace(/^(\/admin\/(?:accounts|printers))\/.*/, "$1");
     assert.ok(listed === undefined || pages.some(({ at }) => at === listed), `${code} leads to ${listed}`);
   }
 });

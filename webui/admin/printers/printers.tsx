@@ -39,6 +39,10 @@ export function PrintersPage() {
     () => buildColumns({ words, prices, queues, terminals, computer }),
     [words, prices, queues, terminals, computer],
   );
+  const rows = useMemo(() => {
+    const { compare } = new Intl.Collator(words.language, { numeric: true });
+    return printers?.toSorted((a, b) => compare(a.title ?? a.name, b.title ?? b.name));
+  }, [printers, words.language]);
   if (aside.open !== undefined) {
     const tab = search.get("tab");
     return (
@@ -62,7 +66,7 @@ export function PrintersPage() {
       <DataTable
         name={say("admin.page.printers")}
         columns={columns}
-        rows={printers}
+        rows={rows}
         keyOf={({ name }) => name}
         isUrgent={({ alerts = [] }) => alerts.some(({ cause }) => cause !== "supply")}
         empty={{ title: say("admin.printers.none"), hint: say("admin.printers.none.hint") }}
