@@ -99,7 +99,6 @@ async function checkPage(
   const sticksOut = await page.evaluate(widerThanWindow);
   await picture(`every-${language}-${name}`);
   assert.ok(sticksOut <= 0, `${page.url()} is ${sticksOut} px wider than a phone`);
-  await page.setViewportSize(sizes.desk);
 }
 
 for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
@@ -121,7 +120,10 @@ for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
         seen.add(path);
         await window.page.evaluate(goTo, path);
         await waitUntilLoaded(window.page);
-        await checkPage(window, language, `${login}${path.replaceAll("/", "-")}`);
+        await t.test(`${login} at ${path}`, () =>
+          checkPage(window, language, `${login}${path.replaceAll("/", "-")}`),
+        );
+        await window.page.setViewportSize(sizes.desk);
         toSee.push(...(await listLinkedPaths(window.page, start === "/" ? "/my" : start)));
       }
       assert.ok(seen.size >= 5, `only ${[...seen]}`);

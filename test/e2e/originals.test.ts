@@ -68,7 +68,7 @@ test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sen
   const { findings } = await box.client.call("GET /api/v1/findings", {});
   assert.match(
     findings.find(({ code }) => code === "overrun")?.sentence ?? "",
-    /pages for a file of amelie that had 2\./,
+    /pages for a file of Amélie that had 2\./,
   );
 
   await send(driverFile('SET USERCODE="1002"'));
@@ -88,7 +88,7 @@ test("the console says what originals risk and clears an overrun; portal and ter
   await send(driverFile());
   await waitForEndedJobs(box);
   const admin = await openConsole(t, box, { language: "en" }, "/admin/queues");
-  await admin.page.getByText(/pages for a file of amelie that had 2\./).waitFor();
+  await admin.page.getByText(/pages for a file of Amélie that had 2\./).waitFor();
   await admin.picture("originals-overrun");
   await admin.page.getByRole("button", { name: "Clear" }).click();
   await admin.page.getByText("More pages than counted").waitFor({ state: "detached" });
