@@ -1,8 +1,9 @@
 // For a copier that manages its own user codes: exports the list of codes to load into the copier, and
 // imports the copier's page counters for each code.
 import { Alert, Button, FileButton, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconDownload, IconFileUpload } from "@tabler/icons-react";
-import { useRef, useState } from "react";
+import { useRef } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
@@ -30,7 +31,8 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
   const { say } = useWords();
   const params = { copier: name };
   const clearFileInput = useRef<() => void>(null);
-  const [reset, setReset] = useState("none");
+  const form = useForm({ initialValues: { reset: "none" } });
+  const { reset } = form.values;
   const { mutate, data, error, isPending } = useAction(
     async (file: Blob) =>
       (await uploadList(
@@ -38,7 +40,7 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
         file,
         reset === "none" ? {} : { reset },
       )) as CounterImportResult,
-    () => setReset("none"),
+    () => form.setValues({ reset: "none" }),
   );
   return (
     <Stack gap="sm" mb="lg">
@@ -48,8 +50,7 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
       <NativeSelect
         label={say("admin.copier.codes.reset")}
         data={resetModes.map((each) => ({ value: each, label: say(`admin.copier.codes.reset.${each}`) }))}
-        value={reset}
-        onChange={(event) => setReset(event.currentTarget.value)}
+        {...form.getInputProps("reset")}
       />
       <Group gap="xs">
         <Button

@@ -1,6 +1,8 @@
 // Form for a copier: where it is and how its pages are counted. The box queries the machine to suggest a
 // manufacturer profile.
 import { Button, Checkbox, Group, NativeSelect, Stack, TextInput } from "@mantine/core";
+import { type UseFormReturnType, useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
@@ -37,6 +39,8 @@ type Draft = Record<"address" | "terminal" | "printer" | "profile" | "module" | 
   readonly ignoreScans: boolean;
 };
 
+type CopierValues = Draft & { readonly name: string };
+
 const toDraft = ({
   address = "",
   terminal = "",
@@ -64,9 +68,8 @@ const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/prop
 
 export function CopierForm({ copier, profiles, done, anew }: Props) {
   const { say } = useWords();
-  const [name, setName] = useState(copier?.name ?? "");
-  const [draft, setDraft] = useState(toDraft(copier));
-  const updateDraft = (part: Partial<Draft>): void => setDraft((previous) => ({ ...previous, ...part }));
+  const form = useForm<CopierValues>({ initialValues: { name: copier?.name ?? "", ...toDraft(copier) } });
+  const { name, ...draft } = form.values;
   const [version] = useState(copier?.version ?? 0);
   const { mutate, error, isPending } = useAction(
     async (baseVersion: number) => {
@@ -83,22 +86,16 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
   );
   const theirs = toDraft(copier);
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate(version))}>
       <Stack>
-        {!copier && <NameInput value={name} change={setName} hint={say("admin.terminal.name.hint")} />}
-        <LocationFields draft={draft} put={updateDraft} />
-        <CountingFields draft={draft} put={updateDraft} profiles={profiles} />
+        {!copier && <NameInput {...bindField(form, "name")} hint={say("admin.terminal.name.hint")} />}
+        <LocationFields form={form} />
+        <CountingFields form={form} profiles={profiles} />
         {copier && draft.interface === "counters" && (
           <Checkbox
             label={say("admin.copier.ignore-scans")}
             description={say("admin.copier.ignore-scans.hint")}
-            checked={draft.ignoreScans}
-            onChange={(event) => updateDraft({ ignoreScans: event.currentTarget.checked })}
+            {...form.getInputProps("ignoreScans", { type: "checkbox" })}
           />
         )}
         <ProblemOrConflict
@@ -123,20 +120,19 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
 }
 
 interface PartProps {
-  readonly draft: Draft;
-  readonly put: (part: Partial<Draft>) => void;
+  readonly form: UseFormReturnType<CopierValues>;
 }
 
 /** Returns the host of a printer's URI, used as the copier's address when both are the same machine. */
 const hostOf = (uri: string): string =>
   URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "";
 
-function LocationFields({ draft, put }: PartProps) {
+function LocationFields({ form }: PartProps) {
   const { say, printerName } = useWords();
   const { data: printers = [] } = useQuery(printersQuery);
   const { data: terminals = [] } = useQuery(terminalsQuery);
   const { data: { boxes = [] } = {} } = useQuery(copiersQuery);
-  const box = draft.box || (boxes.find(({ here }) => here)?.id ?? "");
+  const box = form.values.box || (boxes.find(({ here }) => here)?.id ?? "");
   // True if the box that this copier is assigned to has left the cluster.
   const isBoxGone = boxes.length > 0 && !boxes.some(({ id }) => id === box);
   return (
@@ -148,11 +144,11 @@ function LocationFields({ draft, put }: PartProps) {
           { value: "", label: say("admin.copier.machine.none") },
           ...printers.map((printer) => ({ value: printer.name, label: printerName(printer.name) })),
         ]}
-        value={draft.printer}
+        value={form.values.printer}
         onChange={({ currentTarget: { value } }) => {
           const host = hostOf(printers.find(({ name }) => name === value)?.uri ?? "");
           const terminalName = terminals.find((terminal) => terminal.printers.includes(value))?.name;
-          put({
+          form.setValues({
             printer: value,
             ...(host === "" ? {} : { address: host }),
             ...omitUndefined({ terminal: terminalName }),
@@ -161,16 +157,14 @@ function LocationFields({ draft, put }: PartProps) {
       />
       <TextInput
         label={say("admin.copier.address")}
-        value={draft.address}
-        onChange={(event) => put({ address: event.currentTarget.value })}
+        {...form.getInputProps("address")}
         spellCheck={false}
         required
       />
       <NativeSelect
         label={say("admin.copier.terminal")}
         data={[{ value: "", label: say("admin.copier.terminal.none") }, ...terminals.map(({ name }) => name)]}
-        value={draft.terminal}
-        onChange={({ currentTarget: { value } }) => put({ terminal: value })}
+        {...form.getInputProps("terminal")}
       />
       {(boxes.length > 1 || isBoxGone) && (
         <NativeSelect
@@ -181,20 +175,21 @@ function LocationFields({ draft, put }: PartProps) {
             ...boxes.map(({ id, name }) => ({ value: id, label: name })),
           ]}
           value={box}
-          onChange={({ currentTarget: { value } }) => put({ box: value })}
+          onChange={({ currentTarget: { value } }) => form.setValues({ box: value })}
         />
       )}
     </>
   );
 }
 
-function CountingFields({ draft, put, profiles }: PartProps & Pick<Props, "profiles">) {
+function CountingFields({ form, profiles }: PartProps & Pick<Props, "profiles">) {
   const { say } = useWords();
+  const draft = form.values;
   const matchingProfiles = profiles.filter((profile) => profile.interface === draft.interface);
   const proof = matchingProfiles.find(({ name }) => name === draft.profile)?.proof;
   const propose = useAction(
     () => fetchProposal(draft),
-    ({ profile }) => put({ profile }),
+    ({ profile }) => form.setValues({ profile }),
   );
   return (
     <>
@@ -206,7 +201,7 @@ function CountingFields({ draft, put, profiles }: PartProps & Pick<Props, "profi
         }))}
         value={draft.interface}
         onChange={({ currentTarget: { value } }) =>
-          put({
+          form.setValues({
             interface: value as Draft["interface"],
             profile:
               value === "counters" ? "" : (profiles.find((each) => each.interface === value)?.name ?? ""),
@@ -217,8 +212,7 @@ function CountingFields({ draft, put, profiles }: PartProps & Pick<Props, "profi
         <TextInput
           label={say("admin.copier.module")}
           placeholder="192.168.1.50"
-          value={draft.module}
-          onChange={(event) => put({ module: event.currentTarget.value })}
+          {...form.getInputProps("module")}
           spellCheck={false}
           required
         />
@@ -237,8 +231,7 @@ function CountingFields({ draft, put, profiles }: PartProps & Pick<Props, "profi
                 label: [profile.title, ...profile.brands].join(", "),
               })),
             ]}
-            value={draft.profile}
-            onChange={({ currentTarget: { value } }) => put({ profile: value })}
+            {...form.getInputProps("profile")}
             flex={1}
           />
           {draft.interface === "counters" && (

@@ -2,7 +2,6 @@
 // price.
 import { Fieldset, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
@@ -14,21 +13,18 @@ type Prices = PriceView["copier"];
 const priceKinds = ["mono", "color", "scan", "fax"] as const;
 
 export function CopierPrices({
-  first,
+  prices,
   change,
 }: {
-  readonly first: Prices;
+  readonly prices: Prices;
   readonly change: (prices: Prices) => void;
 }) {
   const { say } = useWords();
   const { data } = useQuery(copiersQuery);
-  const [prices, setPrices] = useState(first);
-  if (Object.keys(first).length === 0 && !data?.copiers.length) return null;
+  if (Object.keys(prices).length === 0 && !data?.copiers.length) return null;
   const setPrice = (name: (typeof priceKinds)[number], amount: number | undefined): void => {
     const { [name]: _before, ...others } = prices;
-    const next = amount === undefined ? others : { ...others, [name]: amount };
-    setPrices(next);
-    change(next);
+    change(amount === undefined ? others : { ...others, [name]: amount });
   };
   return (
     <Fieldset legend={say("admin.price.copier")}>
@@ -37,7 +33,7 @@ export function CopierPrices({
       </Text>
       <SimpleGrid cols={2}>
         {priceKinds.map((name) => {
-          const initial = first[name];
+          const initial = prices[name];
           return (
             <MoneyInput
               key={name}

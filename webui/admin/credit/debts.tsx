@@ -1,5 +1,6 @@
 // Page of debts owed by guests and former users, where the accountant records a payment or writes a debt off.
 import { Alert, Button, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
@@ -75,13 +76,14 @@ function SettlementForm({
   readonly done: () => void;
 }) {
   const { say, money } = useWords();
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { reason: "" } });
+  const { reason } = form.values;
   const [result, setResult] = useState<string>();
   const { mutate, data, error, isPending } = useIdempotentAction(
     (body: SettlementRequest, key) => callApi("POST /api/v1/debts/settlements", { body, key }),
     ({ settled, amount }, { how }) => {
       setResult(settled > 0 ? say(`debts.${how}.done`, { amount: money(amount) }) : undefined);
-      setReason("");
+      form.setValues({ reason: "" });
       done();
     },
   );
@@ -95,8 +97,7 @@ function SettlementForm({
           <TextInput
             flex="1 1 220px"
             label={say("debts.reason")}
-            value={reason}
-            onChange={(event) => setReason(event.currentTarget.value)}
+            {...form.getInputProps("reason")}
             maxLength={200}
           />
           <Button

@@ -1,5 +1,6 @@
 // Page that lists former users' remaining credit. The accountant records each repayment with its reference.
 import { Alert, Button, Group, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
@@ -20,7 +21,8 @@ export function PayOutsPage() {
     queryFn: () => callApi("GET /api/v1/pay-outs"),
   });
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const [reference, setReference] = useState("");
+  const form = useForm({ initialValues: { reference: "" } });
+  const { reference } = form.values;
   const columns = useMemo(() => buildColumns(words), [words]);
   const selectedPeople = (data?.people ?? []).filter(({ id }) => selected.has(id));
   const total = selectedPeople.reduce((sum, { amount }) => sum + amount, 0);
@@ -29,7 +31,7 @@ export function PayOutsPage() {
       callApi("POST /api/v1/pay-outs", { body: { people, reference }, key }),
     () => {
       setSelected(new Set());
-      setReference("");
+      form.setValues({ reference: "" });
     },
   );
   if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
@@ -38,31 +40,29 @@ export function PayOutsPage() {
       <PageHead title={say("admin.page.pay-outs")} hint={say("payouts.hint")} />
       <Stack>
         {selectedPeople.length > 0 && (
-          <Group
-            component="form"
-            align="flex-end"
-            onSubmit={(event: { preventDefault(): void }) => {
-              event.preventDefault();
+          <form
+            onSubmit={form.onSubmit(() => {
               if (reference.trim() !== "")
                 pay.mutate(selectedPeople.map(({ id, amount }) => ({ id, amount })));
-            }}
+            })}
           >
-            <TextInput
-              flex="1 1 220px"
-              label={say("payouts.reference")}
-              value={reference}
-              onChange={(event) => setReference(event.currentTarget.value)}
-              maxLength={200}
-            />
-            <Button
-              type="submit"
-              className="figures"
-              loading={pay.isPending}
-              disabled={reference.trim() === ""}
-            >
-              {say("payouts.act", { amount: money(total) })}
-            </Button>
-          </Group>
+            <Group align="flex-end">
+              <TextInput
+                flex="1 1 220px"
+                label={say("payouts.reference")}
+                {...form.getInputProps("reference")}
+                maxLength={200}
+              />
+              <Button
+                type="submit"
+                className="figures"
+                loading={pay.isPending}
+                disabled={reference.trim() === ""}
+              >
+                {say("payouts.act", { amount: money(total) })}
+              </Button>
+            </Group>
+          </form>
         )}
         <ProblemNotice error={pay.error} />
         {pay.data && pay.data.paid > 0 && (

@@ -1,7 +1,9 @@
 // Page of users' refund requests. Each is granted or refused with a reply that the user sees.
 import { Anchor, Button, Group, NumberInput, Stack, Switch, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useMemo } from "react";
 import { Link } from "wouter";
 import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -134,8 +136,8 @@ function DecisionForm({ request, done }: { readonly request: RefundRequestView; 
   const { say, money } = words;
   const { reservation, job, title, printed, decision } = request;
   const { pages: requestedPages, amount: price, reason: requestReason } = request;
-  const [pages, setPages] = useState<number | string>(requestedPages);
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { pages: requestedPages as number | string, reason: "" } });
+  const { pages, reason } = form.values;
   const { mutate, error, isPending } = useAction(
     (award: { pages: number } | { amount: 0 }) =>
       callApi("PUT /api/v1/refund-requests/{reservation}", {
@@ -167,13 +169,12 @@ function DecisionForm({ request, done }: { readonly request: RefundRequestView; 
         <>
           <NumberInput
             label={say("refunds.decide.pages")}
-            value={pages}
-            onChange={setPages}
+            {...form.getInputProps("pages")}
             min={1}
             max={printed}
             allowDecimal={false}
           />
-          <ReasonInput value={reason} change={setReason} disabled={isPending} />
+          <ReasonInput {...bindField(form, "reason")} disabled={isPending} />
           <ProblemNotice error={error} />
           <Group>
             <Button

@@ -1,7 +1,7 @@
 // Form that sets when VAT is due: when a job is printed, or when credit is paid in.
 import { Button, Group, NumberInput, Radio, Stack } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -20,8 +20,10 @@ export function VatRuleSection() {
 
 function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/ledger/vat-rule"]> }) {
   const { say } = useWords();
-  const [due, setDue] = useState(rule.due);
-  const [percent, setPercent] = useState<number | string>(rule.permille / 10);
+  const form = useForm({
+    initialValues: { due: rule.due, percent: (rule.permille / 10) as number | string },
+  });
+  const { due, percent } = form.values;
   const permille = Math.round(Number(percent) * 10);
   const save = useAction(() =>
     callApi("PUT /api/v1/ledger/vat-rule", { body: { due, permille, version: rule.version ?? 0 } }),
@@ -29,11 +31,7 @@ function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/
   return (
     <Section title={say("vat.due")}>
       <Stack gap="sm">
-        <Radio.Group
-          aria-label={say("vat.due")}
-          value={due}
-          onChange={(value) => setDue(value === "payment" ? "payment" : "print")}
-        >
+        <Radio.Group aria-label={say("vat.due")} {...form.getInputProps("due")}>
           <Stack gap="xs">
             <Radio value="print" label={say("vat.with-print")} description={say("vat.with-print.hint")} />
             <Radio
@@ -47,8 +45,7 @@ function RuleForm({ rule }: { readonly rule: ClientAnswer<Contract["GET /api/v1/
           <NumberInput
             w={160}
             label={say("vat.rate")}
-            value={percent}
-            onChange={setPercent}
+            {...form.getInputProps("percent")}
             min={0}
             max={100}
             decimalScale={1}

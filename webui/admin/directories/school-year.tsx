@@ -1,6 +1,7 @@
 // Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
 // undo.
 import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Table, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type {
@@ -46,7 +47,8 @@ const toQuery = ({ group, leave, amount, until = "", pages }: SchoolYearOptions)
 
 export function SchoolYearPage() {
   const { say } = useWords();
-  const [choices, setChoices] = useState<SchoolYearOptions>({ group: "" });
+  const form = useForm<SchoolYearOptions>({ initialValues: { group: "" } });
+  const choices = form.values;
   const [list, setList] = useState<Blob>();
   const [reading, setReading] = useState<ReadingQuery>({});
   const [shown, setShown] = useState<SchoolYearPreview>();
@@ -62,7 +64,7 @@ export function SchoolYearPage() {
     if (list) preview.mutate({ file: list, query }, { onSuccess: setShown });
   };
   const updateChoices = (part: Partial<SchoolYearOptions>): void => {
-    setChoices({ ...choices, ...part });
+    form.setValues(part);
     setShown(undefined);
     preview.reset();
   };
@@ -168,7 +170,8 @@ interface ChangesPreviewProps {
 
 function ChangesPreview({ list, query, year, preview, change, isCurrent }: ChangesPreviewProps) {
   const { say, count } = useWords();
-  const [choice, setChoice] = useState<CreditChoice>({});
+  const form = useForm({ initialValues: { choice: {} as CreditChoice } });
+  const { choice } = form.values;
   const begin = useAction(
     async () =>
       (await uploadList("/api/v1/school-year", list, {
@@ -199,7 +202,9 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
         </Text>
       )}
       <RefusedRows rows={refused} count={Math.max(preview.refusedInAll, refused.length)} />
-      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={setChoice} />}
+      {preview.credit && !begin.data && (
+        <ListedCreditInput choice={choice} change={(value) => form.setValues({ choice: value })} />
+      )}
       <Group>
         {begin.data ? (
           !undo.data && (

@@ -1,6 +1,8 @@
 // Form for a source from which users are synchronised: an LDAP directory, a cloud, or a file that lists users. It sets
 // the connection, the mapping of the source's data to users, and the sync schedule.
 import { Button, FileButton, Group, SegmentedControl, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
@@ -15,7 +17,7 @@ import { TitledNameInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
-import { type Cloud, CloudFields, newCloud } from "./source-cloud.tsx";
+import { CloudFields, newCloud } from "./source-cloud.tsx";
 import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
 import { SourceListPreview } from "./source-list.tsx";
 import { type Scim, ScimFields } from "./source-scim.tsx";
@@ -73,15 +75,18 @@ function DirectoryForm({
   anew,
 }: Props & { readonly kind: Exclude<Kind, "list" | "scim"> }) {
   const { say } = useWords();
-  const [naming, setNaming] = useState({ name: source?.name ?? "", title: source?.title ?? "" });
-  const [directory, setDirectory] = useState<Directory>(source?.directory ?? newDirectory);
-  const [cloud, setCloud] = useState<Cloud | undefined>(
-    source?.cloud ?? (kind === "directory" ? undefined : newCloud(kind)),
-  );
-  const [password, setPassword] = useState("");
-  const [clientKey, setClientKey] = useState("");
-  const [domains, setDomains] = useState(source?.domains.join(", ") ?? "");
-  const [paused, setPaused] = useState(source?.paused ?? false);
+  const form = useForm({
+    initialValues: {
+      naming: { name: source?.name ?? "", title: source?.title ?? "" },
+      directory: source?.directory ?? newDirectory,
+      cloud: source?.cloud ?? (kind === "directory" ? undefined : newCloud(kind)),
+      password: "",
+      clientKey: "",
+      domains: source?.domains.join(", ") ?? "",
+      paused: source?.paused ?? false,
+    },
+  });
+  const { naming, directory, cloud, password, clientKey, domains, paused } = form.values;
   const [version] = useState(source?.version ?? 0);
   const { mutate, error, isPending } = useAction(
     (baseVersion: number) =>
@@ -101,36 +106,35 @@ function DirectoryForm({
   );
   const shared = {
     password,
-    setPassword,
+    setPassword: (value: string) => form.setValues({ password: value }),
     source: source?.name,
     hasPassword: source?.password ?? false,
-    domains: <DomainsField value={domains} change={setDomains} />,
+    domains: <DomainsField {...bindField(form, "domains")} />,
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate(version))}>
       <Stack>
         {source ? (
-          <TitleField value={naming.title} change={(title) => setNaming({ ...naming, title })} />
+          <TitleField
+            value={naming.title}
+            change={(title) => form.setValues({ naming: { ...naming, title } })}
+          />
         ) : (
-          <TitledNameInput value={naming} change={setNaming} hint={say("source.name.hint")} />
+          <TitledNameInput {...bindField(form, "naming")} hint={say("source.name.hint")} />
         )}
         {cloud ? (
-          <CloudFields {...shared} cloud={cloud} change={setCloud} />
+          <CloudFields {...shared} cloud={cloud} change={(value) => form.setValues({ cloud: value })} />
         ) : (
           <DirectoryFields
             {...shared}
-            {...{ clientKey, setClientKey }}
+            clientKey={clientKey}
+            setClientKey={(value) => form.setValues({ clientKey: value })}
             savedCertificate={source?.directory?.clientCertificate}
             directory={directory}
-            change={setDirectory}
+            change={(value) => form.setValues({ directory: value })}
           />
         )}
-        {source && <PauseSwitch paused={paused} change={setPaused} />}
+        {source && <PauseSwitch {...bindField(form, "paused")} />}
         <ProblemOrConflict
           error={error}
           fields={listConflictFields(say, cloud ? { cloud } : { directory }, source)}
@@ -151,10 +155,15 @@ function DirectoryForm({
 /** Form for a source that pushes people by SCIM. */
 function ScimForm({ source, done, anew }: Props) {
   const { say } = useWords();
-  const [naming, setNaming] = useState({ name: source?.name ?? "", title: source?.title ?? "" });
-  const [scim, setScim] = useState<Scim>(source?.scim ?? { attributes: {} });
-  const [domains, setDomains] = useState(source?.domains.join(", ") ?? "");
-  const [paused, setPaused] = useState(source?.paused ?? false);
+  const form = useForm({
+    initialValues: {
+      naming: { name: source?.name ?? "", title: source?.title ?? "" },
+      scim: (source?.scim ?? { attributes: {} }) as Scim,
+      domains: source?.domains.join(", ") ?? "",
+      paused: source?.paused ?? false,
+    },
+  });
+  const { naming, scim, domains, paused } = form.values;
   const [version] = useState(source?.version ?? 0);
   const { mutate, error, isPending } = useAction(
     (baseVersion: number) =>
@@ -171,27 +180,25 @@ function ScimForm({ source, done, anew }: Props) {
     () => done(source ? undefined : naming.name),
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate(version))}>
       <Stack>
         {source ? (
           <>
-            <ScimFields source={source} scim={scim} change={setScim}>
-              <TitleField value={naming.title} change={(title) => setNaming({ ...naming, title })} />
-              <DomainsField value={domains} change={setDomains} />
+            <ScimFields source={source} scim={scim} change={(value) => form.setValues({ scim: value })}>
+              <TitleField
+                value={naming.title}
+                change={(title) => form.setValues({ naming: { ...naming, title } })}
+              />
+              <DomainsField {...bindField(form, "domains")} />
             </ScimFields>
-            <PauseSwitch paused={paused} change={setPaused} hint={say("source.scim.paused.hint")} />
+            <PauseSwitch {...bindField(form, "paused")} hint={say("source.scim.paused.hint")} />
           </>
         ) : (
           <>
             <Text size="sm">
               {say("source.scim.hint")} {say("source.scim.next")}
             </Text>
-            <TitledNameInput value={naming} change={setNaming} hint={say("source.name.hint")} />
+            <TitledNameInput {...bindField(form, "naming")} hint={say("source.name.hint")} />
           </>
         )}
         <ProblemOrConflict
@@ -266,11 +273,11 @@ function TitleField({ value, change }: { readonly value: string; readonly change
 }
 
 function PauseSwitch({
-  paused,
+  value,
   change,
   hint,
 }: {
-  readonly paused: boolean;
+  readonly value: boolean;
   readonly hint?: string;
   readonly change: (paused: boolean) => void;
 }) {
@@ -279,7 +286,7 @@ function PauseSwitch({
     <Switch
       label={say("source.paused")}
       description={hint ?? say("source.paused.hint")}
-      checked={paused}
+      checked={value}
       onChange={(event) => change(event.currentTarget.checked)}
     />
   );
@@ -291,12 +298,17 @@ function PauseSwitch({
  */
 function ListForm({ source, done }: Props) {
   const { say } = useWords();
-  const [naming, setNaming] = useState({ name: source?.name ?? "", title: source?.title ?? "" });
-  const [file, setFile] = useState(source?.list?.file ?? "");
-  // A list that was set up without an answer keeps none until somebody gives one.
-  const [creditAs, setCreditAs] = useState(source ? source.list?.creditAs : "carried-over");
   const { group: storedGroup = "", ...stored } = source?.list ?? {};
-  const [group, setGroup] = useState(storedGroup);
+  const form = useForm({
+    initialValues: {
+      naming: { name: source?.name ?? "", title: source?.title ?? "" },
+      file: source?.list?.file ?? "",
+      // A list that was set up without an answer keeps none until somebody gives one.
+      creditAs: source ? source.list?.creditAs : "carried-over",
+      group: storedGroup,
+    },
+  });
+  const { naming, file, creditAs, group } = form.values;
   const [list, setList] = useState<File | null>(null);
   const choice = { ...(creditAs ? { creditAs } : {}), ...(group.trim() ? { group: group.trim() } : {}) };
   const { name } = naming;
@@ -312,30 +324,26 @@ function ListForm({ source, done }: Props) {
     () => done(source ? undefined : name),
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        save.mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => save.mutate())}>
       <Stack>
         {source ? (
-          <TitleField value={naming.title} change={(title) => setNaming({ ...naming, title })} />
+          <TitleField
+            value={naming.title}
+            change={(title) => form.setValues({ naming: { ...naming, title } })}
+          />
         ) : (
-          <TitledNameInput value={naming} change={setNaming} hint={say("source.name.hint")} />
+          <TitledNameInput {...bindField(form, "naming")} hint={say("source.name.hint")} />
         )}
         <CreditOriginInput
           label={say("origin.source.question")}
           origins={listedCreditOrigins}
-          value={creditAs}
-          change={setCreditAs}
+          {...bindField(form, "creditAs")}
           isOptional
         />
         <GroupInput
           label={say("import.group")}
           description={say("import.group.hint")}
-          value={group}
-          change={setGroup}
+          {...bindField(form, "group")}
         />
         {list ? (
           <SourceListPreview
@@ -352,9 +360,8 @@ function ListForm({ source, done }: Props) {
         <TextInput
           label={say("source.file")}
           description={say("source.file.hint")}
-          value={file}
+          {...form.getInputProps("file")}
           placeholder={name === "" ? "" : `${name}.csv`}
-          onChange={(event) => setFile(event.currentTarget.value)}
           maxLength={120}
         />
         <ProblemNotice error={save.error} />

@@ -1,8 +1,9 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
 import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useMemo } from "react";
 import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -115,12 +116,13 @@ function buildColumns(
 function NewKeyForm() {
   const words = useWords();
   const { say } = words;
-  const [name, setName] = useState("");
-  const [scopes, setScopes] = useState<Scope[]>(["read"]);
-  const [endsAt, setEndsAt] = useState<number>();
+  const form = useForm({
+    initialValues: { name: "", scopes: ["read"] as Scope[], endsAt: undefined as number | undefined },
+  });
+  const { name, scopes, endsAt } = form.values;
   const add = useAction(
     () => callApi("POST /api/v1/api-keys", { body: { name, scopes, ...omitUndefined({ endsAt }) } }),
-    () => setName(""),
+    () => form.setValues({ name: "" }),
   );
   return (
     <Section title={say("key.new")}>
@@ -128,17 +130,19 @@ function NewKeyForm() {
         <TextInput
           label={say("key.name")}
           description={say("key.name.hint")}
-          value={name}
+          {...form.getInputProps("name")}
           maxLength={63}
-          onChange={(event) => setName(event.currentTarget.value)}
         />
         <MultiSelect
           label={say("key.scopes")}
           data={[...resources, ...roles].map((scope) => ({ value: scope, label: formatScope(words, scope) }))}
-          value={scopes}
-          onChange={(chosen) => setScopes(chosen as Scope[])}
+          {...form.getInputProps("scopes")}
         />
-        <ExpiryInput label={say("key.end")} description={say("key.end.hint")} change={setEndsAt} />
+        <ExpiryInput
+          label={say("key.end")}
+          description={say("key.end.hint")}
+          change={(value) => form.setValues({ endsAt: value })}
+        />
       </SimpleGrid>
       <Group>
         <Button

@@ -1,8 +1,8 @@
 // Page of large operations that await a second administrator's approval, and of the thresholds above which
 // approval is needed.
 import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -95,22 +95,27 @@ function Thresholds({ amount, people }: { readonly amount: number; readonly peop
 
 function ThresholdForm(saved: { readonly amount: number; readonly people: number }) {
   const { say } = useWords();
-  const [amount, setAmount] = useState<number | undefined>(saved.amount);
-  const [people, setPeople] = useState<number | string>(saved.people);
+  const form = useForm({
+    initialValues: { amount: saved.amount as number | undefined, people: saved.people as number | string },
+  });
+  const { amount, people } = form.values;
   const save = useAction(() =>
     callApi("PUT /api/v1/approvals", { body: { amount: amount ?? 0, people: Number(people) || 0 } }),
   );
   return (
     <Section title={say("approval.rule")}>
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        <MoneyInput label={say("approval.amount")} first={saved.amount} onAmount={setAmount} />
+        <MoneyInput
+          label={say("approval.amount")}
+          first={saved.amount}
+          onAmount={(value) => form.setValues({ amount: value })}
+        />
         <NumberInput
           label={say("approval.people")}
-          value={people}
+          {...form.getInputProps("people")}
           min={0}
           allowDecimal={false}
           hideControls
-          onChange={setPeople}
         />
       </SimpleGrid>
       <Text size="sm" c="dimmed">

@@ -1,8 +1,8 @@
 // Webhooks: receivers of events, their state and last deliveries.
 import { Alert, Button, Checkbox, Group, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { WebhookView } from "../../../daemon/features/integrations/routes/webhooks.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -15,7 +15,6 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 
 const topics = ["jobs", "money"] as const;
-type Topic = (typeof topics)[number];
 
 export function WebhooksPage() {
   const { say } = useWords();
@@ -41,11 +40,14 @@ export function WebhooksPage() {
 
 function NewWebhookForm() {
   const { say } = useWords();
-  const [url, setUrl] = useState("");
-  const [selectedTopics, setSelectedTopics] = useState<readonly Topic[]>(topics);
+  const form = useForm({ initialValues: { url: "", selectedTopics: [...topics] } });
+  const { url, selectedTopics } = form.values;
   const add = useAction(
-    () => callApi("POST /api/v1/webhooks", { body: { url: url.trim(), topics: [...selectedTopics] } }),
-    () => setUrl(""),
+    () =>
+      callApi("POST /api/v1/webhooks", {
+        body: { url: url.trim(), topics: topics.filter((each) => selectedTopics.includes(each)) },
+      }),
+    () => form.setValues({ url: "" }),
   );
   return (
     <Section title={say("hook.new")}>
@@ -53,15 +55,10 @@ function NewWebhookForm() {
         label={say("hook.url")}
         description={say("hook.url.hint")}
         placeholder="https://intranet.school.example/events"
-        value={url}
+        {...form.getInputProps("url")}
         maxLength={500}
-        onChange={(event) => setUrl(event.currentTarget.value)}
       />
-      <Checkbox.Group
-        label={say("hook.topics")}
-        value={[...selectedTopics]}
-        onChange={(all) => setSelectedTopics(topics.filter((each) => all.includes(each)))}
-      >
+      <Checkbox.Group label={say("hook.topics")} {...form.getInputProps("selectedTopics")}>
         <Group mt="xs">
           {topics.map((topic) => (
             <Checkbox key={topic} value={topic} label={say(`hook.topic.${topic}`)} />

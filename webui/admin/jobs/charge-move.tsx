@@ -1,5 +1,7 @@
 // Moves the charge of a job to another payer, with a reason that is recorded in the ledger.
 import { Button, Radio, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
@@ -23,8 +25,8 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
   const { say, money, language } = useWords();
   const { id, login = "", movable } = job;
   const [isOpen, setOpen] = useState(false);
-  const [chosen, setChosen] = useState<string | null>(null);
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { chosen: null as string | null, reason: "" } });
+  const { chosen, reason } = form.values;
   const { data } = useQuery({
     queryKey: ["user", login, "purses"],
     queryFn: () => callApi("GET /api/v1/users/{login}/purses", { params: { login } }),
@@ -50,17 +52,16 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
   return (
     <form
       aria-label={say("move.open")}
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (isReady) move.mutate({ charge: movable.charge, purse, reason });
-      }}
+      })}
     >
       <Stack gap="xs">
         <Radio.Group
           label={say("move.payer")}
           description={say("move.payer.hint")}
           value={purse}
-          onChange={setChosen}
+          onChange={(value) => form.setValues({ chosen: value })}
         >
           {payers.map((each) => (
             <Radio
@@ -74,7 +75,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
         <Text size="sm" c="dimmed">
           {say("move.hint")}
         </Text>
-        <ReasonInput value={reason} change={setReason} disabled={move.isPending} />
+        <ReasonInput {...bindField(form, "reason")} disabled={move.isPending} />
         <ProblemNotice error={move.error} />
         <Button
           type="submit"

@@ -1,5 +1,6 @@
 // Bulk actions on jobs: release, assign, move and delete. A toast reports the result.
 import { Button, Menu, Select, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconChevronDown, IconPrinter, IconRoute, IconTrash, IconUser } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -214,24 +215,22 @@ function BulkReleaseForm({ chosen, act }: JobActControls & Pick<Props, "chosen">
 
 function BulkAssignForm({ act }: JobActControls) {
   const { say } = useWords();
-  const [login, setLogin] = useState<string>();
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { login: undefined as string | undefined, reason: "" } });
+  const { login, reason } = form.values;
   const ready = login !== undefined && reason.trim() !== "";
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (ready) act.mutate({ act: "assign", login, reason });
-      }}
+      })}
     >
       <Stack>
-        <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={setLogin} />
-        <TextInput
-          label={say("admin.job.assign.reason")}
-          value={reason}
-          onChange={(event) => setReason(event.currentTarget.value)}
-          maxLength={200}
+        <PersonSelect
+          label={say("admin.job.assign.to")}
+          chosen={login}
+          choose={(value) => form.setValues({ login: value })}
         />
+        <TextInput label={say("admin.job.assign.reason")} {...form.getInputProps("reason")} maxLength={200} />
         <ProblemNotice error={act.error} />
         <Button type="submit" loading={act.isPending} disabled={!ready}>
           {say("admin.job.assign")}
@@ -243,10 +242,11 @@ function BulkAssignForm({ act }: JobActControls) {
 
 function BulkMoveForm({ act }: JobActControls) {
   const { say } = useWords();
-  const [queue, setQueue] = useState<string>();
+  const form = useForm({ initialValues: { queue: undefined as string | undefined } });
+  const { queue } = form.values;
   return (
     <Stack>
-      <QueueSelect chosen={queue} choose={setQueue} />
+      <QueueSelect chosen={queue} choose={(value) => form.setValues({ queue: value })} />
       <ProblemNotice error={act.error} />
       <Button
         loading={act.isPending}

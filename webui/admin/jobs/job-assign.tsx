@@ -1,8 +1,8 @@
 // Forms that change the owner or the queue of a waiting job, with undo. A change of owner needs a reason,
 // which is logged.
 import { Button, Select, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -18,8 +18,8 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say } = words;
   const showToast = useToast();
-  const [login, setLogin] = useState<string>();
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { login: undefined as string | undefined, reason: "" } });
+  const { login, reason } = form.values;
   const assign = (to: string, assignmentReason: string) =>
     callApi("POST /api/v1/jobs/{job}/assignment", {
       params: { job: job.id },
@@ -29,8 +29,7 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
     (to: string) => assign(to, reason),
     (assignedJob, to) => {
       const { login: previousOwner } = job;
-      setReason("");
-      setLogin(undefined);
+      form.reset();
       if (previousOwner !== undefined)
         showToast({
           sentence: say("acts.job.given", {
@@ -44,20 +43,18 @@ export function AssignJobForm({ job }: { readonly job: JobView }) {
   const ready = login !== undefined && login !== job.login && reason.trim() !== "";
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (ready) mutate(login);
-      }}
+      })}
     >
       <Stack gap="xs" align="stretch">
-        <PersonSelect label={say("admin.job.assign.to")} chosen={login} choose={setLogin} />
-        {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
-        <TextInput
-          label={say("admin.job.assign.reason")}
-          value={reason}
-          onChange={(event) => setReason(event.currentTarget.value)}
-          maxLength={200}
+        <PersonSelect
+          label={say("admin.job.assign.to")}
+          chosen={login}
+          choose={(value) => form.setValues({ login: value })}
         />
+        {login !== undefined && <NewOwnerCredit login={login} price={job.price} />}
+        <TextInput label={say("admin.job.assign.reason")} {...form.getInputProps("reason")} maxLength={200} />
         <ProblemNotice error={error} />
         <Button
           type="submit"
@@ -104,13 +101,14 @@ export function MoveJobForm({ job }: { readonly job: JobView }) {
   const { say, printerName } = words;
   const showToast = useToast();
   const { data: queues = [] } = useQuery(queuesQuery);
-  const [printer, setPrinter] = useState<string | null>(null);
+  const form = useForm({ initialValues: { printer: null as string | null } });
+  const { printer } = form.values;
   const move = (body: { printer: string } | { queue: string }) =>
     callApi("POST /api/v1/jobs/{job}/queue", { params: { job: job.id }, body });
   const { mutate, error, isPending } = useAction(
     (name: string) => move({ printer: name }),
     (movedJob, name) => {
-      setPrinter(null);
+      form.reset();
       showToast({
         sentence: say("acts.job.moved.printer", {
           title: formatJobTitle(words, movedJob),
@@ -131,8 +129,7 @@ export function MoveJobForm({ job }: { readonly job: JobView }) {
       <Select
         label={say("admin.job.printer")}
         description={say("acts.job.printer.hint")}
-        value={printer}
-        onChange={setPrinter}
+        {...form.getInputProps("printer")}
         searchable
         data={[...otherPrinters].map((name) => ({ value: name, label: printerName(name) }))}
         nothingFoundMessage={say("table.none")}

@@ -1,7 +1,7 @@
 // Form for deleting other people's jobs. It needs a reason, which the owners see, and can be undone for ten
 // seconds.
 import { Button, Stack, Text, TextInput } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -20,15 +20,15 @@ interface Props {
 export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }: Props) {
   const words = useWords();
   const { say } = words;
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { reason: "" } });
+  const { reason } = form.values;
   const [singleJob] = jobs.length === 1 ? jobs : [];
   const owners = [...new Set(jobs.flatMap(({ login, userName = login }) => userName ?? []))].join(", ");
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (reason.trim() !== "") remove(reason.trim());
-      }}
+      })}
     >
       <Stack gap="xs" align="stretch">
         {focus && (
@@ -37,8 +37,7 @@ export function DeleteJobsForm({ jobs, remove, isPending, error, focus = false }
         <TextInput
           label={say("acts.jobs.delete.reason")}
           description={say("acts.jobs.delete.hint")}
-          value={reason}
-          onChange={(event) => setReason(event.currentTarget.value)}
+          {...form.getInputProps("reason")}
           maxLength={200}
           data-autofocus={focus || undefined}
         />

@@ -1,5 +1,6 @@
 // Page that defines custom job fields, which users fill in before they print.
 import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
@@ -43,7 +44,8 @@ const toFieldName = (title: string): string =>
 
 function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] }) {
   const { say } = useWords();
-  const [fields, setFields] = useState(before);
+  const form = useForm({ initialValues: { fields: [...before] } });
+  const { fields } = form.values;
   /**
    * Number of custom job fields that are already saved. They come first in `fields`. Their names appear in
    * the ledger, and so cannot be changed.
@@ -51,12 +53,10 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
   const [savedCount, setSavedCount] = useState(before.length);
   const isNew = (i: number): boolean => i >= savedCount;
   const remove = (i: number): void => {
-    setFields(fields.filter((_, at) => at !== i));
+    form.removeListItem("fields", i);
     if (!isNew(i)) setSavedCount(savedCount - 1);
   };
-  const change = (at: number, part: Partial<JobFieldView>): void =>
-    setFields(fields.map((field, i) => (i === at ? { ...field, ...part } : field)));
-  const save = useAction(() => callApi("PUT /api/v1/job-fields", { body: { fields: [...fields] } }));
+  const save = useAction(() => callApi("PUT /api/v1/job-fields", { body: { fields } }));
   return (
     <Stack>
       {fields.map((field, i) => (
@@ -68,15 +68,18 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
               value={field.title}
               maxLength={100}
               onChange={({ currentTarget: { value } }) =>
-                change(i, { title: value, ...(isNew(i) ? { name: toFieldName(value) } : {}) })
+                form.replaceListItem("fields", i, {
+                  ...field,
+                  title: value,
+                  ...(isNew(i) ? { name: toFieldName(value) } : {}),
+                })
               }
             />
             <TextInput
               label={say("field.key")}
-              value={field.name}
+              {...form.getInputProps(`fields.${i}.name`)}
               maxLength={32}
               disabled={!isNew(i)}
-              onChange={(event) => change(i, { name: event.currentTarget.value })}
             />
             <TagsInput
               label={say("field.choices")}
@@ -84,19 +87,14 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
               value={field.choices ?? []}
               onChange={(choices) => {
                 const { choices: _former, ...rest } = field;
-                setFields(
-                  fields.map((each, at) =>
-                    at === i ? (choices.length > 0 ? { ...rest, choices } : rest) : each,
-                  ),
-                );
+                form.replaceListItem("fields", i, choices.length > 0 ? { ...rest, choices } : rest);
               }}
             />
           </SimpleGrid>
           <Group justify="space-between">
             <Checkbox
               label={say("field.required")}
-              checked={field.required}
-              onChange={(event) => change(i, { required: event.currentTarget.checked })}
+              {...form.getInputProps(`fields.${i}.required`, { type: "checkbox" })}
             />
             <Button size="xs" variant="default" onClick={() => remove(i)}>
               {say("field.remove")}
@@ -111,7 +109,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
         {fields.length < maxFields && (
           <Button
             variant="default"
-            onClick={() => setFields([...fields, { name: "", title: "", required: false }])}
+            onClick={() => form.insertListItem("fields", { name: "", title: "", required: false })}
           >
             {say("field.add")}
           </Button>

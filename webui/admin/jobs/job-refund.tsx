@@ -1,7 +1,8 @@
 // Refunds all or part of a job, in money and in pages, including its VAT. A job is refunded only once, with a
 // reason that is recorded in the ledger.
 import { Button, Divider, NumberInput, Stack, Text } from "@mantine/core";
-import { useState } from "react";
+import { type UseFormReturnType, useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
@@ -32,14 +33,20 @@ export function JobRefund({ job }: { readonly job: JobView & JobMoney }) {
   );
 }
 
+/** The counts and the amount are absent until the user types them. */
+interface RefundValues {
+  typedPages?: number | string;
+  typedColor?: number | string;
+  typedAmount?: { readonly amount: number | undefined };
+  reason: string;
+}
+
 /**
- * State of the refund form's amount and page count. As long as the user has typed only one of the two, the
+ * Returns the refund form's amount and page count. As long as the user has typed only one of the two, the
  * other is calculated from it.
  */
-function useRefundSize(paid: number, whole: Pages) {
-  const [typedPages, setPages] = useState<number | string>();
-  const [typedColor, setColor] = useState<number | string>();
-  const [typedAmount, setAmount] = useState<{ readonly amount: number | undefined }>();
+function calculateRefundSize(form: UseFormReturnType<RefundValues>, paid: number, whole: Pages) {
+  const { typedPages, typedColor, typedAmount } = form.values;
   const typedRefund = typedAmount && paid > 0 ? Math.min(paid, typedAmount.amount ?? 0) : undefined;
   const pages =
     typedPages === undefined
@@ -65,15 +72,15 @@ function useRefundSize(paid: number, whole: Pages) {
     isValid,
     /** If the user typed no page counts, omit them and let the box derive them. */
     body: { amount: amount ?? 0, charge: whole.charge, ...(isDerived ? {} : { pages, colorPages }) },
-    pagesField: { value: typedPages ?? pages, onChange: setPages, min: 0, max: whole.pages },
+    pagesField: { ...form.getInputProps("typedPages"), value: typedPages ?? pages, min: 0, max: whole.pages },
     colorField: {
+      ...form.getInputProps("typedColor"),
       value: typedColor === "" ? "" : colorPages,
-      onChange: setColor,
       min: minColor,
       max: maxColor,
     },
     suggested: typedAmount ? undefined : price,
-    setAmount: (typed: number | undefined): void => setAmount({ amount: typed }),
+    setAmount: (typed: number | undefined): void => form.setValues({ typedAmount: { amount: typed } }),
   };
 }
 
@@ -88,9 +95,10 @@ function RefundForm({
 }) {
   const words = useWords();
   const { say, money } = words;
-  const size = useRefundSize(paid, whole);
+  const form = useForm<RefundValues>({ initialValues: { reason: "" } });
+  const { reason } = form.values;
+  const size = calculateRefundSize(form, paid, whole);
   const { amount = 0, pages } = size;
-  const [reason, setReason] = useState("");
   const { mutate, error, isPending, data } = useIdempotentAction(
     (body: typeof size.body & { reason: string }) =>
       callApi("PUT /api/v1/jobs/{job}/refund", { params: { job }, body }),
@@ -105,10 +113,9 @@ function RefundForm({
     );
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (ready) mutate({ ...size.body, reason });
-      }}
+      })}
     >
       <Stack gap="xs" align="stretch">
         <Divider mb="xs" />
@@ -133,7 +140,7 @@ function RefundForm({
             disabled={isPending}
           />
         )}
-        <ReasonInput value={reason} change={setReason} disabled={isPending} />
+        <ReasonInput {...bindField(form, "reason")} disabled={isPending} />
         <ProblemNotice error={error} />
         <Button
           type="submit"

@@ -1,6 +1,8 @@
 // Page of access rights, shown as a matrix with a row for each user group and a column for each printer
 // function. The matrix applies to all printers, to a printer group, or to one printer.
 import { Button, Group, Select, Skeleton, Table, Text, TextInput, UnstyledButton } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
@@ -240,16 +242,12 @@ function AddGroupForm({
   readonly add: (group: string, done: () => void) => void;
 }) {
   const { say } = useWords();
-  const [group, setGroup] = useState("");
+  const form = useForm({ initialValues: { group: "" } });
+  const { group } = form.values;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        add(group.trim(), () => setGroup(""));
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => add(group.trim(), form.reset))}>
       <Group align="flex-end" mt="md">
-        <GroupInput label={say("right.add.group")} value={group} change={setGroup} />
+        <GroupInput label={say("right.add.group")} {...bindField(form, "group")} />
         <Button type="submit" variant="default" disabled={group.trim() === ""} loading={isAdding}>
           {say("right.add")}
         </Button>

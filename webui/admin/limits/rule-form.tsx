@@ -1,7 +1,8 @@
 // Form for one print rule: its conditions and its action.
 import { Button, Group, NumberInput, Select, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { newIdempotencyKey } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -37,13 +38,16 @@ interface Props {
 export function RuleForm({ rule, isSaving, error, save }: Props) {
   const words = useWords();
   const { say } = words;
-  const [title, setTitle] = useState(rule?.title ?? "");
-  const [when, setWhen] = useState<Rule["when"]>(rule?.when ?? {});
-  const [kind, setKind] = useState<ActionKind>(rule?.action.do ?? "two-sided");
-  const [value, setValue] = useState(actionValueOf(rule?.action));
-  const [approver, setApprover] = useState<Approver>(
-    rule?.action.do === "approve" ? rule.action.approver : { kind: "class-head" },
-  );
+  const form = useForm({
+    initialValues: {
+      title: rule?.title ?? "",
+      when: (rule?.when ?? {}) as Rule["when"],
+      kind: (rule?.action.do ?? "two-sided") as ActionKind,
+      value: actionValueOf(rule?.action),
+      approver: (rule?.action.do === "approve" ? rule.action.approver : { kind: "class-head" }) as Approver,
+    },
+  });
+  const { title, when, kind, value, approver } = form.values;
   const action = buildAction(kind, value.trim(), approver);
   const { title: typedName = "", ...conditions } = when;
   const draft: Rule | undefined = action && {
@@ -55,31 +59,26 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
   };
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (draft) save(draft);
-      }}
+      })}
     >
       <Stack>
-        <TextInput
-          label={say("rule.title")}
-          value={title}
-          onChange={(event) => setTitle(event.currentTarget.value)}
-          maxLength={200}
-        />
-        <RuleConditions when={when} change={setWhen} />
+        <TextInput label={say("rule.title")} {...form.getInputProps("title")} maxLength={200} />
+        <RuleConditions when={when} change={(next) => form.setValues({ when: next })} />
         <Select
           label={say("rule.then")}
           value={kind}
           allowDeselect={false}
           data={actions.map((each) => ({ value: each, label: say(`rule.do.${each}`) }))}
           onChange={(chosen) => {
-            setKind(actions.find((each) => each === chosen) ?? kind);
-            setValue("");
+            form.setValues({ kind: actions.find((each) => each === chosen) ?? kind, value: "" });
           }}
         />
-        <ActionValueInput act={kind} value={value} change={setValue} />
-        {kind === "approve" && <ApproverFields approver={approver} change={setApprover} />}
+        <ActionValueInput act={kind} {...bindField(form, "value")} />
+        {kind === "approve" && (
+          <ApproverFields approver={approver} change={(next) => form.setValues({ approver: next })} />
+        )}
         {draft && (
           <Text role="status">
             {say("rule.sentence", {

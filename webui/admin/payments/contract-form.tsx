@@ -1,6 +1,8 @@
 // Form for a contract with a payment provider: the provider's own fields, the top-up amounts, and the URLs to
 // register with the provider.
 import { Alert, Button, Group, PasswordInput, Select, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { type UseFormReturnType, useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { IconAddressBook } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -35,19 +37,28 @@ const parseAmounts = (parsedAmounts: string): (number | undefined)[] =>
     .filter((part) => part !== "")
     .map(readAmount);
 
+interface ContractValues {
+  naming: NameAndTitle;
+  providerName: string;
+  fields: Readonly<Record<string, string>>;
+  amounts: string;
+  site: string;
+  offered: boolean;
+}
+
 export function ContractForm({ contract, providers, done, added, anew }: Props) {
   const { say, money, language } = useWords();
-  const [naming, setNaming] = useState<NameAndTitle>({
-    name: contract?.name ?? "",
-    title: contract?.title ?? "",
+  const form = useForm<ContractValues>({
+    initialValues: {
+      naming: { name: contract?.name ?? "", title: contract?.title ?? "" },
+      providerName: contract?.provider ?? providers[0]?.name ?? "",
+      fields: contract?.fields ?? {},
+      amounts: (contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "),
+      site: contract?.site ?? "",
+      offered: contract?.offered ?? false,
+    },
   });
-  const [providerName, setProviderName] = useState(contract?.provider ?? providers[0]?.name ?? "");
-  const [fields, setFields] = useState<Readonly<Record<string, string>>>(contract?.fields ?? {});
-  const [amounts, setAmounts] = useState(
-    (contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "),
-  );
-  const [site, setSite] = useState(contract?.site ?? "");
-  const [offered, setOffered] = useState(contract?.offered ?? false);
+  const { naming, providerName, fields, amounts, site, offered } = form.values;
   const [version] = useState(contract?.version ?? 0);
   const provider = providers.find(({ name }) => name === providerName);
   const parsedAmounts = parseAmounts(amounts);
@@ -68,40 +79,28 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
     (saved) => (added ? added(saved) : done()),
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate(version))}>
       <Stack>
-        <ContractNameFields
-          contract={contract}
-          providers={providers}
-          naming={naming}
-          setNaming={setNaming}
-          chosen={providerName}
-          choose={setProviderName}
-        />
+        <ContractNameFields contract={contract} providers={providers} form={form} />
         {provider && (
-          <ProviderFields provider={provider} contract={contract} fields={fields} set={setFields} />
+          <ProviderFields
+            provider={provider}
+            contract={contract}
+            fields={fields}
+            set={(value) => form.setValues({ fields: value })}
+          />
         )}
         <TextInput
           label={say("contracts.amounts")}
           description={provider && say("contracts.amounts.hint", { amount: money(provider.least) })}
           placeholder="5 10 20"
-          value={amounts}
-          onChange={(event) => setAmounts(event.currentTarget.value)}
+          {...form.getInputProps("amounts")}
           error={parsedAmounts.includes(undefined) ? say("page.amount.wrong") : undefined}
           autoComplete="off"
         />
-        <SiteSelect value={site} change={setSite} />
+        <SiteSelect {...bindField(form, "site")} />
         {contract && <RegistrationUrls contract={contract} isNeeded={provider?.registersAddress ?? false} />}
-        <Switch
-          label={say("contracts.offered")}
-          checked={offered}
-          onChange={(event) => setOffered(event.currentTarget.checked)}
-        />
+        <Switch label={say("contracts.offered")} {...form.getInputProps("offered", { type: "checkbox" })} />
         <ProblemOrConflict
           error={error}
           fields={[]}
@@ -121,31 +120,20 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
 
 interface ContractNameFieldsProps extends Pick<Props, "providers"> {
   readonly contract: PaymentContractView | undefined;
-  readonly naming: NameAndTitle;
-  readonly setNaming: (naming: NameAndTitle) => void;
-  readonly chosen: string;
-  readonly choose: (provider: string) => void;
+  readonly form: UseFormReturnType<ContractValues>;
 }
 
 /**
  * Field for the title that users see on the payment button. For a new contract it also selects the provider.
  */
-function ContractNameFields({
-  contract,
-  providers,
-  naming,
-  setNaming,
-  chosen,
-  choose,
-}: ContractNameFieldsProps) {
+function ContractNameFields({ contract, providers, form }: ContractNameFieldsProps) {
   const { say } = useWords();
   if (contract)
     return (
       <TextInput
         label={say("place.title")}
         description={say("contracts.title.hint")}
-        value={naming.title}
-        onChange={(event) => setNaming({ ...naming, title: event.currentTarget.value })}
+        {...form.getInputProps("naming.title")}
         maxLength={64}
         autoComplete="off"
       />
@@ -154,12 +142,11 @@ function ContractNameFields({
     <>
       <Select
         label={say("contracts.provider")}
-        value={chosen}
-        onChange={(name) => name && choose(name)}
+        {...form.getInputProps("providerName")}
         allowDeselect={false}
         data={providers.map(({ name, title }) => ({ value: name, label: title }))}
       />
-      <TitledNameInput value={naming} change={setNaming} hint={say("contracts.title.hint")} />
+      <TitledNameInput {...bindField(form, "naming")} hint={say("contracts.title.hint")} />
     </>
   );
 }

@@ -1,6 +1,8 @@
 // Lists online payments that no box could enter in the ledger, with a form in which an administrator resolves
 // each.
 import { Anchor, Button, Divider, Radio, Stack, Table, Text, TextInput, Title } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
@@ -117,10 +119,15 @@ function FindingDetails({ finding, onSettled }: FindingProps) {
 
 function SettlementForm({ finding, onSettled }: FindingProps) {
   const { say } = useWords();
-  const [isCredit, setCredit] = useState(finding.creditable);
-  const [login, setLogin] = useState(finding.login ?? "");
-  const [amount, setAmount] = useState(finding.amount);
-  const [reason, setReason] = useState("");
+  const form = useForm({
+    initialValues: {
+      isCredit: finding.creditable,
+      login: finding.login ?? "",
+      amount: finding.amount,
+      reason: "",
+    },
+  });
+  const { isCredit, login, amount, reason } = form.values;
   // For a reinstated payment (one whose reversal was undone), the administrator cannot choose the amount to
   // credit. The amount is the difference between the box's total and the payment provider's total. The credit
   // can go only to the original payer.
@@ -135,42 +142,37 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   );
   const isReady = reason.trim() !== "" && (!isCredit || (login.trim() !== "" && (amount ?? 0) > 0));
   return (
-    <Stack
-      component="form"
-      gap="xs"
-      onSubmit={(event) => {
-        event.preventDefault();
+    <form
+      onSubmit={form.onSubmit(() => {
         if (isReady) mutate();
-      }}
+      })}
     >
-      <Divider mb="xs" />
-      {finding.creditable && (
-        <Radio.Group
-          label={say("payments.settle.how")}
-          value={String(isCredit)}
-          onChange={(value) => setCredit(value === "true")}
-        >
-          <Radio mt="xs" value="true" label={say("payments.settle.credit")} />
-          <Radio mt="xs" value="false" label={say("payments.settle.dismiss")} />
-        </Radio.Group>
-      )}
-      <Stack gap="xs" display={isCredit && !isFixed ? "flex" : "none"}>
-        <TextInput
-          label={say("payments.settle.login")}
-          value={login}
-          onChange={(event) => setLogin(event.currentTarget.value)}
-        />
-        <MoneyInput
-          label={say("payments.amount")}
-          {...(finding.amount ? { first: finding.amount } : {})}
-          onAmount={setAmount}
-        />
+      <Stack gap="xs">
+        <Divider mb="xs" />
+        {finding.creditable && (
+          <Radio.Group
+            label={say("payments.settle.how")}
+            value={String(isCredit)}
+            onChange={(value) => form.setValues({ isCredit: value === "true" })}
+          >
+            <Radio mt="xs" value="true" label={say("payments.settle.credit")} />
+            <Radio mt="xs" value="false" label={say("payments.settle.dismiss")} />
+          </Radio.Group>
+        )}
+        <Stack gap="xs" display={isCredit && !isFixed ? "flex" : "none"}>
+          <TextInput label={say("payments.settle.login")} {...form.getInputProps("login")} />
+          <MoneyInput
+            label={say("payments.amount")}
+            {...(finding.amount ? { first: finding.amount } : {})}
+            onAmount={(value) => form.setFieldValue("amount", value)}
+          />
+        </Stack>
+        <ReasonInput {...bindField(form, "reason")} disabled={isPending} />
+        <ProblemNotice error={error} />
+        <Button type="submit" loading={isPending} disabled={!isReady} style={{ alignSelf: "flex-start" }}>
+          {say(isCredit ? "payments.settle.credit" : "payments.settle.dismiss")}
+        </Button>
       </Stack>
-      <ReasonInput value={reason} change={setReason} disabled={isPending} />
-      <ProblemNotice error={error} />
-      <Button type="submit" loading={isPending} disabled={!isReady} style={{ alignSelf: "flex-start" }}>
-        {say(isCredit ? "payments.settle.credit" : "payments.settle.dismiss")}
-      </Button>
-    </Stack>
+    </form>
   );
 }

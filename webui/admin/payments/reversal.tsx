@@ -1,7 +1,8 @@
 // Takes back a user's credit after the bank reversed the payment for it. This is for cases where the box can
 // no longer query the payment provider about that payment.
 import { Button, Divider, Stack, Text } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -21,8 +22,8 @@ export function PaymentReversal({ payment }: { readonly payment: PaymentView }) 
 
 function ReversalForm({ payment: { id, amount: paid, reversed = 0 } }: { readonly payment: PaymentView }) {
   const { say } = useWords();
-  const [amount, setAmount] = useState<number | undefined>(paid - reversed);
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { amount: (paid - reversed) as number | undefined, reason: "" } });
+  const { amount, reason } = form.values;
   const { mutate, error, isPending } = useAction((total: number) =>
     callApi("POST /api/v1/payments/{payment}/reversal", {
       params: { payment: id },
@@ -32,30 +33,33 @@ function ReversalForm({ payment: { id, amount: paid, reversed = 0 } }: { readonl
   const isReady = amount !== undefined && amount > 0 && amount + reversed <= paid && reason.trim() !== "";
   if (reversed >= paid) return null;
   return (
-    <Stack
-      component="form"
-      gap="xs"
-      onSubmit={(event) => {
-        event.preventDefault();
+    <form
+      onSubmit={form.onSubmit(() => {
         if (isReady) mutate(amount + reversed);
-      }}
+      })}
     >
-      <Divider mb="xs" />
-      <Text size="sm" c="dimmed">
-        {say("payments.reverse.hint")}
-      </Text>
-      <MoneyInput label={say("payments.amount")} first={paid - reversed} onAmount={setAmount} />
-      <ReasonInput value={reason} change={setReason} disabled={isPending} />
-      <ProblemNotice error={error} />
-      <Button
-        type="submit"
-        variant="default"
-        loading={isPending}
-        disabled={!isReady}
-        style={{ alignSelf: "flex-start" }}
-      >
-        {say("payments.reverse")}
-      </Button>
-    </Stack>
+      <Stack gap="xs">
+        <Divider mb="xs" />
+        <Text size="sm" c="dimmed">
+          {say("payments.reverse.hint")}
+        </Text>
+        <MoneyInput
+          label={say("payments.amount")}
+          first={paid - reversed}
+          onAmount={(value) => form.setValues({ amount: value })}
+        />
+        <ReasonInput {...bindField(form, "reason")} disabled={isPending} />
+        <ProblemNotice error={error} />
+        <Button
+          type="submit"
+          variant="default"
+          loading={isPending}
+          disabled={!isReady}
+          style={{ alignSelf: "flex-start" }}
+        >
+          {say("payments.reverse")}
+        </Button>
+      </Stack>
+    </form>
   );
 }

@@ -1,8 +1,9 @@
 // Print room page. It lists the orders that staff must price, print or hand over. It also has the form for
 // the papers and bindings that the print room offers.
 import { Anchor, Button, Group, Stack, Text, Textarea } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useMemo } from "react";
 import { Link } from "wouter";
 import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
 import { useAction, useIdempotentAction } from "../../shared/actions.ts";
@@ -144,8 +145,8 @@ function OrderDetails({ order }: { readonly order: OrderView }) {
 
 function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderView }) {
   const { say, money } = useWords();
-  const [amount, setAmount] = useState(price ?? estimate);
-  const [answer, setAnswer] = useState("");
+  const form = useForm({ initialValues: { amount: price ?? estimate, answer: "" } });
+  const { amount, answer } = form.values;
   const { mutate, error, isPending } = useAction((quote: { readonly price?: number }) =>
     callApi("PUT /api/v1/orders/{order}/quote", {
       params: { order: id },
@@ -154,14 +155,12 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
   );
   return (
     <>
-      <MoneyInput label={say("orders.price")} {...omitUndefined({ first: amount })} onAmount={setAmount} />
-      <Textarea
-        label={say("orders.answer")}
-        value={answer}
-        onChange={(event) => setAnswer(event.currentTarget.value)}
-        maxLength={500}
-        autosize
+      <MoneyInput
+        label={say("orders.price")}
+        {...omitUndefined({ first: amount })}
+        onAmount={(value) => form.setFieldValue("amount", value)}
       />
+      <Textarea label={say("orders.answer")} {...form.getInputProps("answer")} maxLength={500} autosize />
       <ProblemNotice error={error} />
       <Group>
         <Button

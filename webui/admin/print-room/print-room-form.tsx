@@ -1,9 +1,9 @@
 // Form for the print room's settings: whether it accepts orders, and its papers and bindings with their
 // prices.
 import { ActionIcon, Button, Fieldset, Group, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -22,9 +22,14 @@ export function PrintRoomForm({ done }: { readonly done: () => void }) {
 
 function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done: () => void }) {
   const { say } = useWords();
-  const [open, setOpen] = useState(room.open);
-  const [papers, setPapers] = useState<readonly Option[]>(room.papers);
-  const [bindings, setBindings] = useState<readonly Option[]>(room.bindings);
+  const form = useForm({
+    initialValues: {
+      open: room.open,
+      papers: room.papers as readonly Option[],
+      bindings: room.bindings as readonly Option[],
+    },
+  });
+  const { open, papers, bindings } = form.values;
   const omitUnnamed = (options: readonly Option[]): Option[] =>
     options.filter(({ name }) => name.trim() !== "");
   const { mutate, error, isPending } = useAction(
@@ -35,29 +40,20 @@ function SettingsForm({ room, done }: { readonly room: PrintRoom; readonly done:
     done,
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack>
-        <Switch
-          label={say("orders.open")}
-          checked={open}
-          onChange={(event) => setOpen(event.currentTarget.checked)}
-        />
+        <Switch label={say("orders.open")} {...form.getInputProps("open", { type: "checkbox" })} />
         <PricedOptionList
           label={say("orders.papers")}
           price={say("orders.papers.price")}
           options={papers}
-          change={setPapers}
+          change={(value) => form.setValues({ papers: value })}
         />
         <PricedOptionList
           label={say("orders.bindings")}
           price={say("orders.bindings.price")}
           options={bindings}
-          change={setBindings}
+          change={(value) => form.setValues({ bindings: value })}
         />
         <ProblemNotice error={error} />
         <Group>

@@ -1,6 +1,7 @@
 // Takes over a Windows print server's queues. It reads the server's list of printers, creates matching queues
 // on the box, and generates a script that redirects the server's queues to the box.
 import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
@@ -60,8 +61,8 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
   const [selected, setSelected] = useState<ReadonlySet<string>>(
     () => new Set(queues.flatMap(({ name, uri }) => (uri === undefined ? [] : [name]))),
   );
-  const [mode, setMode] = useState<QueueView["mode"]>("tracked");
-  const [server, setServer] = useState("");
+  const form = useForm({ initialValues: { mode: "tracked" as QueueView["mode"], server: "" } });
+  const { mode, server } = form.values;
   const trustedComputers = server.split(/[\s,;]+/).filter((address) => address !== "");
   const areAddressesValid = trustedComputers.every(isIpAddress);
   const columns = useMemo(() => buildColumns(words), [words]);
@@ -96,17 +97,15 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
         label={say("print-servers.windows.address")}
         description={say("print-servers.windows.address.hint")}
         placeholder="10.0.0.4"
-        value={server}
-        onChange={(event) => setServer(event.currentTarget.value)}
+        {...form.getInputProps("server")}
         error={areAddressesValid ? undefined : say("print-servers.windows.address.bad")}
       />
       <Group align="flex-end">
         <NativeSelect
           label={say("admin.queue.mode")}
           description={say(`admin.queue.mode.${mode}`)}
-          value={mode}
+          {...form.getInputProps("mode")}
           data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
-          onChange={(event) => setMode(queueModes.find((each) => each === event.currentTarget.value) ?? mode)}
         />
         <Button
           disabled={selectedQueues.length === 0 || lpdPort === undefined || !areAddressesValid}

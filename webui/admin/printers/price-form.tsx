@@ -11,6 +11,8 @@ import {
   TextInput,
   Title,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { IconCalendarEvent } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -117,11 +119,9 @@ function toPrices({
 export function PriceForm({ price, name: initialName = "", done, anew }: Props) {
   const words = useWords();
   const { say, language } = words;
-  const [name, setName] = useState(price?.name ?? initialName);
-  const [draft, setDraft] = useState(toDraft(price));
-  const updateDraft = (part: Partial<Draft>): void => setDraft((previous) => ({ ...previous, ...part }));
+  const form = useForm({ initialValues: { name: price?.name ?? initialName, from: "", ...toDraft(price) } });
+  const { name, from, ...draft } = form.values;
   const prices = toPrices(draft);
-  const [from, setFrom] = useState("");
   const [version] = useState(price?.version ?? 0);
   const savedPrices = toPrices(toDraft(price));
   const changes =
@@ -137,25 +137,27 @@ export function PriceForm({ price, name: initialName = "", done, anew }: Props) 
   const canSchedule = price !== undefined && from === "" && prices !== undefined && savedPrices !== undefined;
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (prices) mutate(version);
-      }}
+      })}
     >
       <SimpleGrid cols={{ base: 1, sm: 2 }} spacing="lg">
         <Stack>
-          {!price && <NameInput value={name} change={setName} hint={say("admin.price.name.hint")} />}
-          <BasePriceFields draft={draft} put={updateDraft} />
-          <FinishPrices prices={draft.finishes} onChange={(finishes) => updateDraft({ finishes })} />
-          <PaperTypePrices prices={draft.paperTypes} onChange={(paperTypes) => updateDraft({ paperTypes })} />
-          <CopierPrices first={draft.copier} change={(copier) => updateDraft({ copier })} />
-          <PriceGroups first={draft.groups} change={(groups) => updateDraft({ groups })} />
+          {!price && <NameInput {...bindField(form, "name")} hint={say("admin.price.name.hint")} />}
+          <BasePriceFields draft={draft} put={form.setValues} />
+          <FinishPrices prices={draft.finishes} onChange={(finishes) => form.setValues({ finishes })} />
+          <PaperTypePrices
+            prices={draft.paperTypes}
+            onChange={(paperTypes) => form.setValues({ paperTypes })}
+          />
+          <CopierPrices prices={draft.copier} change={(copier) => form.setValues({ copier })} />
+          <PriceGroups first={draft.groups} change={(groups) => form.setValues({ groups })} />
           <NumberInput
             label={say("admin.price.vat")}
             description={say("admin.price.vat.hint")}
             defaultValue={(draft.vat ?? 0) / 10}
             onChange={(typed) =>
-              updateDraft({ vat: typeof typed === "number" ? Math.round(typed * 10) : undefined })
+              form.setValues({ vat: typeof typed === "number" ? Math.round(typed * 10) : undefined })
             }
             min={0}
             max={100}
@@ -163,7 +165,14 @@ export function PriceForm({ price, name: initialName = "", done, anew }: Props) 
             decimalSeparator={language === "fr" ? "," : "."}
             suffix=" %"
           />
-          {price && <StartDateField price={price} from={from} change={setFrom} done={done} />}
+          {price && (
+            <StartDateField
+              price={price}
+              from={from}
+              change={(value) => form.setValues({ from: value })}
+              done={done}
+            />
+          )}
           <ProblemOrConflict
             error={error}
             fields={prices && price ? comparePrices(words, prices, price) : []}
@@ -377,8 +386,8 @@ function RemovePriceButton({
 /** Prices a sample document with an adjustable number of pages and colour pages. */
 function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0, groups }: Draft) {
   const { say, money } = useWords();
-  const [pages, setPages] = useState(10);
-  const [colored, setColored] = useState(2);
+  const form = useForm({ initialValues: { pages: 10, colored: 2 } });
+  const { pages, colored } = form.values;
   const inColor = Math.min(colored, pages);
   const black = (pages - inColor) * mono;
   const colors = inColor * color;
@@ -387,8 +396,8 @@ function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0
   const duplexFactor = pages > 1 ? duplex : 1000;
   const bothSides =
     applyFactor(black, duplexFactor) + applyFactor(colors, duplexFactor) + Math.ceil(pages / 2) * sheet;
-  const onNumber = (change: (n: number) => void) => (typed: string | number) =>
-    typeof typed === "number" && change(typed);
+  const onNumber = (field: "pages" | "colored") => (typed: string | number) =>
+    typeof typed === "number" && form.setFieldValue(field, typed);
   return (
     <Paper withBorder p="md" bg="transparent" component="section" aria-label={say("admin.price.example")}>
       <Stack gap="sm">
@@ -399,7 +408,7 @@ function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0
           <NumberInput
             label={say("admin.price.pages")}
             value={pages}
-            onChange={onNumber(setPages)}
+            onChange={onNumber("pages")}
             min={1}
             max={9999}
             allowDecimal={false}
@@ -407,7 +416,7 @@ function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sheet = 0
           <NumberInput
             label={say("admin.price.colored")}
             value={colored}
-            onChange={onNumber(setColored)}
+            onChange={onNumber("colored")}
             min={0}
             max={pages}
             allowDecimal={false}

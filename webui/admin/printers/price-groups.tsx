@@ -1,7 +1,7 @@
 // Price factors for user groups that pay more or less than the base price.
 import { ActionIcon, Button, Fieldset, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconPlus, IconX } from "@tabler/icons-react";
-import { useState } from "react";
 import { useWords } from "../../shared/words.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { FactorInput } from "./factor-input.tsx";
@@ -19,9 +19,10 @@ interface Props {
 
 export function PriceGroups({ first, change }: Props) {
   const { say } = useWords();
-  const [rows, setRows] = useState(first.map((row, key) => ({ ...row, key })));
+  const form = useForm({ initialValues: { rows: first.map((row, key) => ({ ...row, key })) } });
+  const { rows } = form.values;
   const updateRows = (next: typeof rows): void => {
-    setRows(next);
+    form.setValues({ rows: next });
     change(next.filter(({ name }) => name.trim() !== ""));
   };
   const updateRow = (key: number, part: Partial<GroupFactor>): void =>
@@ -63,10 +64,12 @@ export function PriceGroups({ first, change }: Props) {
           size="xs"
           leftSection={<IconPlus size={16} aria-hidden />}
           onClick={() =>
-            setRows([
-              ...rows,
-              { name: "", permille: 1000, key: Math.max(-1, ...rows.map(({ key }) => key)) + 1 },
-            ])
+            form.setValues({
+              rows: [
+                ...rows,
+                { name: "", permille: 1000, key: Math.max(-1, ...rows.map(({ key }) => key)) + 1 },
+              ],
+            })
           }
         >
           {say("admin.price.group.add")}

@@ -1,8 +1,8 @@
 // Privacy page: shows and sets how long the box keeps each kind of personal data.
 import { Alert, Anchor, Button, Group, List, NumberInput, Skeleton, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconDownload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { PrivacyView } from "../../../daemon/features/privacy/routes/privacy.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -41,65 +41,59 @@ export function PrivacyPage() {
 
 function RetentionForm({ kept }: { readonly kept: PrivacyView }) {
   const { say } = useWords();
-  const [typed, setTyped] = useState<Days>({});
+  const form = useForm<Days>({ initialValues: {} });
+  const typed = form.values;
   const { mutate, error, isPending, isSuccess } = useAction(
     () => callApi("PATCH /api/v1/privacy", { body: typed }),
-    () => setTyped({}),
+    form.reset,
   );
   const isChanged = kinds.some((kind) => typed[kind] !== undefined && typed[kind] !== kept[kind]);
   return (
     <Section title={say("privacy.kept")}>
-      <Stack
-        component="form"
-        gap="md"
-        onSubmit={(event) => {
-          event.preventDefault();
-          mutate();
-        }}
-      >
-        {kinds.map((kind) => (
-          <Group key={kind} justify="space-between" wrap="nowrap" align="center">
-            <div>
-              <Text component="label" htmlFor={`keep-${kind}`}>
-                {say(`privacy.${kind}`)}
+      <form onSubmit={form.onSubmit(() => mutate())}>
+        <Stack gap="md">
+          {kinds.map((kind) => (
+            <Group key={kind} justify="space-between" wrap="nowrap" align="center">
+              <div>
+                <Text component="label" htmlFor={`keep-${kind}`}>
+                  {say(`privacy.${kind}`)}
+                </Text>
+                <Text size="sm" c="dimmed">
+                  {say(`privacy.${kind}.hint`)}
+                </Text>
+              </div>
+              <NumberInput
+                id={`keep-${kind}`}
+                w={132}
+                style={{ flexShrink: 0 }}
+                min={1}
+                max={maxDays}
+                allowDecimal={false}
+                suffix={` ${say("privacy.days")}`}
+                value={typed[kind] ?? kept[kind]}
+                onChange={(value) => form.setFieldValue(kind, typeof value === "number" ? value : undefined)}
+              />
+            </Group>
+          ))}
+          {(["leavers", "documents", "scans", "sessions", "secrets"] as const).map((kind) => (
+            <Group key={kind} justify="space-between" wrap="nowrap">
+              <Text>{say(`privacy.${kind}`)}</Text>
+              <Text c="dimmed" ta="right">
+                {say(`privacy.${kind}.kept`)}
               </Text>
-              <Text size="sm" c="dimmed">
-                {say(`privacy.${kind}.hint`)}
-              </Text>
-            </div>
-            <NumberInput
-              id={`keep-${kind}`}
-              w={132}
-              style={{ flexShrink: 0 }}
-              min={1}
-              max={maxDays}
-              allowDecimal={false}
-              suffix={` ${say("privacy.days")}`}
-              value={typed[kind] ?? kept[kind]}
-              onChange={(value) =>
-                setTyped({ ...typed, [kind]: typeof value === "number" ? value : undefined })
-              }
-            />
-          </Group>
-        ))}
-        {(["leavers", "documents", "scans", "sessions", "secrets"] as const).map((kind) => (
-          <Group key={kind} justify="space-between" wrap="nowrap">
-            <Text>{say(`privacy.${kind}`)}</Text>
-            <Text c="dimmed" ta="right">
-              {say(`privacy.${kind}.kept`)}
+            </Group>
+          ))}
+          <ProblemNotice error={error} />
+          <Group>
+            <Button type="submit" loading={isPending} disabled={!isChanged}>
+              {say("privacy.save")}
+            </Button>
+            <Text role="status" size="sm">
+              {isSuccess && !isChanged && say("privacy.saved")}
             </Text>
           </Group>
-        ))}
-        <ProblemNotice error={error} />
-        <Group>
-          <Button type="submit" loading={isPending} disabled={!isChanged}>
-            {say("privacy.save")}
-          </Button>
-          <Text role="status" size="sm">
-            {isSuccess && !isChanged && say("privacy.saved")}
-          </Text>
-        </Group>
-      </Stack>
+        </Stack>
+      </form>
     </Section>
   );
 }

@@ -1,6 +1,6 @@
 // Form that assigns an unclaimed scan to a user.
 import { Button, Group, Stack } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -9,14 +9,19 @@ import { PersonSelect } from "../parts/person-select.tsx";
 
 export function AssignScanForm({ scan, done }: { readonly scan: string; readonly done: () => void }) {
   const { say } = useWords();
-  const [login, setLogin] = useState<string>();
+  const form = useForm({ initialValues: { login: undefined as string | undefined } });
+  const { login } = form.values;
   const { mutate, error, isPending } = useAction(
     () => callApi("PUT /api/v1/scans/{scan}/owner", { params: { scan }, body: { login: login ?? "" } }),
     done,
   );
   return (
     <Stack>
-      <PersonSelect label={say("admin.scans.owner")} chosen={login} choose={setLogin} />
+      <PersonSelect
+        label={say("admin.scans.owner")}
+        chosen={login}
+        choose={(value) => form.setValues({ login: value })}
+      />
       <ProblemNotice error={error} />
       <Group>
         <Button disabled={login === undefined} loading={isPending} onClick={() => mutate()}>

@@ -12,8 +12,9 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { IconTrash } from "@tabler/icons-react";
-import { useState } from "react";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -26,16 +27,21 @@ const MB = 1_000_000;
 
 export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
   const { say } = useWords();
-  const [to, setTo] = useState(scanning.to);
-  const [groups, setGroups] = useState(() => Object.entries(scanning.groups));
-  const [folder, setFolder] = useState({
-    path: scanning.folder?.path ?? "",
-    servers: scanning.folder?.servers?.join(", ") ?? "",
-    user: scanning.folder?.user ?? "",
-    password: "",
+  const form = useForm({
+    initialValues: {
+      to: scanning.to,
+      groups: Object.entries(scanning.groups),
+      folder: {
+        path: scanning.folder?.path ?? "",
+        servers: scanning.folder?.servers?.join(", ") ?? "",
+        user: scanning.folder?.user ?? "",
+        password: "",
+      },
+      mailMegabytes: scanning.mailBytes / MB,
+    },
   });
+  const { to, groups, folder, mailMegabytes } = form.values;
   const isHome = folder.path.trim().startsWith("{home}");
-  const [mailMegabytes, setMailMegabytes] = useState(scanning.mailBytes / MB);
   const { mutate, error, isPending } = useAction(() => {
     const { password, servers, ...rest } = folder;
     const folderSettings = isHome ? { ...rest, servers: servers.split(/[\s,;\\/]+/).filter(Boolean) } : rest;
@@ -50,48 +56,43 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
     };
     return callApi("PUT /api/v1/scanning", { body });
   });
-  const bindField = (key: keyof typeof folder) => ({
-    value: folder[key],
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
-      setFolder({ ...folder, [key]: event.currentTarget.value }),
-  });
+
   return (
     <Stack>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          mutate();
-        }}
-      >
+      <form onSubmit={form.onSubmit(() => mutate())}>
         <Stack>
-          <TargetSelect label={say("admin.scans.to")} value={to} change={setTo} />
-          <GroupTargetFields groups={groups} change={setGroups} />
+          <TargetSelect label={say("admin.scans.to")} {...bindField(form, "to")} />
+          <GroupTargetFields groups={groups} change={(value) => form.setValues({ groups: value })} />
           <TextInput
             label={say("admin.scans.folder")}
             description={say("admin.scans.folder.hint", { login: "{login}", home: "{home}" })}
             placeholder="//server/share/{login}"
-            {...bindField("path")}
+            {...form.getInputProps("folder.path")}
           />
           {isHome && (
             <TextInput
               label={say("admin.scans.servers")}
               description={say("admin.scans.servers.hint")}
-              {...bindField("servers")}
+              {...form.getInputProps("folder.servers")}
             />
           )}
-          <TextInput label={say("admin.scans.user")} autoComplete="off" {...bindField("user")} />
+          <TextInput
+            label={say("admin.scans.user")}
+            autoComplete="off"
+            {...form.getInputProps("folder.user")}
+          />
           <PasswordInput
             label={say("admin.scans.password")}
             {...(scanning.folder?.password ? { description: say("admin.scans.password.kept") } : {})}
             autoComplete="new-password"
-            {...bindField("password")}
+            {...form.getInputProps("folder.password")}
           />
           <NumberInput
             label={say("admin.scans.mail")}
             min={1}
             max={50}
             value={mailMegabytes}
-            onChange={(value) => setMailMegabytes(Number(value))}
+            onChange={(value) => form.setValues({ mailMegabytes: Number(value) })}
           />
           <ProblemNotice error={error} />
           <Group>
@@ -184,19 +185,15 @@ function GroupTargetFields({
 /** Tests the shared folder by writing a small file where a given user's scans would go. */
 function FolderTrial() {
   const { say } = useWords();
-  const [login, setLogin] = useState("");
+  const form = useForm({ initialValues: { login: "" } });
+  const { login } = form.values;
   const { mutate, data, error, isPending } = useAction(() =>
     callApi("POST /api/v1/scanning/trial", { body: { login } }),
   );
   return (
     <Stack gap="xs">
       <Group align="flex-end" wrap="nowrap">
-        <TextInput
-          flex={1}
-          label={say("admin.scans.trial.login")}
-          value={login}
-          onChange={(event) => setLogin(event.currentTarget.value)}
-        />
+        <TextInput flex={1} label={say("admin.scans.trial.login")} {...form.getInputProps("login")} />
         <Button variant="default" disabled={login === ""} loading={isPending} onClick={() => mutate()}>
           {say("admin.scans.trial")}
         </Button>

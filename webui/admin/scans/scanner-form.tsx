@@ -1,7 +1,8 @@
 // Form for a scanner: its terminal, and how its scans reach the box (eSCL, FTP or mail).
 import { Button, Checkbox, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
+import { type UseFormReturnType, useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -18,18 +19,21 @@ export function ScannerForm({
   readonly done: () => void;
 }) {
   const { say } = useWords();
-  const [name, setName] = useState(scanner?.name ?? "");
-  const [typed, setTyped] = useState<Connection>({
-    address: scanner?.address ?? "",
-    terminal: scanner?.terminal ?? "",
-    escl: scanner?.escl ?? "",
-    mail: scanner?.mail ?? "",
-    password: "",
+  const form = useForm<ScannerValues>({
+    initialValues: {
+      name: scanner?.name ?? "",
+      address: scanner?.address ?? "",
+      terminal: scanner?.terminal ?? "",
+      escl: scanner?.escl ?? "",
+      mail: scanner?.mail ?? "",
+      password: "",
+      ifax: scanner?.ifax ?? false,
+    },
   });
-  const [ifax, setIfax] = useState(scanner?.ifax ?? false);
+  const { name, password, ...settings } = form.values;
+
   const save = useAction(() => {
-    const { password, ...rest } = typed;
-    const body = { ...rest, ifax, ...(password === "" ? {} : { password }) };
+    const body = { ...settings, ...(password === "" ? {} : { password }) };
     return callApi("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: name }, body });
   }, done);
   const remove = useAction(
@@ -37,20 +41,14 @@ export function ScannerForm({
     done,
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        save.mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => save.mutate())}>
       <Stack>
-        {!scanner && <NameInput value={name} change={setName} hint={say("admin.scanner.name.hint")} />}
-        <ConnectionFields values={typed} change={setTyped} hasPassword={Boolean(scanner?.ftp)} />
+        {!scanner && <NameInput {...bindField(form, "name")} hint={say("admin.scanner.name.hint")} />}
+        <ConnectionFields form={form} hasPassword={Boolean(scanner?.ftp)} />
         <Checkbox
           label={say("admin.scanner.ifax")}
           description={say("admin.scanner.ifax.hint")}
-          checked={ifax}
-          onChange={(event) => setIfax(event.currentTarget.checked)}
+          {...form.getInputProps("ifax", { type: "checkbox" })}
         />
         <ProblemNotice error={save.error ?? remove.error} />
         <Group>
@@ -73,23 +71,20 @@ export function ScannerForm({
   );
 }
 
-type Connection = Readonly<Record<"address" | "terminal" | "escl" | "mail" | "password", string>>;
+interface ScannerValues
+  extends Record<"name" | "address" | "terminal" | "escl" | "mail" | "password", string> {
+  ifax: boolean;
+}
 
 interface ConnectionFieldsProps {
-  readonly values: Connection;
-  readonly change: (values: Connection) => void;
+  readonly form: UseFormReturnType<ScannerValues>;
   readonly hasPassword: boolean;
 }
 
 /** Fields for the scanner's terminal and for each way in which its scans reach the box. */
-function ConnectionFields({ values, change, hasPassword }: ConnectionFieldsProps) {
+function ConnectionFields({ form, hasPassword }: ConnectionFieldsProps) {
   const { say } = useWords();
   const { data: terminals = [] } = useQuery(terminalsQuery);
-  const bindField = (key: keyof Connection) => ({
-    value: values[key],
-    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
-      change({ ...values, [key]: event.currentTarget.value }),
-  });
   return (
     <>
       <NativeSelect
@@ -99,29 +94,29 @@ function ConnectionFields({ values, change, hasPassword }: ConnectionFieldsProps
           { value: "", label: say("admin.scanner.terminal.none") },
           ...terminals.map((terminal) => terminal.name),
         ]}
-        {...bindField("terminal")}
+        {...form.getInputProps("terminal")}
       />
       <TextInput
         label={say("admin.scanner.escl")}
         description={say("admin.scanner.escl.hint")}
-        {...bindField("escl")}
+        {...form.getInputProps("escl")}
       />
       <TextInput
         label={say("admin.scanner.address")}
         description={say("admin.scanner.address.hint")}
-        {...bindField("address")}
+        {...form.getInputProps("address")}
       />
       <PasswordInput
         label={say("admin.scanner.password")}
         description={say(hasPassword ? "admin.scans.password.kept" : "admin.scanner.password.hint")}
         autoComplete="new-password"
-        {...bindField("password")}
+        {...form.getInputProps("password")}
       />
       <TextInput
         label={say("admin.scanner.mail")}
         description={say("admin.scanner.mail.hint")}
         type="email"
-        {...bindField("mail")}
+        {...form.getInputProps("mail")}
       />
     </>
   );

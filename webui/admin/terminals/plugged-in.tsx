@@ -1,6 +1,7 @@
 // Lists plugged-in devices that no terminal uses, each with its probable kind. If only one terminal fits a
 // device, one click assigns the device to it; otherwise a form opens.
 import { Alert, Button, Group, Select, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconPlugConnected } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -81,7 +82,8 @@ function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
   const { say } = useWords();
   // If no driver recognises the device, the suggested driver is only a guess, so the administrator can pick
   // another.
-  const [selectedDriver, setSelectedDriver] = useState(found.driver);
+  const form = useForm({ initialValues: { selectedDriver: found.driver } });
+  const { selectedDriver } = form.values;
   const { could = [] } = found;
   const device = { ...found, ...could.find(({ driver }) => driver === selectedDriver) };
   const { kind, known } = device;
@@ -98,8 +100,7 @@ function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
             <Select
               aria-label={say("admin.plugged-in.is")}
               data={could.map((other) => ({ value: other.driver, label: say(`device.${other.kind}`) }))}
-              value={selectedDriver}
-              onChange={(driver) => driver !== null && setSelectedDriver(driver)}
+              {...form.getInputProps("selectedDriver")}
               allowDeselect={false}
               w={170}
             />

@@ -1,5 +1,7 @@
 // Sets a card reader's profile: either a known one, or one learnt by holding a card to the reader twice.
 import { Button, Group, Radio, Select, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReaderProfileView } from "../../../daemon/features/terminals/routes/readers.ts";
@@ -61,7 +63,8 @@ function ProfileLearning({
   readonly use: (profile: string) => void;
 }) {
   const { say } = useWords();
-  const [number, setNumber] = useState("");
+  const form = useForm({ initialValues: { number: "" } });
+  const { number } = form.values;
   const params = { terminal };
   const reading = useAction(() =>
     callApi("POST /api/v1/terminals/{terminal}/forms", {
@@ -76,8 +79,7 @@ function ProfileLearning({
       <TextInput
         label={say("admin.reader.learn.number")}
         description={say("admin.reader.learn.number.hint")}
-        value={number}
-        onChange={(event) => setNumber(event.currentTarget.value)}
+        {...form.getInputProps("number")}
         autoComplete="off"
       />
       <Group>
@@ -109,20 +111,20 @@ function LearntProfileForm({
   readonly use: (profile: string) => void;
 }) {
   const { say } = useWords();
-  const [selectedIndex, setSelectedIndex] = useState(0);
-  const [name, setName] = useState("");
-  const { form } = forms[selectedIndex] ?? { form: {} };
+  const form = useForm({ initialValues: { selectedIndex: "0", name: "" } });
+  const { selectedIndex, name } = form.values;
+  const cardForm = forms[Number(selectedIndex)]?.form ?? {};
   const { mutate, error, isPending } = useAction(
-    () => callApi("PUT /api/v1/reader-profiles/{profile}", { params: { profile: name }, body: { form } }),
+    () =>
+      callApi("PUT /api/v1/reader-profiles/{profile}", {
+        params: { profile: name },
+        body: { form: cardForm },
+      }),
     () => use(name),
   );
   return (
     <>
-      <Radio.Group
-        value={String(selectedIndex)}
-        onChange={(value) => setSelectedIndex(Number(value))}
-        aria-label={say("admin.reader.profile.hint")}
-      >
+      <Radio.Group {...form.getInputProps("selectedIndex")} aria-label={say("admin.reader.profile.hint")}>
         <Stack gap="xs">
           {forms.map(({ sentence }, index) => (
             <Radio key={sentence} value={String(index)} label={sentence} />
@@ -130,8 +132,7 @@ function LearntProfileForm({
         </Stack>
       </Radio.Group>
       <NameInput
-        value={name}
-        change={setName}
+        {...bindField(form, "name")}
         label={say("admin.reader.learn.name")}
         hint={say("admin.reader.learn.name.hint")}
       />

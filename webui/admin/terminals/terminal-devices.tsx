@@ -1,6 +1,6 @@
 // Lists a terminal's devices with their state and last activity. Card numbers are never shown.
 import { Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -90,37 +90,32 @@ function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; r
 
 function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
   const { say } = useWords();
-  const [address, setAddress] = useState<string>();
+  const form = useForm({ initialValues: { address: undefined as string | undefined } });
+  const { address } = form.values;
   const { mutate, error, isPending } = useAction(
     (readerAddress: string) =>
       callApi("POST /api/v1/terminals/{terminal}/devices", {
         params: { terminal },
         body: { address: readerAddress.trim() },
       }),
-    () => setAddress(undefined),
+    () => form.setValues({ address: undefined }),
   );
   if (address === undefined)
     return (
       <Group>
-        <Button variant="default" onClick={() => setAddress("")}>
+        <Button variant="default" onClick={() => form.setValues({ address: "" })}>
           {say("admin.reader.network")}
         </Button>
       </Group>
     );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(address);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate(address))}>
       <Stack gap="xs">
         <TextInput
           label={say("admin.reader.address")}
           description={say("admin.reader.address.hint")}
           placeholder="10.0.0.9:4001"
-          value={address}
-          onChange={(event) => setAddress(event.currentTarget.value)}
+          {...form.getInputProps("address")}
           autoComplete="off"
           spellCheck={false}
           required

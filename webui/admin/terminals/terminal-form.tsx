@@ -1,5 +1,7 @@
 // Form for a terminal: its name and the printers that it serves.
 import { Button, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useState } from "react";
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
@@ -23,8 +25,8 @@ interface Props {
 
 export function TerminalForm({ terminal, device, done, anew }: Props) {
   const { say, printerName } = useWords();
-  const [name, setName] = useState(terminal?.name ?? "");
-  const [printers, setPrinters] = useState(terminal?.printers ?? []);
+  const form = useForm({ initialValues: { name: terminal?.name ?? "", printers: terminal?.printers ?? [] } });
+  const { name, printers } = form.values;
   const [version] = useState(terminal?.version ?? 0);
   const { mutate, error, isPending } = useAction(
     async (baseVersion: number) => {
@@ -38,20 +40,15 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
     () => done(name),
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(version);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate(version))}>
       <Stack>
         {terminal && device && <Text fw={550}>{name}</Text>}
-        {!terminal && <NameInput value={name} change={setName} hint={say("admin.terminal.name.hint")} />}
+        {!terminal && <NameInput {...bindField(form, "name")} hint={say("admin.terminal.name.hint")} />}
         <PrintersSelect
           hint={say("admin.terminal.printers.hint")}
           most={16}
           printers={printers}
-          change={setPrinters}
+          change={(value) => form.setValues({ printers: value })}
         />
         <ProblemOrConflict
           error={error}

@@ -2,6 +2,7 @@
 // the ledger, and any inserted money that nobody claimed. Staff who empty an acceptor enter the counted coins
 // in a form here.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
@@ -69,8 +70,10 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
 /** Form for the amount counted in a coin acceptor. It hides the expected sum until the money is counted. */
 function CountForm({ till, close }: { readonly till: TillView; readonly close: () => void }) {
   const { say, money } = useWords();
-  const [cash, setCash] = useState<number>();
-  const [left, setLeft] = useState<number | undefined>(0);
+  const form = useForm({
+    initialValues: { cash: undefined as number | undefined, left: 0 as number | undefined },
+  });
+  const { cash, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
   const { mutate, error, isPending } = useIdempotentAction(
     (body: { cash: number; left: number }, key) =>
@@ -80,19 +83,18 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
   const difference = (cash ?? 0) - till.held.cash;
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (cash === undefined) return;
         if (difference !== 0 && !isConfirming) setConfirming(true);
         else mutate({ cash, left: left ?? 0 });
-      }}
+      })}
     >
       <Stack>
         <MoneyInput
           label={say("coins.counted")}
           description={say("till.count.hint")}
           onAmount={(amount) => {
-            setCash(amount);
+            form.setValues({ cash: amount });
             setConfirming(false);
           }}
           data-autofocus
@@ -101,7 +103,7 @@ function CountForm({ till, close }: { readonly till: TillView; readonly close: (
           label={say("coins.left")}
           description={say("coins.left.hint")}
           first={0}
-          onAmount={setLeft}
+          onAmount={(value) => form.setValues({ left: value })}
         />
         {isConfirming && (
           <Alert color="yellow" role="alert">

@@ -1,5 +1,6 @@
 // Forms that take money out of a till: a deposit with the accountant, and the count at the end of the day.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
@@ -35,7 +36,7 @@ export function DepositDrawer({ till, opened, close }: Props) {
 function DepositForm({ till, close }: Omit<Props, "opened">) {
   const { say } = useWords();
   const initialAmounts: Amounts = { cash: till.beyond, cheque: till.held.cheque, card: till.held.card };
-  const [amounts, setAmounts] = useState(initialAmounts);
+  const form = useForm({ initialValues: initialAmounts });
   const { mutate, error, isPending } = useIdempotentAction(
     (body: Amounts, key) =>
       callApi("POST /api/v1/tills/{till}/deposits", {
@@ -46,20 +47,15 @@ function DepositForm({ till, close }: Omit<Props, "opened">) {
     close,
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(amounts);
-      }}
-    >
+    <form onSubmit={form.onSubmit((amounts) => mutate(amounts))}>
       <Stack>
         <Text>{say("till.empty.hint")}</Text>
-        {paymentForms.map((form, i) => (
+        {paymentForms.map((kind, i) => (
           <MoneyInput
-            key={form}
-            label={say(`till.form.${form}`)}
-            first={initialAmounts[form] ?? 0}
-            onAmount={(amount) => setAmounts({ ...amounts, [form]: amount })}
+            key={kind}
+            label={say(`till.form.${kind}`)}
+            first={initialAmounts[kind] ?? 0}
+            onAmount={(amount) => form.setFieldValue(kind, amount)}
             {...(i === 0 ? { "data-autofocus": true } : {})}
           />
         ))}
@@ -88,8 +84,8 @@ export function TillCountDrawer({ till, opened, close }: Props) {
 function CountForm({ till }: Pick<Props, "till">) {
   const { say, money } = useWords();
   const float = till.open?.float ?? 0;
-  const [amounts, setAmounts] = useState<Amounts>({});
-  const [left, setLeft] = useState<number | undefined>(float);
+  const form = useForm({ initialValues: { amounts: {} as Amounts, left: float as number | undefined } });
+  const { amounts, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
   const { mutate, error, isPending } = useIdempotentAction(
     (body: Amounts & { left?: number | undefined }, key) =>
@@ -99,25 +95,24 @@ function CountForm({ till }: Pick<Props, "till">) {
         key,
       }),
   );
-  const counted = paymentForms.reduce((sum, form) => sum + (amounts[form] ?? 0), 0);
-  const difference = counted - paymentForms.reduce((sum, form) => sum + till.held[form], 0);
+  const counted = paymentForms.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
+  const difference = counted - paymentForms.reduce((sum, kind) => sum + till.held[kind], 0);
   const resetConfirmation = (): void => setConfirming(false);
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (difference !== 0 && !isConfirming) setConfirming(true);
         else mutate({ ...amounts, left });
-      }}
+      })}
     >
       <Stack>
-        {paymentForms.map((form, i) => (
+        {paymentForms.map((kind, i) => (
           <MoneyInput
-            key={form}
-            label={say(`till.form.${form}`)}
-            description={form === "cash" ? say("till.count.hint") : undefined}
+            key={kind}
+            label={say(`till.form.${kind}`)}
+            description={kind === "cash" ? say("till.count.hint") : undefined}
             onAmount={(amount) => {
-              setAmounts({ ...amounts, [form]: amount });
+              form.setValues({ amounts: { ...amounts, [kind]: amount } });
               resetConfirmation();
             }}
             {...(i === 0 ? { "data-autofocus": true } : {})}
@@ -127,7 +122,7 @@ function CountForm({ till }: Pick<Props, "till">) {
           label={say("till.left")}
           description={say("till.left.hint")}
           first={float}
-          onAmount={setLeft}
+          onAmount={(value) => form.setValues({ left: value })}
         />
         {isConfirming && (
           <Alert color="yellow" role="alert">

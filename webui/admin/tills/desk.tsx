@@ -1,6 +1,7 @@
 // The cash desk page, built to serve waiting customers quickly: the cashier reads a card or types a name,
 // types the amount, and presses Enter.
 import { Alert, Anchor, Button, Group, Select, SimpleGrid, Stack, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -111,8 +112,13 @@ function ClosingButtons({ till }: { readonly till: TillView }) {
 function OpeningForm({ till }: { readonly till: TillView }) {
   const { say, money } = useWords();
   const previousCash = till.held.cash;
-  const [float, setFloat] = useState<number | undefined>(previousCash);
-  const [typedAddition, setTypedAddition] = useState<number>();
+  const form = useForm({
+    initialValues: {
+      float: previousCash as number | undefined,
+      typedAddition: undefined as number | undefined,
+    },
+  });
+  const { float, typedAddition } = form.values;
   const exceedsPreviousCash = previousCash > 0 && (float ?? 0) > previousCash;
   const addition = exceedsPreviousCash ? typedAddition : undefined;
   const difference = previousCash === 0 || float === undefined ? 0 : float - previousCash - (addition ?? 0);
@@ -126,10 +132,9 @@ function OpeningForm({ till }: { readonly till: TillView }) {
   return (
     <Section title={say("till.open")}>
       <form
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={form.onSubmit(() => {
           if (float !== undefined && float >= 0) mutate(float);
-        }}
+        })}
       >
         <Stack gap="sm">
           <MoneyInput
@@ -138,14 +143,14 @@ function OpeningForm({ till }: { readonly till: TillView }) {
             label={say("till.float")}
             description={say("till.float.hint")}
             first={till.held.cash}
-            onAmount={setFloat}
+            onAmount={(value) => form.setValues({ float: value })}
             autoFocus
           />
           {exceedsPreviousCash && (
             <MoneyInput
               w={220}
               label={say("till.topped")}
-              onAmount={setTypedAddition}
+              onAmount={(value) => form.setValues({ typedAddition: value })}
               {...(typedAddition ? { first: typedAddition } : {})}
             />
           )}

@@ -1,6 +1,6 @@
 // Form that pays credit back in cash, at tills that allow pay-outs.
 import { Button, Group, Stack, TextInput } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -16,8 +16,10 @@ interface Props {
 
 export function PayOutForm({ till, person, done }: Props) {
   const { say, money } = useWords();
-  const [amount, setAmount] = useState<number | undefined>(Math.min(person.own, person.spendable));
-  const [reason, setReason] = useState("");
+  const form = useForm({
+    initialValues: { amount: Math.min(person.own, person.spendable) as number | undefined, reason: "" },
+  });
+  const { amount, reason } = form.values;
   const { mutate, error, isPending } = useIdempotentAction(
     (paidAmount: number, key) =>
       callApi("POST /api/v1/tills/{till}/payouts", {
@@ -38,10 +40,9 @@ export function PayOutForm({ till, person, done }: Props) {
   const ready = amount !== undefined && amount > 0 && reason.trim() !== "";
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (ready) mutate(amount);
-      }}
+      })}
     >
       <Stack gap="sm">
         <Group gap="sm" align="end" wrap="nowrap">
@@ -49,14 +50,13 @@ export function PayOutForm({ till, person, done }: Props) {
             w={150}
             label={say("admin.credit.amount")}
             first={Math.min(person.own, person.spendable)}
-            onAmount={setAmount}
+            onAmount={(value) => form.setValues({ amount: value })}
             autoFocus
           />
           <TextInput
             flex={1}
             label={say("admin.credit.reason")}
-            value={reason}
-            onChange={(event) => setReason(event.currentTarget.value)}
+            {...form.getInputProps("reason")}
             maxLength={200}
           />
         </Group>

@@ -10,6 +10,7 @@ import {
   TextInput,
   UnstyledButton,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -80,14 +81,15 @@ function PersonSearch({
   readonly choose: (person: TillPersonView) => void;
 }) {
   const { say, money } = useWords();
-  const [typed, setTyped] = useState("");
-  const [isNotFound, setNotFound] = useState(false);
+  const form = useForm({ initialValues: { typed: "" } });
+  const { typed } = form.values;
   const search = typed.trim();
   const { data, error } = useQuery({
     ...peopleQuery(till.name, search),
     enabled: search.length > 1,
     placeholderData: (previous) => previous,
   });
+  const showNotFound = (): void => form.setFieldError("typed", say("till.nobody"));
   const people = search.length > 1 ? (data?.people ?? []) : [];
   // A card reader types faster than the search responds, so on Enter look up the complete input directly.
   const chooseFirstMatch = async (): Promise<void> => {
@@ -95,27 +97,17 @@ function PersonSearch({
     const found = await peopleQuery(till.name, search).queryFn();
     const [first] = found.people;
     if (first) choose(first);
-    else setNotFound(true);
+    else showNotFound();
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void chooseFirstMatch().catch(() => setNotFound(true));
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => void chooseFirstMatch().catch(showNotFound))}>
       <Stack gap="xs">
         <TextInput
           size="lg"
           label={say("till.person")}
           placeholder={say("till.person.hint")}
           leftSection={<IconSearch size={20} aria-hidden />}
-          value={typed}
-          onChange={(event) => {
-            setTyped(event.currentTarget.value);
-            setNotFound(false);
-          }}
-          error={isNotFound ? say("till.nobody") : undefined}
+          {...form.getInputProps("typed")}
           autoComplete="off"
           autoFocus
         />
@@ -199,15 +191,17 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
 
 function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const { say, money } = useWords();
-  const [amount, setAmount] = useState<number>();
-  const [form, setForm] = useState<PaymentForm>("cash");
+  const form = useForm({
+    initialValues: { amount: undefined as number | undefined, paidBy: "cash" as PaymentForm },
+  });
+  const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.
   const [preset, setPreset] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
   const { mutate, error, isPending, failureCount } = useIdempotentAction(
     (paidAmount: number, key) =>
       callApi("POST /api/v1/tills/{till}/payments", {
         params: { till: till.name },
-        body: { login: person.login, amount: paidAmount, form },
+        body: { login: person.login, amount: paidAmount, form: paidBy },
         key,
       }),
     ({ receipt, balance, alone }, paidAmount) => {
@@ -223,10 +217,9 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const ready = amount !== undefined && amount > 0;
   return (
     <form
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={form.onSubmit(() => {
         if (ready) mutate(amount);
-      }}
+      })}
     >
       <Stack gap="sm">
         <Group gap="xs" align="end">
@@ -235,7 +228,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
             size="lg"
             w={150}
             label={say("admin.credit.amount")}
-            onAmount={setAmount}
+            onAmount={(value) => form.setValues({ amount: value })}
             disabled={isPending}
             autoFocus
             {...omitUndefined({ first: preset.first })}
@@ -247,7 +240,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
               size="md"
               px="sm"
               onClick={() => {
-                setAmount(each);
+                form.setValues({ amount: each });
                 setPreset({ times: preset.times + 1, first: each });
               }}
             >
@@ -258,8 +251,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
         <SegmentedControl
           fullWidth
           aria-label={say("till.form")}
-          value={form}
-          onChange={(value) => setForm(paymentForms.find((each) => each === value) ?? "cash")}
+          {...form.getInputProps("paidBy")}
           data={paymentForms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
         />
         <ProblemNotice error={failureCount > 0 && isPending ? undefined : error} />

@@ -1,6 +1,7 @@
 // Lists a till's latest receipts. Each can be printed or mailed. Until the till's cash is counted, a receipt
 // can also be reversed.
 import { ActionIcon, Alert, Button, Group, Stack, Text, TextInput, Title, Tooltip } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -105,21 +106,17 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
 /** Finds an older receipt by its number, such as for a cheque that bounces weeks later. */
 function ReceiptSearch({ seek }: { readonly seek: (receipt: string) => void }) {
   const { say } = useWords();
-  const [typed, setTyped] = useState("");
+  const form = useForm({ initialValues: { typed: "" } });
+  const { typed } = form.values;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        seek(typed.trim());
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => seek(typed.trim()))}>
       <Group align="end">
         <TextInput
           label={say("till.find")}
           value={typed}
           maxLength={100}
           onChange={({ currentTarget: { value } }) => {
-            setTyped(value);
+            form.setValues({ typed: value });
             if (value === "") seek("");
           }}
         />
@@ -184,20 +181,15 @@ function ReversalForm({
   readonly undo: (reason: string) => void;
 }) {
   const { say, money } = useWords();
-  const [reason, setReason] = useState("");
+  const form = useForm({ initialValues: { reason: "" } });
+  const { reason } = form.values;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        undo(reason.trim());
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => undo(reason.trim()))}>
       <Stack>
         <Text>{say("till.undo.counted", { name: receipt.name, amount: money(receipt.amount) })}</Text>
         <TextInput
           label={say("admin.credit.reason")}
-          value={reason}
-          onChange={(event) => setReason(event.currentTarget.value)}
+          {...form.getInputProps("reason")}
           maxLength={200}
           data-autofocus
         />

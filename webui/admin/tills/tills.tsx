@@ -1,6 +1,7 @@
 // Tills of all boxes, and the form that sets one up.
 import { Allowed } from "../parts/permissions.tsx";
 import { Button, Group, SimpleGrid, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -69,9 +70,10 @@ const toTillName = (title: string): string =>
 
 function TillForm({ till, close }: { readonly till: TillView | undefined; readonly close: () => void }) {
   const { say } = useWords();
-  const [title, setTitle] = useState(till?.title ?? "");
-  const [cashLimit, setCashLimit] = useState<number | undefined>(till?.mostHeld);
-  const [paysOut, setPaysOut] = useState(till?.paysOut ?? false);
+  const form = useForm({
+    initialValues: { title: till?.title ?? "", cashLimit: till?.mostHeld, paysOut: till?.paysOut ?? false },
+  });
+  const { title, cashLimit, paysOut } = form.values;
   const name = till?.name ?? toTillName(title);
   const version = till?.version ?? 0;
   const save = useAction(
@@ -84,18 +86,12 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
   );
   const remove = useAction(() => callApi("DELETE /api/v1/tills/{till}", { params: { till: name } }), close);
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        save.mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => save.mutate())}>
       <Stack>
         <TextInput
           label={say("till.title")}
           description={name === "" ? undefined : say("till.numbers", { receipt: `${name}-1` })}
-          value={title}
-          onChange={(event) => setTitle(event.currentTarget.value)}
+          {...form.getInputProps("title")}
           maxLength={100}
           data-autofocus
         />
@@ -103,15 +99,14 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
           <MoneyInput
             label={say("till.most")}
             description={say("till.most.hint")}
-            onAmount={setCashLimit}
+            onAmount={(value) => form.setValues({ cashLimit: value })}
             {...(till && till.mostHeld > 0 ? { first: till.mostHeld } : {})}
           />
         </SimpleGrid>
         <Switch
           label={say("till.pays-out")}
           description={say("till.pays-out.hint")}
-          checked={paysOut}
-          onChange={(event) => setPaysOut(event.currentTarget.checked)}
+          {...form.getInputProps("paysOut", { type: "checkbox" })}
         />
         <ProblemNotice error={save.error ?? remove.error} />
         <Group>

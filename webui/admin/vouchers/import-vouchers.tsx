@@ -1,6 +1,8 @@
 // Imports vouchers from another program. The administrator checks the columns and totals in a preview before
 // any voucher becomes valid.
 import { Alert, Button, Group, Select, Stack, Table } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Contract } from "../../../daemon/contract.ts";
@@ -40,7 +42,8 @@ const uploadWithChoices = (url: string, { file, columns, dates, creditAs }: List
 export function VoucherImport() {
   const { say } = useWords();
   const [upload, setUpload] = useState<Upload>();
-  const [creditAs, setCreditAs] = useState<CreditOrigin>();
+  const form = useForm({ initialValues: { creditAs: undefined as CreditOrigin | undefined } });
+  const { creditAs } = form.values;
   const previewMutation = useMutation({
     mutationFn: async (choices: ListChoices) =>
       setUpload({
@@ -83,8 +86,7 @@ export function VoucherImport() {
         label={say("voucher.origin")}
         texts="voucher.origin"
         origins={listedCreditOrigins}
-        value={creditAs}
-        change={setCreditAs}
+        {...bindField(form, "creditAs")}
       />
       <ProblemNotice error={previewMutation.error ?? importMutation.error} />
       <Group>

@@ -1,6 +1,6 @@
 // Redeems a voucher that a user brings to the desk.
 import { Button, Stack, TextInput } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import type { TillPersonView } from "../../../daemon/features/tills/routes.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -14,7 +14,8 @@ interface Props {
 
 export function VoucherCodeForm({ person, done }: Props) {
   const { say, money } = useWords();
-  const [code, setCode] = useState("");
+  const form = useForm({ initialValues: { code: "" } });
+  const { code } = form.values;
   const { mutate, error, isPending } = useIdempotentAction(
     (typed: string, key) =>
       callApi("POST /api/v1/users/{login}/vouchers", {
@@ -28,19 +29,13 @@ export function VoucherCodeForm({ person, done }: Props) {
       ),
   );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate(code);
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate(code))}>
       <Stack gap="sm">
         <TextInput
           size="lg"
           label={say("voucher.code")}
           placeholder="ABCD-EFGH-JKLM"
-          value={code}
-          onChange={(event) => setCode(event.currentTarget.value)}
+          {...form.getInputProps("code")}
           autoComplete="off"
           maxLength={64}
           autoFocus

@@ -1,6 +1,8 @@
 // Vouchers page: creates batches, downloads their printable sheets, and imports vouchers from another
 // program.
 import { Alert, Button, Group, NumberInput, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { bindField } from "../parts/bind-field.ts";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
@@ -81,11 +83,16 @@ function MadeBatch({ batch }: { readonly batch: VoucherBatchView }) {
 
 function BatchForm() {
   const { say } = useWords();
-  const [title, setTitle] = useState("");
-  const [amount, setAmount] = useState<number>();
-  const [count, setCount] = useState<number | string>(20);
-  const [endsAt, setEndsAt] = useState<number>();
-  const [creditAs, setCreditAs] = useState<NewCreditOrigin>();
+  const form = useForm({
+    initialValues: {
+      title: "",
+      amount: undefined as number | undefined,
+      count: 20 as number | string,
+      endsAt: undefined as number | undefined,
+      creditAs: undefined as NewCreditOrigin | undefined,
+    },
+  });
+  const { title, amount, count, endsAt, creditAs } = form.values;
   const create = useAction(() =>
     callApi("POST /api/v1/vouchers", {
       body: {
@@ -98,37 +105,29 @@ function BatchForm() {
   );
   if (create.data) return <MadeBatch batch={create.data.batch} />;
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        create.mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => create.mutate())}>
       <Stack>
         <TextInput
           label={say("voucher.purpose")}
           description={say("voucher.purpose.hint")}
-          value={title}
-          onChange={(event) => setTitle(event.currentTarget.value)}
+          {...form.getInputProps("title")}
           maxLength={200}
           data-autofocus
         />
-        <MoneyInput label={say("voucher.value")} onAmount={setAmount} />
+        <MoneyInput label={say("voucher.value")} onAmount={(value) => form.setValues({ amount: value })} />
         <NumberInput
           label={say("voucher.count")}
-          value={count}
-          onChange={setCount}
+          {...form.getInputProps("count")}
           min={1}
           max={5_000}
           allowDecimal={false}
         />
-        <ExpiryInput label={say("voucher.until")} change={setEndsAt} />
+        <ExpiryInput label={say("voucher.until")} change={(value) => form.setValues({ endsAt: value })} />
         <CreditOriginInput
           label={say("voucher.origin")}
           texts="voucher.origin"
           origins={newCreditOrigins}
-          value={creditAs}
-          change={setCreditAs}
+          {...bindField(form, "creditAs")}
         />
         <ProblemNotice error={create.error} />
         <Group>

@@ -9,6 +9,7 @@ import {
   Text,
   TextInput,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
@@ -145,8 +146,8 @@ function CardList({ call }: { readonly call: Call | undefined }) {
 function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
   const { say } = useWords();
   const groups = useOverview().cards.filter(({ name }) => name !== everybody);
-  const [name, setName] = useState("");
-  const [parent, setParent] = useState("");
+  const form = useForm({ initialValues: { name: "", parent: "" } });
+  const { name, parent } = form.values;
   const { choices, departmentOf } = useClassChoices(true);
   const save = async (): Promise<void> => {
     const department = departmentOf(name);
@@ -166,8 +167,7 @@ function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
       <Autocomplete
         label={say("may.group.name")}
         description={choices.length > 0 && say("may.group.class")}
-        value={name}
-        onChange={setName}
+        {...form.getInputProps("name")}
         data={choices}
         limit={6}
         openOnFocus={false}
@@ -179,12 +179,11 @@ function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
       />
       <NativeSelect
         label={say("may.group.parent")}
-        value={parent}
+        {...form.getInputProps("parent")}
         data={[
           { value: "", label: say("may.group.no-parent") },
           ...groups.map((card) => ({ value: card.name, label: card.title })),
         ]}
-        onChange={(event) => setParent(event.currentTarget.value)}
       />
     </WordForm>
   );

@@ -1,6 +1,6 @@
 // The sentences about who pays for a group, and the forms behind their words.
 import { Anchor, Checkbox, NativeSelect, Stack, Switch } from "@mantine/core";
-import { useState } from "react";
+import { useForm } from "@mantine/form";
 import { Link } from "wouter";
 import { callApi } from "../../../shared/api.ts";
 import { useWords, type Words } from "../../../shared/words.tsx";
@@ -112,8 +112,8 @@ export function PayerForm({
   const words = useWords();
   const payer = useAsOpened(card.payer);
   const first = wantsBudget ? (budgets[0]?.purse ?? "establishment") : (payer?.pays ?? "credit");
-  const [pays, setPays] = useState(first);
-  const [allowsCredit, setAllowsCredit] = useState(payer?.allowsCredit ?? true);
+  const form = useForm({ initialValues: { pays: first, allowsCredit: payer?.allowsCredit ?? true } });
+  const { pays, allowsCredit } = form.values;
   const params = { kind: card.kind ?? "group", name: payer?.name ?? card.name } as const;
   const body = { pays, allowsCredit: allowsCredit || pays === "credit", version: payer?.version ?? 0 };
   const choices = new Set([...generalPayers, ...budgets.map(({ purse }) => purse), first]);
@@ -124,9 +124,8 @@ export function PayerForm({
     >
       <NativeSelect
         label={words.say(card.kind ? "may.exception.payer" : "may.payer.label")}
-        value={pays}
+        {...form.getInputProps("pays")}
         data={Array.from(choices, (value) => ({ value, label: describePurse(words, budgets, value) }))}
-        onChange={(event) => setPays(event.currentTarget.value as typeof pays)}
       />
       {budgets.length === 0 && (
         <Anchor component={Link} href="/admin/budgets?add=1" size="sm">
@@ -136,8 +135,7 @@ export function PayerForm({
       {pays !== "credit" && (
         <Switch
           label={words.say(card.kind ? "may.exception.allows-credit" : "may.payer.allows-credit")}
-          checked={allowsCredit}
-          onChange={() => setAllowsCredit(!allowsCredit)}
+          {...form.getInputProps("allowsCredit", { type: "checkbox" })}
         />
       )}
     </WordForm>
@@ -147,9 +145,10 @@ export function PayerForm({
 export function EmptyBudgetForm({ card }: CardProps) {
   const { say } = useWords();
   const budgets = useAsOpened(listBudgetsOf(useOverview(), card));
-  const [goingOn, setGoingOn] = useState<string[]>(
-    budgets.flatMap(({ purse, unlimited }) => (unlimited ? [purse] : [])),
-  );
+  const form = useForm({
+    initialValues: { goingOn: budgets.flatMap(({ purse, unlimited }) => (unlimited ? [purse] : [])) },
+  });
+  const { goingOn } = form.values;
   const save = async (): Promise<void> => {
     for (const { kind, name, purse, unlimited, version } of budgets)
       if (goingOn.includes(purse) !== unlimited)
@@ -164,8 +163,7 @@ export function EmptyBudgetForm({ card }: CardProps) {
       <Checkbox.Group
         label={say("may.empty.label")}
         description={say("may.empty.hint")}
-        value={goingOn}
-        onChange={setGoingOn}
+        {...form.getInputProps("goingOn")}
       >
         <Stack gap={6} mt="xs">
           {budgets.map(({ purse, title }) => (

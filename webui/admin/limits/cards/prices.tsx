@@ -1,6 +1,7 @@
 // The sentences about prices: those of everybody, and a group's share of them.
 import { NativeSelect, NumberInput } from "@mantine/core";
-import { type ReactNode, useState } from "react";
+import { useForm } from "@mantine/form";
+import type { ReactNode } from "react";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 import { callApi } from "../../../shared/api.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
@@ -31,12 +32,17 @@ type Side = "mono" | "color";
 function PriceWordForm({ price, side }: { readonly price: Price; readonly side: Side }) {
   const { say } = useWords();
   const { name, version } = useAsOpened(price);
-  const [amount, setAmount] = useState<number | undefined>(price[side]);
+  const form = useForm({ initialValues: { amount: price[side] as number | undefined } });
+  const { amount } = form.values;
   const save = (): Promise<unknown> =>
     callApi("PUT /api/v1/prices/{price}", { params: { price: name }, body: { [side]: amount, version } });
   return (
     <WordForm save={amount === undefined ? undefined : save}>
-      <MoneyInput label={say(`may.price.${side}`)} first={price[side]} onAmount={setAmount} />
+      <MoneyInput
+        label={say(`may.price.${side}`)}
+        first={price[side]}
+        onAmount={(value) => form.setValues({ amount: value })}
+      />
     </WordForm>
   );
 }
@@ -63,9 +69,13 @@ export function ShareSentences({ card }: CardProps) {
 export function ShareWordForm({ card, price }: CardProps & { readonly price?: string }) {
   const { say, language } = useWords();
   const prices = useAsOpened(useOverview().prices);
-  const [name, setName] = useState(price ?? card.shares[0]?.price ?? prices[0]?.name ?? "");
-  const stored = card.shares.find((share) => share.price === name)?.permille;
-  const [percent, setPercent] = useState<number | string>((stored ?? 1000) / 10);
+  const firstName = price ?? card.shares[0]?.price ?? prices[0]?.name ?? "";
+  const findShare = (priceName: string) => card.shares.find((share) => share.price === priceName)?.permille;
+  const form = useForm({
+    initialValues: { name: firstName, percent: ((findShare(firstName) ?? 1000) / 10) as number | string },
+  });
+  const { name, percent } = form.values;
+  const stored = findShare(name);
   const profile = prices.find((each) => each.name === name);
   const send = (permille?: number): Promise<unknown> => {
     const others = Object.entries(profile?.groups ?? {}).filter(
@@ -85,15 +95,13 @@ export function ShareWordForm({ card, price }: CardProps & { readonly price?: st
       {price === undefined && prices.length > 1 && (
         <NativeSelect
           label={say("may.price.profile")}
-          value={name}
+          {...form.getInputProps("name")}
           data={prices.map((each) => each.name)}
-          onChange={(event) => setName(event.currentTarget.value)}
         />
       )}
       <NumberInput
         label={say("may.share.label")}
-        value={percent}
-        onChange={setPercent}
+        {...form.getInputProps("percent")}
         allowNegative={false}
         max={10_000}
         decimalScale={1}

@@ -1,6 +1,8 @@
 // The sentences about a group's quota, and the form behind their words.
 import { NativeSelect, SimpleGrid, Switch } from "@mantine/core";
-import { type ReactNode, useState } from "react";
+import { useForm } from "@mantine/form";
+import { bindField } from "../../parts/bind-field.ts";
+import type { ReactNode } from "react";
 import type { QuotaView } from "../../../../daemon/features/limits/routes/quotas.ts";
 import { callApi } from "../../../shared/api.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
@@ -67,12 +69,17 @@ interface FormProps {
 export function QuotaWordForm({ card, part, offers }: FormProps) {
   const { say } = useWords();
   const quota = useAsOpened(card.quota);
-  const [limits, setLimits] = useState({ pages: quota?.pages, color: quota?.color, amount: quota?.amount });
-  const [sheets, setSheets] = useState(quota?.sheets ?? false);
-  const [span, setSpan] = useState(quota?.span ?? "month");
-  const [pays, setPays] = useState<WhoPays>(quota?.beyond ?? (offers ? "credit" : "cap"));
   const shows = (each: Part): boolean => part === undefined || part === each;
-  const [now, setNow] = useState(shows("limits"));
+  const form = useForm({
+    initialValues: {
+      limits: { pages: quota?.pages, color: quota?.color, amount: quota?.amount },
+      sheets: quota?.sheets ?? false,
+      span: quota?.span ?? "month",
+      pays: (quota?.beyond ?? (offers ? "credit" : "cap")) as WhoPays,
+      now: shows("limits"),
+    },
+  });
+  const { limits, sheets, span, pays, now } = form.values;
   const params = { kind: card.kind ?? "group", name: quota?.name ?? card.name } as const;
   const offer = pays === "cap" ? {} : { offered: true, beyond: pays };
   const body = { ...omitUndefined(limits), sheets, span, now, ...offer, version: quota?.version ?? 0 };
@@ -94,28 +101,27 @@ export function QuotaWordForm({ card, part, offers }: FormProps) {
                 key={unit}
                 label={say(`quota.${unit}`)}
                 value={limits[unit]}
-                change={(n) => setLimits({ ...limits, [unit]: n })}
+                change={(n) => form.setFieldValue(`limits.${unit}`, n)}
               />
             ))}
           </SimpleGrid>
           <MoneyInput
             label={say("quota.amount")}
             {...omitUndefined({ first: quota?.amount })}
-            onAmount={(amount) => setLimits({ ...limits, amount })}
+            onAmount={(amount) => form.setFieldValue("limits.amount", amount)}
           />
-          <Switch label={say("quota.sheets")} checked={sheets} onChange={() => setSheets(!sheets)} />
-          {quota && <Switch label={say("quota.now")} checked={now} onChange={() => setNow(!now)} />}
+          <Switch label={say("quota.sheets")} {...form.getInputProps("sheets", { type: "checkbox" })} />
+          {quota && <Switch label={say("quota.now")} {...form.getInputProps("now", { type: "checkbox" })} />}
         </>
       )}
       {shows("span") && (
         <NativeSelect
           label={say("quota.span")}
-          value={span}
+          {...form.getInputProps("span")}
           data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
-          onChange={(event) => setSpan(event.currentTarget.value as typeof span)}
         />
       )}
-      {shows("offer") && <WhoPaysChoice value={pays} change={setPays} />}
+      {shows("offer") && <WhoPaysChoice {...bindField(form, "pays")} />}
     </WordForm>
   );
 }

@@ -1,6 +1,7 @@
 // The sentences about a group's rights, and the form behind their words.
 import { NativeSelect, Radio, Stack } from "@mantine/core";
-import { type ReactNode, useState } from "react";
+import { useForm } from "@mantine/form";
+import type { ReactNode } from "react";
 import { callApi } from "../../../shared/api.ts";
 import { useWords } from "../../../shared/words.tsx";
 import {
@@ -122,9 +123,10 @@ interface FormProps extends CardProps {
 export function RightWordForm({ card, ...first }: FormProps) {
   const { say } = useWords();
   const { printers } = useOverview();
-  const [name, setName] = useState(first.name ?? "print-color");
-  const [mark, setMark] = useState(first.mark);
-  const [place, setPlace] = useState(first.place ?? {});
+  const form = useForm({
+    initialValues: { name: first.name ?? "print-color", mark: first.mark, place: first.place ?? {} },
+  });
+  const { name, mark, place } = form.values;
   const rights = useAsOpened(card.rights);
   const stored = rights && tickAt(rights, name, place);
   const send = (tick: Tick | null): Promise<unknown> =>
@@ -146,12 +148,11 @@ export function RightWordForm({ card, ...first }: FormProps) {
       {first.name === undefined && (
         <NativeSelect
           label={say("may.right.function")}
-          value={name}
+          {...form.getInputProps("name")}
           data={printerFunctions.map((value) => ({ value, label: say(`right.${value}`) }))}
-          onChange={(event) => setName(event.currentTarget.value as PrinterFunction)}
         />
       )}
-      <Radio.Group label={say(`right.${name}`)} value={mark} onChange={(value) => setMark(value as Mark)}>
+      <Radio.Group label={say(`right.${name}`)} {...form.getInputProps("mark")}>
         <Stack gap={6} mt={6}>
           <Radio value="yes" label={say("right.yes")} />
           <Radio value="no" label={say("right.no")} description={say("right.no.hint")} />
@@ -162,7 +163,9 @@ export function RightWordForm({ card, ...first }: FormProps) {
         label={say("right.printer")}
         value={JSON.stringify(place)}
         data={choices}
-        onChange={(event) => setPlace(JSON.parse(event.currentTarget.value) as PrinterSelection)}
+        onChange={(event) =>
+          form.setValues({ place: JSON.parse(event.currentTarget.value) as PrinterSelection })
+        }
       />
     </WordForm>
   );

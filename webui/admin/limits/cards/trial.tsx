@@ -1,8 +1,9 @@
 // "Try with…": what the terminal would answer to a person with a document at a printer, step by step.
 import { Anchor, Checkbox, Group, NativeSelect, NumberInput, SimpleGrid, Text } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconBan, IconCheck, IconQuestionMark, IconX } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { useId, useState } from "react";
+import { useId } from "react";
 import type { TrialView } from "../../../../daemon/features/limits/routes/trial.ts";
 import { callApi } from "../../../shared/api.ts";
 import { useWords } from "../../../shared/words.tsx";
@@ -22,12 +23,17 @@ export function Trial({ show }: Props) {
   const { say } = useWords();
   const heading = useId();
   const { printers } = useOverview();
-  const [login, setLogin] = useState<string>();
-  const [chosen, setChosen] = useState<string>();
-  const [typedPages, setTypedPages] = useState<number | string>(4);
-  const [size, setSize] = useState<(typeof sizes)[number]>("a4");
-  const [isColor, setColor] = useState(true);
-  const [isTwoSided, setTwoSided] = useState(false);
+  const form = useForm({
+    initialValues: {
+      login: undefined as string | undefined,
+      chosen: undefined as string | undefined,
+      typedPages: 4 as number | string,
+      size: "a4" as (typeof sizes)[number],
+      isColor: true,
+      isTwoSided: false,
+    },
+  });
+  const { login, chosen, typedPages, size, isColor, isTwoSided } = form.values;
   const printer = (printers.find(({ name }) => name === chosen) ?? printers[0])?.name;
   const pages = Math.max(1, Number(typedPages));
   const sides = isTwoSided ? "two-sided-long-edge" : "one-sided";
@@ -41,12 +47,15 @@ export function Trial({ show }: Props) {
   return (
     <section className={classes.trial} aria-labelledby={heading}>
       <h2 id={heading}>{say("may.trial")}</h2>
-      <PersonSelect label={say("may.trial.person")} chosen={login} choose={setLogin} />
+      <PersonSelect
+        label={say("may.trial.person")}
+        chosen={login}
+        choose={(value) => form.setValues({ login: value })}
+      />
       <SimpleGrid cols={2} spacing="xs">
         <NumberInput
           label={say("may.trial.pages")}
-          value={typedPages}
-          onChange={setTypedPages}
+          {...form.getInputProps("typedPages")}
           min={1}
           allowDecimal={false}
           allowNegative={false}
@@ -54,24 +63,22 @@ export function Trial({ show }: Props) {
         />
         <NativeSelect
           label={say("rule.size")}
-          value={size}
+          {...form.getInputProps("size")}
           data={sizes.map((value) => ({ value, label: value.slice(0, 1).toUpperCase() + value.slice(1) }))}
-          onChange={(event) => setSize(event.currentTarget.value as typeof size)}
         />
       </SimpleGrid>
       <Group gap="md">
-        <Checkbox label={say("may.trial.color")} checked={isColor} onChange={() => setColor(!isColor)} />
+        <Checkbox label={say("may.trial.color")} {...form.getInputProps("isColor", { type: "checkbox" })} />
         <Checkbox
           label={say("may.trial.two-sided")}
-          checked={isTwoSided}
-          onChange={() => setTwoSided(!isTwoSided)}
+          {...form.getInputProps("isTwoSided", { type: "checkbox" })}
         />
       </Group>
       <NativeSelect
         label={say("right.printer")}
+        {...form.getInputProps("chosen")}
         value={printer}
         data={printers.map(({ name, title }) => ({ value: name, label: title }))}
-        onChange={(event) => setChosen(event.currentTarget.value)}
       />
       {error && <LoadError error={error} again={() => void refetch()} />}
       <div aria-live="polite" aria-busy={isPlaceholderData}>
