@@ -1,6 +1,6 @@
 // Form for a source from which users are synchronised: an LDAP directory, a cloud, or a file that lists users. It sets
 // the connection, the mapping of the source's data to users, and the sync schedule.
-import { Button, FileButton, Group, SegmentedControl, Stack, Switch, Text, TextInput } from "@mantine/core";
+import { Button, FileButton, Group, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { bindField } from "../parts/bind-field.ts";
 import { IconUpload } from "@tabler/icons-react";
@@ -19,6 +19,7 @@ import { GroupInput } from "../parts/unit-input.tsx";
 import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
 import { CloudFields, newCloud } from "./source-cloud.tsx";
 import { type Directory, DirectoryFields, newDirectory } from "./source-directory.tsx";
+import { DomainsField, PauseSwitch, TitleField } from "./source-fields.tsx";
 import { SourceListPreview } from "./source-list.tsx";
 import { type Scim, ScimFields } from "./source-scim.tsx";
 
@@ -238,58 +239,6 @@ function listConflictFields(
     : (["address", "base"] as const).map((name) =>
         field(say(`source.${name}`), ({ directory }) => directory?.[name]),
       );
-}
-
-function DomainsField({
-  value,
-  change,
-}: {
-  readonly value: string;
-  readonly change: (value: string) => void;
-}) {
-  const { say } = useWords();
-  return (
-    <TextInput
-      label={say("source.domains")}
-      description={say("source.domains.hint")}
-      value={value}
-      onChange={(event) => change(event.currentTarget.value)}
-      maxLength={1000}
-    />
-  );
-}
-
-function TitleField({ value, change }: { readonly value: string; readonly change: (value: string) => void }) {
-  const { say } = useWords();
-  return (
-    <TextInput
-      label={say("place.title")}
-      value={value}
-      onChange={(event) => change(event.currentTarget.value)}
-      maxLength={64}
-      autoComplete="off"
-    />
-  );
-}
-
-function PauseSwitch({
-  value,
-  change,
-  hint,
-}: {
-  readonly value: boolean;
-  readonly hint?: string;
-  readonly change: (paused: boolean) => void;
-}) {
-  const { say } = useWords();
-  return (
-    <Switch
-      label={say("source.paused")}
-      description={hint ?? say("source.paused.hint")}
-      checked={value}
-      onChange={(event) => change(event.currentTarget.checked)}
-    />
-  );
 }
 
 /**
