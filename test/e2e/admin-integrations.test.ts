@@ -17,7 +17,7 @@ import {
   browserTestMs as timeout,
   type Window,
 } from "./browser.ts";
-import { openConsolePage, password } from "./console.ts";
+import { password } from "./console.ts";
 import { shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 import { takesPictures } from "./shared-browser.ts";
@@ -99,7 +99,7 @@ test("an administrator gives a program a key and events, and an order number is 
   await page.getByRole("row", { name: /intranet/ }).waitFor();
   await pictures("api-keys");
 
-  await openConsolePage(page, "Webhooks");
+  await moveTo(page, "/admin/api/webhooks");
   await page.getByLabel("Adresse").fill(`${new URL(box.ready.http).origin}/events`);
   await page.getByRole("button", { name: "Ajouter le webhook" }).click();
   await page.getByText(/c'est le boîtier lui-même/).waitFor();
