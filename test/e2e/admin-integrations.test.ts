@@ -173,7 +173,7 @@ test("a school year waits for a second administrator, and can be taken back afte
   await pictures("approvals");
 
   const paul = await openAsPaul(t, box);
-  await paul.page.getByRole("link", { name: "Voir la demande" }).click();
+  await paul.page.getByRole("link", { name: "Voir les demandes" }).click();
   await paul.picture("approval-asked", true);
   await paul.page.getByRole("button", { name: "Approuver" }).click();
   await paul.page.getByText("Fait, approuvé par paul").waitFor();
