@@ -43,9 +43,9 @@ test("jobs are given to another with a reason, moved and released together; what
   await picture("acts-job-form");
   await accessible();
   await page.getByRole("button", { name: "Attribuer" }).click();
-  await page.getByText("Exposé est maintenant à karim.").waitFor();
+  await page.getByText("Exposé est maintenant à Karim Benali.").waitFor();
   await page.getByRole("button", { name: "Annuler" }).click();
-  await page.getByText("Exposé est maintenant à karim.").waitFor({ state: "detached" });
+  await page.getByText("Exposé est maintenant à Karim Benali.").waitFor({ state: "detached" });
   assert.ok((await fetchHeldJobs(box)).every(({ login }) => login === "amelie"));
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
