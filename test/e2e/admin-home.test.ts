@@ -55,7 +55,7 @@ test("home fits one screen, settles a refund and a shortage, and names the print
   const tiles = page.getByRole("list", { name: "Imprimantes" }).getByRole("listitem");
   await tasks.first().getByText("hall : hors ligne").waitFor();
   await page.getByText("Il manque 0,50 € dans la caisse").waitFor();
-  await page.getByText("0,30 €", { exact: true }).waitFor();
+  await page.getByRole("paragraph").getByText("0,30 €", { exact: true }).waitFor();
   await tiles.first().getByText("hors ligne").waitFor();
   assert.deepEqual([await tasks.count(), await tiles.count()], [5, 9]);
   await picture("admin-home");
