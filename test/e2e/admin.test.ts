@@ -10,7 +10,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole, openConsolePage } from "./console.ts";
 import { fetchHeldJobs, fetchUser, shareHall, startHall, waitForPricedJobs } from "./hall.ts";
 import { startHostedBox } from "./hosted-box.ts";
-import { shareConsole } from "./shared-console.ts";
+import { moveTo, shareConsole } from "./shared-console.ts";
 import { chooseRareAct, editFact, openRecordTab, saveFact } from "./records.ts";
 
 const skip = needs("chromium-headless-shell");
@@ -258,7 +258,7 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", {
     .getByText("imprimée", { exact: true })
     .waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
-  await openConsolePage(page, "Réglages", "Boîtiers");
+  await moveTo(page, "/admin/system");
   await page.getByText("lecteur de cartes").waitFor();
   await picture("admin-system");
   if (isSweep) await accessible();

@@ -58,7 +58,7 @@ test("CAS: an administrator adds the service, tries it and switches it on; a stu
   await form.getByRole("link", { name: say("fr", "services.try") }).click();
   await page.getByLabel("User").fill("amelie");
   await page.getByRole("button", { name: "Log in" }).click();
-  await page.getByText("amelie@school.example").waitFor();
+  await page.getByRole("cell", { name: "amelie@school.example" }).waitFor();
   await page.getByText(/Ce compte connecte .*\(amelie\)/).waitFor();
   await picture("sign-in-trial");
   await accessible();

@@ -187,7 +187,6 @@ function BoxDetails({ box, status }: Known) {
         </Stack>
       }
     >
-      {" "}
       <Stack>
         <BoxTimeline box={box} status={status} />
         {status && <DeviceTable devices={status.devices} />}
