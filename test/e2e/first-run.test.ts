@@ -345,7 +345,12 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   const two = await openWindow(t, browser, { language: "en" });
   await enter(two.page, box.ready.http);
   await heading(two.page, "Your printers");
-  await press(two.page, "Skip this step");
+  const printer = await startFakePrinter();
+  t.after(() => printer.close());
+  await two.page.getByLabel(say("en", "discovery.address")).fill(printer.uri);
+  await press(two.page, say("en", "discovery.ask"));
+  await press(two.page, "Add this printer");
+  await press(two.page, "Continue");
   await heading(two.page, "Who pays?");
   await press(one.page, "Back");
   await heading(one.page, "Your establishment");
@@ -358,10 +363,6 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   await enter(one.page, after.ready.http);
   await heading(one.page, "Who pays?");
   await press(one.page, "Skip this step");
-  await after.client.call("PUT /api/v1/terminals/{terminal}", {
-    params: { terminal: "hall" },
-    body: { printers: [] },
-  });
   await press(one.page, "Add one person");
   await one.page.getByLabel("Name", { exact: true }).fill("Amélie Brunel");
   await until("the card", async () => {
@@ -388,11 +389,7 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   await press(one.page, "Continue");
   await checklist.waitFor();
   await checklist.getByRole("link", { name: "Choose who pays" }).waitFor({ state: "detached" });
-  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), [
-    "Add name and logo",
-    "Add a printer",
-    "Print a test",
-  ]);
+  assert.deepEqual(await checklist.getByRole("link").allInnerTexts(), ["Add name and logo", "Print a test"]);
   assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [
     { name: "Pupils", pages: 100, beyond: "credit" },
   ]);
