@@ -97,7 +97,7 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
   await press(page, "Vider ce boîtier");
   await page.getByLabel("Tapez box3 pour confirmer").fill("box3");
   await checkSimilarScreen(window, "boxes-forget");
-  await press(page, "Vider ce boîtier");
+  await sidePanel(page).getByRole("button", { name: "Vider ce boîtier" }).click();
   await boxes.waitForView(2, ({ role }) => role === "alone", "it is new");
 }
 

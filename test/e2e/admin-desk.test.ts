@@ -60,7 +60,7 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   await click(dialog.getByRole("combobox", { name: words("admin.printer.queue") }));
   await click(page.getByRole("option", { name: "Une file pour elle seule" }));
   await click(dialog.getByRole("button", { name: words("admin.printers.add") }));
-  await page.getByRole("dialog", { name: "Hall, rez-de-chaussée" }).waitFor();
+  await page.getByRole("heading", { level: 1, name: "Hall, rez-de-chaussée" }).waitFor();
   assert.ok(clicks() <= 6, `${clicks()} clicks`);
   const queue = await until("its queue", async () =>
     (await box.client.call("GET /api/v1/queues", {})).queues.find(

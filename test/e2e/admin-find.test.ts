@@ -37,7 +37,7 @@ test("credit is given by words: read whole before it is done, and taken back by 
   const { box } = await shared();
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
   const { page, picture, assertAccessible: accessible } = await consoleOn();
-  await page.getByPlaceholder("Chercher une personne").waitFor();
+  await page.getByRole("combobox", { name: "Chercher une personne" }).waitFor();
   await page.keyboard.press("Control+k");
   await page.getByRole("option", { name: /encaisser amelie 5/ }).waitFor();
   await picture("find-empty");
@@ -103,7 +103,7 @@ test("jobs are released and deleted by their number, and everything else is foun
   await waitForPricedJobs(box, 2);
   const [report, talk] = (await fetchHeldJobs(box)).toSorted((a, b) => a.number - b.number);
   const { page, picture, assertAccessible: accessible } = await consoleOn();
-  await page.getByPlaceholder("Chercher une personne").waitFor();
+  await page.getByRole("combobox", { name: "Chercher une personne" }).waitFor();
 
   await type(page, `liberer ${report?.number} hall`);
   await page.getByRole("option", { name: /Libérer l'impression \d+ sur hall pour 0,30/ }).waitFor();

@@ -1,9 +1,10 @@
 // Tests the open tasks on the home page: each links to its page, or shows the command that solves it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { InboxView } from "../../daemon/features/system/routes/inbox.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { openConsole, openConsolePage } from "./console.ts";
+import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
@@ -23,13 +24,15 @@ test("a missing program is named with its package; what is not encrypted leads t
     remedy: "",
     sentence: "Poppler manque",
   };
-  await page.route("**/api/v1/findings", async (route) => {
+  await page.route("**/api/v1/inbox", async (route) => {
     const answer = await route.fetch();
-    const { findings } = (await answer.json()) as { findings: object[] };
-    await route.fulfill({ response: answer, json: { findings: [missing, ...findings] } });
+    const inbox = (await answer.json()) as InboxView;
+    const unencrypted = inbox.tasks.filter((task) => task.kind === "finding" && task.finding.code === "no-tls");
+    const tasks = [{ kind: "finding", finding: missing }, ...unencrypted];
+    await route.fulfill({ response: answer, json: { ...inbox, tasks, total: tasks.length } });
   });
-  await openConsolePage(page, "Accueil");
-  await page.getByText("Poppler manque").waitFor();
+  await page.goto(new URL("/admin", box.ready.http).href);
+  await page.getByRole("listitem").filter({ hasText: "Poppler manque" }).getByRole("button").click();
   const commands = page.getByLabel("Sur la machine, en administrateur");
   const typed = await commands.evaluateAll((fields) =>
     fields.map((field) => (field as unknown as { value: string }).value),
@@ -37,9 +40,8 @@ test("a missing program is named with its package; what is not encrypted leads t
   assert.ok(typed.includes("apt install poppler-utils"), typed.join());
   await picture("admin-home-findings", true);
   await accessible();
-  await page.unrouteAll();
-  await page.getByRole("link", { name: "Activer le chiffrement" }).click();
-  await page.getByRole("heading", { name: "Réglages" }).waitFor();
+  await page.getByRole("link", { name: "Ouvrir le réglage" }).click();
+  await page.unrouteAll({ behavior: "ignoreErrors" });
   await page.locator('[data-setting="listen.https"]').waitFor();
   await picture("admin-settings-listen");
 });

@@ -55,7 +55,7 @@ test("why somebody could not print is two clicks away: refused with what was mis
 
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
   const desk = createClickCounter();
-  await desk.click(page.getByPlaceholder(/Chercher une personne/));
+  await desk.click(page.getByRole("combobox", { name: "Chercher une personne" }));
   await page.keyboard.insertText("pourquoi amelie");
   await page.getByRole("option", { name: /Pourquoi Am.lie/ }).waitFor();
   await page.keyboard.press("Enter");
