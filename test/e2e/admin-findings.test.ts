@@ -27,7 +27,9 @@ test("a missing program is named with its package; what is not encrypted leads t
   await page.route("**/api/v1/inbox", async (route) => {
     const answer = await route.fetch();
     const inbox = (await answer.json()) as InboxView;
-    const unencrypted = inbox.tasks.filter((task) => task.kind === "finding" && task.finding.code === "no-tls");
+    const unencrypted = inbox.tasks.filter(
+      (task) => task.kind === "finding" && task.finding.code === "no-tls",
+    );
     const tasks = [{ kind: "finding", finding: missing }, ...unencrypted];
     await route.fulfill({ response: answer, json: { ...inbox, tasks, total: tasks.length } });
   });

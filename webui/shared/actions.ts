@@ -1,6 +1,6 @@
 // Mutation hooks for changing data on the box. Both refetch all queries afterwards; `useIdempotentAction`
 // also retries until it gets a response.
-import { type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
+import { type QueryClient, type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
 import { newIdempotencyKey, Problem, UnreachableError } from "./api.ts";
 
@@ -15,6 +15,13 @@ export function useAction<Input = void, Result = unknown>(
     onSuccess: (result, input) => onSuccess?.(result, input),
     onSettled: () => void client.invalidateQueries(),
   });
+}
+
+/** Refetches everything that the page shows, and resolves when the fresh data is there. */
+export async function refetchAll(client: QueryClient): Promise<void> {
+  await client.invalidateQueries();
+  // A change notification from the box might have cancelled the refetch and started another one.
+  await client.refetchQueries({ fetchStatus: "fetching" }, { cancelRefetch: false });
 }
 
 /** Retry for about a minute, which is enough for a box to restart. */

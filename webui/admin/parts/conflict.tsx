@@ -4,6 +4,7 @@ import { Alert, Button, Group, Stack, Table, Text } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { Fragment, type ReactNode, useState } from "react";
+import { refetchAll } from "../../shared/actions.ts";
 import { Problem } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -33,13 +34,7 @@ interface Props {
 export function ReloadableForm({ children }: { readonly children: (reload: () => void) => ReactNode }) {
   const client = useQueryClient();
   const [formKey, setFormKey] = useState(0);
-  const reload = (): void =>
-    void client
-      .invalidateQueries()
-      // A change notification from the box might have cancelled the refetch and started another one. Wait for
-      // that one too, or the form would get stale data.
-      .then(() => client.refetchQueries({ fetchStatus: "fetching" }, { cancelRefetch: false }))
-      .finally(() => setFormKey((previous) => previous + 1));
+  const reload = (): void => void refetchAll(client).finally(() => setFormKey((previous) => previous + 1));
   return <Fragment key={formKey}>{children(reload)}</Fragment>;
 }
 

@@ -2,8 +2,9 @@
 import { Button, Group, UnstyledButton } from "@mantine/core";
 import { type UseFormInput, type UseFormReturnType, useForm } from "@mantine/form";
 import { IconPencil } from "@tabler/icons-react";
+import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { useAction } from "../../shared/actions.ts";
+import { refetchAll, useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./facts.module.css";
@@ -96,7 +97,13 @@ export function FactForm<Values extends Record<string, unknown>>(props: FactForm
   const { initialValues, validate = {}, save, close, showError, children } = props;
   const { say } = useWords();
   const form = useForm<Values>({ initialValues, validate });
-  const { mutate, error, isPending } = useAction(save, close);
+  const client = useQueryClient();
+  // The form closes only when the record is read anew. Otherwise the next edit would carry the old version, and
+  // conflict with this one.
+  const { mutate, error, isPending } = useAction(async (values: Values) => {
+    await save(values);
+    await refetchAll(client);
+  }, close);
   const element = useRef<HTMLFormElement>(null);
   useEffect(() => {
     element.current?.querySelector<HTMLElement>("input:not([type=hidden]), select, textarea")?.focus();
