@@ -109,7 +109,7 @@ export const consoleShots: readonly Shot[] = [
     as: "administrator",
     at: "/admin/reports/departments",
     see: async ({ page, say }) => {
-      await page.getByText(say("costs.period.school-year")).click();
+      await page.getByRole("main").getByText(say("costs.period.school-year"), { exact: true }).click();
       await page.getByRole("row", { name: new RegExp(`^${say("report.total")}`) }).waitFor();
     },
     says: (page) => page.getByRole("main"),
@@ -119,7 +119,7 @@ export const consoleShots: readonly Shot[] = [
     as: "administrator",
     at: "/admin/reports/operations",
     see: async ({ page, say }) => {
-      await page.getByText(say("costs.period.school-year")).click();
+      await page.getByRole("main").getByText(say("costs.period.school-year"), { exact: true }).click();
       await page.getByRole("row", { name: new RegExp(`^${say("report.total")}`) }).waitFor();
     },
     says: (page) => page.getByRole("main"),
