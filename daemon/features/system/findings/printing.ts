@@ -87,6 +87,8 @@ export function* checkBasicSetup(core: Core): Iterable<FindingFacts> {
 export function* checkPrinters(core: Core, status: BoxStatus, language: Language): Iterable<FindingFacts> {
   const conditions = new Map(status.printers.map((each) => [each.name, each]));
   for (const printer of core.accounting.query({ name: "printers" })) {
+    // The box knows this printer only from a print server's log, and never talks to it.
+    if (printer.uri.startsWith("counted:")) continue;
     const condition = conditions.get(printer.name);
     const facts = { name: printer.name, uri: printer.uri };
     if (condition?.reasons.includes("certificate-changed"))

@@ -53,3 +53,15 @@ test("a job that went on after its log was sent counts only its new pages", asyn
   for (const lines of [1, 2, 3, 4, 4]) counted.push((await send(it, tries.slice(0, lines))).impressions);
   assert.deepEqual(counted, [3, 3, 0, 3, 0]);
 });
+
+test("a printer that is known only from a log is not reported as silent", async () => {
+  await using it = await startTestApi();
+  await send(it, [lineOf(1, it.box.deps.clock.now(), "total 3")]);
+  const printers = it.box.deps.accounting.query({ name: "printers" });
+  const counted = printers.find(({ uri }) => uri.startsWith("counted:")) ?? assert.fail();
+  const { findings } = (await requestApi(it.socket, "GET", "/api/v1/findings")).json;
+  assert.deepEqual(
+    findings.filter(({ subject }: { subject?: string }) => subject === counted.name),
+    [],
+  );
+});
