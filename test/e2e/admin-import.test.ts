@@ -200,7 +200,7 @@ test("a class is given 2.00 each after its cost is shown; neither that nor balan
   const report = JSON.stringify(await box.quoin("report", "transactions"));
   assert.match(report, /adjustment carried-over/);
 
-  await moveTo(page, "/admin/accounts/lina");
+  await moveTo(page, "/admin/accounts/lina?tab=statement");
   for (const label of ["solde repris", "crédit offert"])
     await page.getByText(label, { exact: true }).first().waitFor();
   await page.getByText("Offrir", { exact: true }).first().click();

@@ -233,7 +233,9 @@ const finalActions: readonly BoxAction[] = ["remove", "leave", "forget", "replac
 function BoxActions({ box, cluster, read }: Props) {
   const { say } = useWords();
   const actions = listActions(box, cluster).map((act) => ({ act, Icon: icons[act] }));
-  const rare = actions.filter(({ act }) => isMember(box) && finalActions.includes(act));
+  // For a box that was removed or has halted, emptying it is the way on, so that act is not hidden.
+  const isInService = isMember(box) && box.halt === undefined;
+  const rare = actions.filter(({ act }) => isInService && finalActions.includes(act));
   return (
     <>
       {actions
