@@ -228,14 +228,14 @@ function listActions(box: ClusterBoxView, cluster: ClusterView): (keyof typeof i
   return [...role, ...passOver, ...free, ...(box.here ? leave : (["replace", "remove"] as const))];
 }
 
-const finalActions: readonly BoxAction[] = ["remove", "leave", "forget", "replace"];
+const finalActions: readonly BoxAction[] = ["remove", "leave", "replace"];
 
 function BoxActions({ box, cluster, read }: Props) {
   const { say } = useWords();
   const actions = listActions(box, cluster).map((act) => ({ act, Icon: icons[act] }));
-  // For a box that was removed or has halted, emptying it is the way on, so that act is not hidden.
-  const isInService = isMember(box) && box.halt === undefined;
-  const rare = actions.filter(({ act }) => isInService && finalActions.includes(act));
+  // "forget" is offered only for a box that is out of the cluster or cut off, and the page tells the reader to
+  // press it. So it is never hidden in the menu.
+  const rare = actions.filter(({ act }) => finalActions.includes(act));
   return (
     <>
       {actions
