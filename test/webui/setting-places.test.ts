@@ -58,6 +58,10 @@ const exempt = [
   /^(adding|trust)\.|^(discovery\.no-printer|refused\.cloud-not-told)$/, // They mean the settings of another device.
   /^mail\.(remedy|state)/, // They appear on the mail page, or in a finding that leads there.
   /^(service\.|papers\.hint$|backup\.)/, // They describe the settings and ask for no change.
+  // These speak of the approvals that a colleague finds under Settings, not of a setting.
+  /^refused\.approval-/,
+  // The clock of another box is set on that box's own console.
+  /^cluster\.box\.(ahead|late)$/,
 ];
 
 test("every text that sends its reader to a setting has a link", () => {
