@@ -86,8 +86,9 @@ const destinationOf = (
 export const trustSetting = "mailToPrint.trustedService";
 
 /**
- * Says whether a change would carry the trust in a mail service over to another mailbox server, where anybody could
- * forge that service's verdict. The trust may stay for the service's own server, and for mail that arrives by SMTP.
+ * Says whether a change moves the mailbox to another server but keeps trusting a mail service's sender
+ * checks, whose results anybody could forge there. The box may keep trusting the service on the service's own
+ * server, and for mail that arrives by SMTP.
  */
 export function isTrustStray({ mailToPrint: before }: Config, { mailToPrint: after }: Config): boolean {
   const server = after.server?.toLowerCase();

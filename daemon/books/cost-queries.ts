@@ -1,4 +1,4 @@
-// Reads from the ledger what the report of costs needs besides its lines: totals of periods, and what budgets paid.
+// Reads the totals of periods and the spending of budgets from the ledger, for the cost report.
 import type { PeriodSums, PeriodsQuery, ReportLine } from "../domain/report.ts";
 import {
   addReportSums,
@@ -18,7 +18,7 @@ export function findFirstJob(books: LedgerTables): Pick<PeriodSums, "firstJobAt"
   return first ? { firstJobAt: Number(first["at"]) } : {};
 }
 
-/** Sums each period from the ledger's rows. `daemon/books/report-cache.ts` returns the same from its cache. */
+/** Sums each period from the ledger's rows. `report-cache.ts` returns the same sums from its cache. */
 export const computePeriodSums = (books: LedgerTables, { periods, ...query }: PeriodsQuery): PeriodSums =>
   books.guard(() => ({
     sums: periods.map((period) => {

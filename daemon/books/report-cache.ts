@@ -1,6 +1,6 @@
-// Caches daily, monthly and quarterly sums in a file beside the ledger, so that a yearly report reads thousands of
-// lines instead of millions. The cache is updated before each report, and rebuilt if it is missing or belongs
-// to another ledger.
+// Caches daily, monthly and quarterly sums in a file beside the ledger, so that a yearly report reads
+// thousands of lines instead of millions. The cache is updated before each report, and rebuilt if it is
+// missing or belongs to another ledger.
 import { DatabaseSync } from "node:sqlite";
 import {
   noSums,
@@ -181,7 +181,7 @@ export class ReportSumsFile {
       .map(toReportLine)
       .filter(hasNonZeroSum);
 
-  /** Computes the report's lines into the table `found`. With `useCache`, cached sums are used if they fit. */
+  /** Writes the report's lines to the table `found`. With `useCache`, it uses cached sums where it can. */
   #computeLines(query: SumsQuery, useCache: boolean): Pick<ReportResult, "total" | "unknown"> {
     const { database } = this.#books;
     const range = toRowRange(query);
@@ -244,10 +244,10 @@ export class ReportSumsFile {
   }
 
   /**
-   * Fills the table `part` with the sums of a period. Starts from the cached sums, then adds or subtracts single
-   * ledger rows to match the period's exact start and end. With daily sums, that reads only the hours between
-   * local midnight and midnight UTC; with monthly sums, at most half a month at each end. Without `selection`,
-   * the cache is not used.
+   * Fills the table `part` with the sums of a period. Starts from the cached sums, then adds or subtracts
+   * single ledger rows to match the period's exact start and end. With daily sums, that reads only the hours
+   * between local midnight and midnight UTC; with monthly sums, at most half a month at each end. Without
+   * `selection`, the cache is not used.
    */
   #fillPart(
     selection: CacheSelection | undefined,

@@ -143,7 +143,7 @@ export const buildGroupingSql = (by: SumsQuery["by"]): readonly [column: string,
     ? ["coalesce(each.value, '')", "facts LEFT JOIN json_each(groups) AS each"]
     : [`coalesce(${by}, '')`, "facts"];
 
-/** Yields a report's lines one by one, because the lines of 50,000 users would exhaust the thread's memory. */
+/** Yields a report's lines one by one, because those of 50,000 users would exhaust the thread's memory. */
 export function* iterateJobLines(
   books: LedgerTables,
   query: ReportFilter & Pick<SumsQuery, "by">,

@@ -1,11 +1,11 @@
-// Chooses the cached sums that can answer a report. Each sum is kept by one job attribute and by department, so
-// the cache serves every report that involves at most one attribute besides the department.
+// Chooses the cached sums that can answer a report. Each sum is kept by one job attribute and by department,
+// so the cache serves every report that involves at most one attribute besides the department.
 import { type ReportKey, reportKeys, type SumsQuery } from "../domain/report.ts";
 
 /** Besides a job attribute, sums are kept for jobs without report data, money transactions and budgets. */
 export type CacheKey = ReportKey | "unknown" | "transaction" | "budget";
 
-/** These sums are also kept for each day. Those of people and groups would be as many as the jobs. */
+/** The cache also keeps these sums per day. Daily sums per user or group would be as many as the jobs. */
 export const dailyKeys: ReadonlySet<CacheKey> = new Set(["department", "printer", "activity"]);
 
 export interface CacheSelection {
@@ -31,7 +31,7 @@ export function selectCachedSums(
   { only = {}, users, departments = [] }: Pick<SumsQuery, "only" | "users" | "departments">,
   by?: ReportKey,
 ): CacheSelection | undefined {
-  // The members of one group also count in their other groups, which the sums of that group do not tell.
+  // A user can be in several groups, and the cached sums of one group say nothing about the others.
   if (only.group !== undefined && (by === "group" || only.group === "")) return undefined;
   const hasUsers = users !== undefined && users.length > 0;
   const [key = "department", ...further] = reportKeys.filter(

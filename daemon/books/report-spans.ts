@@ -14,7 +14,7 @@ const nearestMonth = (at: number): number => {
   return at - startOfMonth(month) <= startOfMonth(month + 1) - at ? month : month + 1;
 };
 
-/** The numbers of quarters and of days start at these values, so that they never collide with those of months. */
+/** Quarters and days are numbered from these offsets, so their numbers never collide with a month's. */
 const firstQuarter = 1_000_000;
 export const firstDay = 3_000_000;
 export const quarterOf = (month: number): number => firstQuarter + Math.floor(month / 3);
@@ -22,7 +22,7 @@ export const quarterOf = (month: number): number => firstQuarter + Math.floor(mo
 /** A half-open range of the numbers of days, months or quarters. */
 type SpanRange = readonly [number, number];
 
-/** Cached spans without gaps, which begin and end as near as possible to the ends of a period. */
+/** A run of consecutive cached spans that matches a period's start and end as closely as possible. */
 export interface SpanCover {
   readonly spans: readonly SpanRange[];
   readonly begins: number;

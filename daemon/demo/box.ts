@@ -118,8 +118,8 @@ export class DemoBox {
   }
 
   /**
-   * Calls the API with the box's token, or in a session. `route` is a method and a path below /api/v1, such as
-   * "GET /status". A body of bytes is sent as a file.
+   * Calls the API with the box's token, or in a session. `route` is a method and a path below /api/v1, such
+   * as "GET /status". A body of bytes is sent as a file.
    */
   async call<Answer = unknown>(route: string, body?: object, session?: DemoSession): Promise<Answer> {
     return (await this.#send(route, body, session ?? (await this.#operatorHeaders()))).json() as Answer;

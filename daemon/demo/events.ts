@@ -60,14 +60,16 @@ const holidays = [
   ["12-20", "12-31"],
   ["01-01", "01-04"],
 ] as const;
-/** The start of the school year, the mock exams and the final exams, then the quiet weeks that follow them. */
+/**
+ * The start of the school year, the mock exams and the final exams, then the quiet weeks that follow them.
+ */
 const seasons = [
   { first: "09-01", last: "09-15", share: 1.3 },
   { first: "01-18", last: "02-01", share: 1.35 },
   { first: "05-18", last: "06-12", share: 1.3 },
   { first: "06-20", last: "07-04", share: 0.3 },
 ] as const;
-/** The staff printed this much more with each year that lies further back. */
+/** For each year further back in the history, the staff print this much more. */
 const yearlyDecline = 0.09;
 
 /**

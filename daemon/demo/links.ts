@@ -12,8 +12,8 @@ export const hasNetwork = (): boolean =>
   );
 
 /**
- * Pairs a kiosk screen with the terminal and returns its URL. Also jams one printer and switches another off through
- * the simulation controls, where the viewer can mend both.
+ * Pairs a kiosk screen with the terminal and returns its URL. Also jams one printer and switches another off
+ * through the simulation controls, where the viewer can mend both.
  */
 export async function openScreen(box: DemoBox): Promise<string> {
   const { address, token } = await box.call<{ address: string; token: string }>(
@@ -55,7 +55,7 @@ The bar at the top of the console and the portal shows them as a pupil, a teache
     );
 }
 
-/** Prints the last lines, which say that the demonstration is complete. */
+/** Prints the demo's last lines of output, which tell the viewer that it is ready. */
 export function printShellHints(box: DemoBox, printLine: PrintLine): void {
   printLine(`\nIn another shell:
   npx quoin terminal hall --data ${box.data}

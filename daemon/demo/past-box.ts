@@ -1,6 +1,6 @@
 // Writes the demo's history, using a box that opens no network ports and executes commands with past
-// timestamps. It decides them with the logic of a real box, so the real box that later starts on this data can
-// verify the ledger. The records stay in memory until the end, because parsing and storing them for each
+// timestamps. It decides them with the logic of a real box, so the real box that later starts on this data
+// can verify the ledger. The records stay in memory until the end, because parsing and storing them for each
 // command takes longer than deciding it.
 import { join } from "node:path";
 import { openEmbeddedStore, storeLimits } from "../../cluster/index.ts";
@@ -28,7 +28,7 @@ export interface PastBox {
   save(): Promise<void>;
 }
 
-/** A box deletes the idempotency records after a day, and nobody repeats a command of the past. */
+/** A box deletes idempotency records after a day, and the demo never retries a past command. */
 const idempotencyPrefix = "/k/receipt/";
 
 /**

@@ -34,7 +34,7 @@ export interface HistoryParts extends Calendar {
 export type UserOf = (login: string) => UserId;
 
 export const operator: Actor = { kind: "operator", name: "bernard" };
-/** Sets the school up before its administrator has an account. */
+/** The actor who sets the school up before its administrator has an account. */
 export const installer: Actor = { kind: "operator", name: "cli" };
 export const till = {
   name: "accueil" as TillName,

@@ -1,5 +1,5 @@
-// Fills the features of the running demo box that need its secrets, its files or another server. Everything goes
-// through the API, as the administrator or as the person concerned.
+// Adds demo data to the features that need the running box's secrets, its files or another server. The demo
+// calls the API for all of it, as the administrator or as the person concerned.
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { addDays, dateAt, firstDayOfPreviousSpan, firstDayOfSpan } from "../domain/calendar.ts";
@@ -50,7 +50,7 @@ const steps: Readonly<Record<string, (today: Today) => Promise<unknown>>> = {
   "The rule for approvals": ({ box }) => box.call("PUT /approvals", { amount: 5_000_000, people: 1_000 }),
 };
 
-/** Fills one feature after the other. A feature that fails is reported, and the demo goes on without it. */
+/** Adds demo data to each feature in turn. If one fails, the demo reports it and continues. */
 export async function fillFeatures(surroundings: Surroundings, printLine: PrintLine): Promise<void> {
   const sessions = new Map<string, Promise<DemoSession>>();
   const signIn = (login: string): Promise<DemoSession> => {
@@ -159,7 +159,7 @@ async function scanDocuments({ box, password, ftpPort }: Today): Promise<void> {
     await sendScan(scanner, `${folder}Autorisation de sortie.pdf`, document);
 }
 
-/** Hands in the log of a CUPS server, through which the office prints without the box. */
+/** Uploads the log of a CUPS server, through which the office prints without the box. */
 function countServerPrints({ box }: Today): Promise<unknown> {
   const lines = ["Bulletins", "Factures de cantine", "Emplois du temps"].map((title, place) => {
     const [year, month, day] = dateAt(systemClock.now() - (place + 1) * dayMs, "UTC").split("-");

@@ -28,7 +28,7 @@ export interface SchoolMember {
   readonly consoleRole?: Role;
 }
 
-/** The users whom the demo and the manual name. The first is the secretary, who administers the box. */
+/** The users who appear by name in the demo and the manual. The first, the secretary, runs the box. */
 export const schoolMembers: readonly SchoolMember[] = [
   {
     login: "bernard",

@@ -16,7 +16,7 @@ const words = {
   en: { title: "See as", failed: "Sign in with the demonstration’s password." },
 };
 
-/** On a narrow screen the bar is folded, so that it leaves the page's own head free. */
+/** On a narrow screen the bar is collapsed, so that it does not cover the page's header. */
 const style = `
 nav { position: fixed; inset: 0 0 auto; z-index: 190; margin: auto; width: fit-content; max-width: 100vw;
   display: flex; flex-wrap: wrap; justify-content: center; gap: 0 2px; padding: 1px 6px; box-sizing: border-box;

@@ -1,6 +1,6 @@
-// Serves the box's pages on loopback with the bar « Voir comme » added. The box knows nothing of this: a click
-// on the bar makes this server sign in by the ordinary route, with the password that only it holds, and hand
-// the session's cookie to the browser.
+// Serves the box's pages on loopback with the bar « Voir comme » added. The box knows nothing of this: a
+// click on the bar makes this server sign in by the ordinary route, with the password that only it holds, and
+// hand the session's cookie to the browser.
 import { createServer, type IncomingMessage, request, type ServerResponse } from "node:http";
 import { connect } from "node:net";
 import { type Duplex, pipeline } from "node:stream";

@@ -1,5 +1,5 @@
-// The past of the whole school: its budgets and their heads, its years of printing, and the things of the last
-// days that still need a person.
+// Generates the whole school's history: its budgets and their managers, its years of printing, and the recent
+// events that an operator still has to handle.
 import { dateAt } from "../domain/calendar.ts";
 import type { CommandId, PriceName } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -24,7 +24,7 @@ import { departments } from "./whole-school.ts";
 
 const euro = 10_000;
 const cashier: Actor = { kind: "operator", name: "m.aubree" };
-/** A pupil's prints whose refund she or he asks for once the box runs. */
+/** The prints for which a pupil requests a refund once the box is running. */
 export const spoiledPrints = [
   {
     login: "hugo",
@@ -140,7 +140,8 @@ function addRecentActs({ past, now }: HistoryParts, userOf: UserOf): void {
     to: userOf("s.nguyen"),
     endsAt: now + 60 * dayMs,
   });
-  // The cashier takes a payment, and finds the till one coin short. If it is open, the count is today's.
+  // The cashier takes a payment and finds the till one coin short. If the till is already open, the cashier
+  // counts it today.
   const id = (name: string): CommandId => `demo.short.${name}` as CommandId;
   past.tell(at, { name: "open-till", by: cashier, id: id("open"), till: till.name, float });
   past.must(at, {

@@ -1,4 +1,4 @@
-// The school that `npm run demo` shows: the people whom the demo names, and enough others to make 600.
+// Defines the school that `npm run demo` shows: the named users, and enough others to make 600.
 import { dateAt, daysBetween, firstDayOfSpan } from "../domain/calendar.ts";
 import { dayMs } from "../domain/time-units.ts";
 import type { Role } from "../domain/user.ts";

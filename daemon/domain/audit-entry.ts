@@ -90,8 +90,8 @@ const settingActsOf: Readonly<Record<UnitKind, readonly string[]>> = {
 };
 
 /**
- * Says whether a change concerns a unit, its settings or its budget. The row of a setting holds only the owner's
- * name, so it fits every unit of that name that can have such a setting.
+ * Says whether a change concerns a unit, its settings or its budget. The row of a setting holds only the
+ * owner's name, so it fits every unit of that name that can have such a setting.
  */
 export function isAboutUnit(row: ChangeRow, { kind, name }: Pick<Unit, "kind" | "name">): boolean {
   if (row.kind === "job" || row.kind === "till") return false;

@@ -11,7 +11,7 @@ export interface Establishment {
   readonly name: string;
   /** A second line, such as the town. */
   readonly subtitle?: string;
-  /** The picture itself is a record of its own, so that reading the name stays cheap. */
+  /** The image is stored in a separate record, so that reading the name stays cheap. */
   readonly logo?: LogoFacts;
   readonly version: number;
 }
@@ -28,7 +28,7 @@ export interface Logo extends LogoFacts {
   readonly png: string;
 }
 
-/** What stands at the top of a paper or a mail. */
+/** The name and logo that appear at the top of a generated document or a mail. */
 export interface Letterhead {
   readonly name: string;
   readonly subtitle?: string;

@@ -71,8 +71,8 @@ export const noSums: ReportSums = {
 };
 
 /**
- * What printing cost, whoever paid: the charges of people and budgets, plus the list price of the pages that
- * the establishment offered or paid. Refunds are taken off both.
+ * Returns the cost of printing, whoever paid: the charges to users and budgets, plus the list price of the
+ * pages that the establishment gave free or paid for. Refunds are subtracted from both.
  */
 export const costOf = (sums: Pick<ReportSums, "charged" | "establishment">): number =>
   sums.charged + sums.establishment;

@@ -36,8 +36,8 @@ export function findReach(
 }
 
 /**
- * A department head whom no department names as manager still reads the reports of the department that they
- * belong to, unless it has a manager or their role has a scope.
+ * A department head who is not the manager of any department may still read their own department's reports,
+ * unless that department has a manager or the head's role has a scope.
  */
 function listOwnUnmanaged(accounting: Accounting, { department, scope, roles }: User): string[] {
   if (department === undefined || scope !== undefined || !roles?.includes("department-head")) return [];

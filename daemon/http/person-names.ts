@@ -3,8 +3,8 @@ import type { Core } from "../core.ts";
 import type { UserId } from "../domain/ids.ts";
 
 /**
- * Returns the present name of the person in a ledger row. A row whose login was erased or has expired names
- * nobody, and neither does one about a person outside the operator's scope.
+ * Returns the current name of the person in a ledger row. It returns no name if the row's login was erased or
+ * has expired, or if the person is outside the operator's scope.
  */
 export function userNameOf(
   { accounting }: Pick<Core, "accounting">,

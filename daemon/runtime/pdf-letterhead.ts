@@ -1,10 +1,10 @@
-// The heading that all generated papers share: the establishment's logo beside its name.
+// Lays out the heading that all generated PDFs share: the establishment's logo beside its name.
 import type { Content } from "pdfmake";
 import { fitLogo, type Letterhead } from "../domain/establishment.ts";
 
 const grey = "#475569";
 
-/** The `images` of a document that has a letterhead. The PDF then holds the logo once, however often it shows. */
+/** Returns the `images` for pdfmake, so that the PDF embeds the logo once however often it appears. */
 export const listLetterheadImages = ({ logo }: Letterhead): Record<string, string> =>
   logo ? { logo: `data:image/png;base64,${logo.png}` } : {};
 

@@ -1,5 +1,5 @@
-// Makes pdfmake order the words of each line by their direction. pdfmake only places words from left to right, and
-// has no hook between breaking a line and drawing it, so its method that builds a line is wrapped.
+// Makes pdfmake order the words of each line by their direction. pdfmake only places words from left to
+// right, and has no hook between breaking a line and drawing it, so its method that builds a line is wrapped.
 import layout, { type Line } from "pdfmake/js/LayoutBuilder.js";
 import { reorderVisually } from "./text-direction.ts";
 

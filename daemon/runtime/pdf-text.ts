@@ -34,7 +34,7 @@ export function typeset(fonts: PdfFonts, line: string): string | readonly Piece[
   return typeof pieces === "string" ? pieces : reorderVisually(pieces);
 }
 
-/** Returns the pieces in reading order, in which a text has to be broken into lines. */
+/** Returns the pieces in reading order, because that is the order that line breaking needs. */
 export function splitIntoPieces(fonts: PdfFonts, written: string): string | readonly Piece[] {
   // Roboto lacks the narrow no-break space of French numbers.
   const text = written.replaceAll("\u202f", "\u00a0").normalize("NFC");

@@ -1,4 +1,4 @@
-// Keeps the results of costly work for a while, so that many readers cause the work only once.
+// Caches the results of expensive work for a while, so that it runs only once for many callers.
 import type { Clock } from "./clock.ts";
 
 const maxResults = 5_000;
@@ -6,7 +6,10 @@ const maxResults = 5_000;
 export class RecentResults<Result> {
   readonly #results = new Map<string, { readonly at: number; readonly result: Promise<Result> }>();
 
-  /** Returns the result for `key` if it is younger than `maxAgeMs`, and else does the work. A failure is not kept. */
+  /**
+   * Returns the cached result for `key` if it is younger than `maxAgeMs`, and otherwise computes it. Failures
+   * are not cached.
+   */
   get(
     clock: Pick<Clock, "monotonic">,
     key: string,

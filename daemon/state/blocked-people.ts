@@ -1,5 +1,5 @@
-// Counts the people who cannot print until an administrator acts, by cause. A quota that is used up comes back by
-// itself, and one empty account among many is its owner's business, so neither counts.
+// Counts the people who cannot print until an administrator acts, by cause. It ignores a used-up quota, which
+// renews by itself, and a single empty account, which its owner can top up.
 import { type Obstacle, obstacles } from "../domain/group-overview.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import type { Reach } from "../domain/role-permissions.ts";
@@ -34,7 +34,7 @@ export function* countBlockedPeople(state: StateReader, within: Reach): LongWork
     const unit = findUnitTitle(state, department, groups[0]);
     const obstacle = judge.find(richest);
     if (obstacle) blocked.push({ obstacle, unit, people });
-    // People without a unit, such as administrators, lack credit as a whole only if nobody at all can print.
+    // People without a unit, such as administrators, count as out of credit only if nobody can print.
     else printingUnits.add(unit).add(noUnit);
   }
   return obstacles.flatMap((obstacle) => {

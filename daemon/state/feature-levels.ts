@@ -185,5 +185,5 @@ export const passkeysFrom = 3;
 /** Returns the feature level that every box supports. Fields of a higher level must not be written yet. */
 export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number => meta?.level ?? 1;
 
-/** From this level on, the report of costs can be mailed. An older box could not build it. */
+/** From this level on, the cost report can be mailed. An older box could not build it. */
 export const costMailsFrom = 3;

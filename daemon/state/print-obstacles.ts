@@ -22,9 +22,9 @@ import type { StateReader } from "./reader.ts";
 import { type CountedLimit, quotaAccountOf, quotaLimitsFor } from "./remaining-quota.ts";
 
 /**
- * When a person should be able to print. With `ever`, what comes back by itself is no obstacle: a quota that is used
- * up, a budget that is refilled, and credit that a regular grant adds. `until-refill` is the same, except that an empty
- * budget is an obstacle even if it will be refilled.
+ * Says when a person should be able to print. `ever` ignores obstacles that clear by themselves: a used-up
+ * quota, a budget that will be refilled, and missing credit that a regular grant will add. `until-refill`
+ * does the same, but counts an empty budget as an obstacle even if it will be refilled.
  */
 type Horizon = "now" | "until-refill" | "ever";
 
@@ -49,7 +49,7 @@ interface Terms {
 export interface Standing {
   readonly obstacle?: Obstacle;
   readonly isQuotaUsedUp: boolean;
-  /** The limit of pages or sheets that has the least left. Absent if no quota counts pages. */
+  /** The page or sheet quota of which the user has the least left. Absent if no quota counts pages. */
   readonly pages?: { readonly left: number; readonly limit: number };
 }
 
@@ -66,7 +66,10 @@ export class PrintObstacles {
   readonly #readsByKey: boolean;
   #quotaAccounts: Map<string, QuotaAccount> | undefined;
 
-  /** For `many` people all quota accounts are read in one scan. For `few`, each person's accounts are read by key. */
+  /**
+   * For `many` people all quota accounts are read in one scan. For `few`, each person's accounts are read by
+   * key.
+   */
   constructor(state: StateReader, horizon: Horizon = "now", people: "few" | "many" = "many") {
     this.#readsByKey = people === "few";
     this.#state = state;

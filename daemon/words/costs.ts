@@ -1,4 +1,4 @@
-// Words the figures of the report of costs, alike in the console and in its PDF.
+// Formats the cost report's figures, so that the console and the PDF show them the same way.
 import { daysBetween } from "../domain/calendar.ts";
 import { money } from "../domain/money.ts";
 import { dayMs } from "../domain/time-units.ts";
@@ -23,7 +23,10 @@ export const formatShare = (language: Language, share: number, isChange = false)
 export const formatShortMonth = (language: Language, month: string): string =>
   dateFormat(language, { month: "short" }, "UTC").format(daysBetween("1970-01-01", `${month}-01`) * dayMs);
 
-/** Names the year that begins on a day, or one `offset` years later: "2026-2027", or "2026" from January. */
+/**
+ * Returns the label of the year that starts on `first`, shifted by `offset` years: "2026-2027", or "2026" if
+ * the year starts in January.
+ */
 export function nameYear(first: string, offset = 0): string {
   const year = Number(first.slice(0, 4)) + offset;
   return first.endsWith("-01-01") ? String(year) : `${year}-${year + 1}`;
@@ -47,7 +50,7 @@ export function describeYearChange(
   };
 }
 
-/** The place of each figure in the `values` of a row of the report of costs. */
+/** The index of each figure in the `values` of a cost report row. */
 export const costColumnAt = {
   cost: 0,
   before: 1,

@@ -13,7 +13,9 @@ export function formatMoney(language: Language, amount: Money, currency: string)
   return moneyFormat(language, currency).format(showMoney(amount) as `${number}`);
 }
 
-/** Formats an estimate or an axis value to the nearest unit, as in 2 760 €. Below ten units, cents are kept. */
+/**
+ * Formats an estimate or an axis value to the nearest unit, as in 2 760 €. Below ten units, cents are kept.
+ */
 export function formatRoundMoney(language: Language, amount: number, currency: string): string {
   const units = amount / 10_000;
   const digits = Math.abs(units) < 10 && !Number.isInteger(units) ? 2 : 0;

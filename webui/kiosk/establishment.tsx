@@ -5,7 +5,7 @@ import { Logo } from "../shared/logo.tsx";
 import head from "./head.module.css";
 import door from "./start-screen.module.css";
 
-/** Nobody ever reloads a terminal's screen, so it asks again by itself. */
+/** Nobody ever reloads a terminal's screen, so the screen polls for changes. */
 const useEstablishment = () =>
   useQuery({ ...establishmentQuery, refetchInterval: 60_000, networkMode: "always" }).data;
 

@@ -1,4 +1,4 @@
-// Form that transfers credit to another user, if the site allows it. A usual amount is given with one tap.
+// Form that transfers credit to another user, if the site allows it. Common amounts take one tap.
 import { Button, Group, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useState } from "react";

@@ -33,7 +33,7 @@ export const buildImportPreview = (
 const shownPerDepartment = 4;
 const maxShownCellLength = 80;
 
-/** Describes the first rows as they were read, and the people of the list by department. */
+/** Builds the preview of an imported list: its first rows as read, and its people by department. */
 function describeListed({
   columns,
   firstRows,

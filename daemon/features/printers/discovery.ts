@@ -88,7 +88,7 @@ export function suggestNames(
 const isHumanName = (text: string | undefined): boolean =>
   text !== undefined && text !== "" && !/:\/|^usb:|\d+(\.\d+){3}|\.local\b/i.test(text);
 
-/** Numbers a title that another printer has already, and adds the result to `taken`. */
+/** Appends a number to the title if another printer already has it, and adds the result to `taken`. */
 function numberTitle(title: string, taken: Set<string>): string {
   const base = title.slice(0, maxTitleLength);
   let numbered = base;

@@ -18,8 +18,9 @@ const toFactsView = ({ cause, supply, keywords }: AlertFacts) => ({
 });
 
 /**
- * Lists a printer's alerts, with those that stop it first. What this box sees decides, because a recorded alert
- * stays open for some minutes after its cause is gone. A printer that only another box sees has the recorded ones.
+ * Lists a printer's alerts, starting with those that stop it. The box prefers the state that it observes
+ * itself, because a recorded alert stays open for some minutes after its cause is gone. If only another box
+ * sees the printer, it returns the recorded alerts.
  */
 export function listCurrentAlerts({ accounting, printers }: Context, name: PrinterName): CurrentAlertView[] {
   const recorded = accounting.query({ name: "open-alerts", device: { kind: "printer", name } });
@@ -33,8 +34,8 @@ export function listCurrentAlerts({ accounting, printers }: Context, name: Print
 }
 
 /**
- * Counts the documents that wait for each printer: those that were released to it, and those that are held in a
- * queue with no other printer.
+ * Counts the documents that wait for each printer: those that were released to it, and those that are held in
+ * a queue with no other printer.
  */
 export function countWaitingJobs({ accounting }: Core): ReadonlyMap<PrinterName, number> {
   const onlyPrinters = new Map(
@@ -50,7 +51,9 @@ export function countWaitingJobs({ accounting }: Core): ReadonlyMap<PrinterName,
   return counts;
 }
 
-/** Picks the printers that most need a visit: stopped ones, then silent ones, then those with a low supply. */
+/**
+ * Picks the printers that most need attention: stopped ones, then offline ones, then those low on a supply.
+ */
 export function pickWorstPrinters(context: Context, limit: number) {
   const ranked = context.accounting.query({ name: "printers" }).map((printer) => {
     const cause = listCurrentAlerts(context, printer.name)[0]?.cause;

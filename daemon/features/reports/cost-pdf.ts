@@ -1,4 +1,4 @@
-// Lays out the report of costs on one page for the head of a school: the figure, the months, the largest lines.
+// Lays out the cost report on one page for a head teacher: the total, a monthly chart and the largest rows.
 import type { Content } from "pdfmake";
 import { accent, ink } from "../../runtime/pdf.ts";
 import { buildCurvePath, listAxisTicks, placeChartLines } from "../../words/chart.ts";
@@ -21,7 +21,7 @@ const hairline = "#e3e0d8";
 const slate = "#78849a";
 const chart = { width: 523, height: 150, left: 52, top: 8, bottom: 20 };
 const barWidth = 60;
-/** With these limits the table fits below the chart, whatever the names. */
+/** These limits make the table fit below the chart, however long the names are. */
 const maxRows = 14;
 const maxNameLength = 28;
 
@@ -98,7 +98,7 @@ function drawMonths({ months }: CostTrend, language: Language, currency: string)
   const yOf = (value: number): number =>
     top + ((height - top - bottom) * (highest - value)) / (highest - lowest);
   const lines = placeChartLines(values, (index, value) => [xOf(index), yOf(value)]);
-  // The font of drawings has no narrow no-break space.
+  // The font of the SVG chart has no narrow no-break space, so the labels use an ordinary no-break space.
   const label = (x: number, y: number, anchor: string, text: string): string =>
     `<text x="${x}" y="${y}" text-anchor="${anchor}" font-family="Roboto" font-size="9" fill="${quiet}">${text.replaceAll("\u202f", "\u00a0")}</text>`;
   const stroke = (line: keyof typeof lines, style: string): string =>

@@ -1,4 +1,4 @@
-// Builds the report of costs: what each line cost beside the year before, and what is left of its budget.
+// Builds the cost report, which shows each row's cost, its cost a year earlier and its remaining budget.
 import type { Core } from "../../core.ts";
 import type { BudgetStanding } from "../../domain/budget.ts";
 import {
@@ -24,7 +24,7 @@ import { computeCostTrend, minDaysForForecast } from "./cost-trend.ts";
 import { toTimeRange } from "./report-period.ts";
 import { addSums, type ReportTable, type ReportTableRow, type TableParts } from "./table.ts";
 
-/** Further lines are summed in one row. The reports of volume list them all. */
+/** The report sums any further lines in one row. The volume reports list them all. */
 const maxLines = 1_000;
 
 const costColumns = [
@@ -143,8 +143,9 @@ export async function buildCostTable(
 }
 
 /**
- * Reads what each budget has paid in this school year and has left. A balance is only known for today, so a
- * report of another period, or of a part of a budget's jobs, has no budgets.
+ * Reads how much each budget has spent in this school year and how much it has left. The box knows only
+ * today's balances, so it returns nothing if the report covers another period or only some of a budget's
+ * jobs.
  */
 async function readBudgets(
   core: Core,
@@ -170,7 +171,7 @@ async function readBudgets(
   );
 }
 
-/** Returns the day on which a budget is empty at its pace so far, if that is before the summer holidays. */
+/** Returns the day when a budget will run out at its current rate, if that is before the summer holidays. */
 export function forecastRunningOut(
   { budget: { refill, unlimited }, balance }: Pick<BudgetStanding, "budget" | "balance">,
   spent: number,

@@ -1,4 +1,4 @@
-// Computes the months of a year beside those of the year before, and a forecast for the rest of the year.
+// Computes a year's monthly figures, compares them with the previous year's, and forecasts the rest.
 import type { Core } from "../../core.ts";
 import {
   addDays,
@@ -14,9 +14,9 @@ import { dayAt } from "../../runtime/days.ts";
 import { toTimeRange } from "./report-period.ts";
 import type { CostTrend, Measures } from "./routes/reports.ts";
 
-/** A school's first job comes some days after the start of a month or year, which still counts as recorded. */
+/** A month or year counts as fully recorded if the ledger's first job is at most this many days into it. */
 const maxDaysBeforeFirstJob = 7;
-/** A forecast from fewer days would mostly show on which weekday the year began. */
+/** With fewer days of data, the forecast would depend mostly on the weekday on which the year began. */
 export const minDaysForForecast = 28;
 
 const toMeasures = (sums: ReportSums): Measures => ({
@@ -33,7 +33,10 @@ const mapMeasures = (compute: (measure: keyof Measures) => number): Measures => 
   savedSheets: Math.round(compute("savedSheets")),
 });
 
-/** Lists the months of the school year in which the period ends, or of the calendar year if it is one. */
+/**
+ * Lists the months of the school year in which the period ends. If the period is a calendar year, it lists
+ * the months of that year instead.
+ */
 function listMonths({ from, to }: Period): Period[] {
   const isCalendarYear = from === `${to.slice(0, 4)}-01-01` && firstDayOfSpan("term", to) !== from;
   let first = isCalendarYear ? from : firstDayOfSpan("year", to);
@@ -45,9 +48,9 @@ function listMonths({ from, to }: Period): Period[] {
 }
 
 /**
- * Compares the period and its year with the same days one year earlier. Days before the ledger's first job are
- * unknown, so nothing is compared with them. The forecast is last year's remainder, scaled by how this year
- * compares so far.
+ * Compares the period and its year with the same days one year earlier. Days before the ledger's first job
+ * are unknown, so nothing is compared with them. The forecast is last year's remainder, scaled by how this
+ * year compares so far.
  */
 export async function computeCostTrend(
   core: Pick<Core, "books" | "clock" | "zone">,
@@ -87,7 +90,7 @@ export async function computeCostTrend(
     yearBefore && yearBefore[measure] > 0 ? Math.max(0, yearNow[measure]) / yearBefore[measure] : 0;
   const sumMonths = (line: "now" | "before", end: number, measure: keyof Measures): number =>
     ofMonths.slice(0, end).reduce((sum, month) => sum + (month[line]?.[measure] ?? 0), 0);
-  /** What the year will have come to at the end of its first `end` months. */
+  /** Returns the expected total of the year's first `end` months. */
   const forecastUpTo = (end: number, measure: keyof Measures): number =>
     (months[end - 1]?.to ?? "") < today
       ? sumMonths("now", end, measure)

@@ -21,7 +21,7 @@ export interface ReportFileRequest {
   readonly language: Language;
   /** The site's name, for the PDF's heading. */
   readonly site: string;
-  /** Gives the PDF's heading its logo and its second line. */
+  /** The logo and the subtitle for the PDF's heading. */
   readonly letterhead?: Letterhead | undefined;
 }
 

@@ -1,5 +1,5 @@
-// Sums the pages and money of the last days, and this month's cost against the same month of last year. Days are
-// those of the local time zone.
+// Sums the pages and money of the last days, and this month's cost against the same month of last year. Days
+// are those of the local time zone.
 import type { Takings } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
 import { addDays, daysBetween, firstDayOfNextSpan } from "../../domain/calendar.ts";

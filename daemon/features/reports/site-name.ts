@@ -6,9 +6,9 @@ import type { Core } from "../../core.ts";
 const maxSites = 3;
 
 /**
- * Returns the name for the heading of reports: the establishment's, or else the names of the sites that are not closed. If there are no
- * sites and only one box, returns that box's name. Returns "" if there are too many sites, or if there are
- * several boxes and no site.
+ * Returns the name for the heading of reports: the establishment's, or else the names of the sites that are
+ * not closed. If there are no sites and only one box, returns that box's name. Returns "" if there are too
+ * many sites, or if there are several boxes and no site.
  */
 export async function getReportSiteName({
   accounting,

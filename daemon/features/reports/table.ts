@@ -48,7 +48,7 @@ export interface ReportTable {
   readonly currency: string;
   /** The number of the last ledger row that the report covers. */
   readonly upTo: number;
-  /** Only the report of costs has the months of its year. */
+  /** The monthly figures of the report's year. Only the cost report has them. */
   readonly trend?: CostTrend;
 }
 
@@ -80,7 +80,7 @@ export interface ReportTableRow {
   readonly name: string;
   /** The row's values. `null` is an empty cell. */
   readonly values: readonly (number | null)[];
-  /** The day on which the row's budget is empty at its pace so far. */
+  /** The day when the row's budget will run out at its current rate. */
   readonly runsOut?: string;
 }
 

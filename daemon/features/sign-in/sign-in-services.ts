@@ -66,7 +66,8 @@ export async function setProvider(
   const refused =
     validateProvider(candidate) ??
     (changes.offered && origin === undefined ? refuse("public-name-needed") : undefined) ??
-    // A copy of the actor keeps the new key from counting as this request's change, so it can still await approval.
+    // The actor is copied so that creating the key does not count as this request's change. The request can
+    // then still wait for approval.
     (kind === "saml" ? await ensureSamlKey(context, { ...by }) : undefined);
   if (refused) return refused;
   return context.accounting.execute({

@@ -1,4 +1,4 @@
-// Reads from the site's records which first steps are done, and which groups the first run sets up for a school.
+// Works out which first steps are done, and which groups the first run creates for a school.
 import type { Core } from "../../core.ts";
 import { type FirstStep, firstSteps } from "../../domain/first-steps.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
@@ -23,7 +23,7 @@ export async function listFirstSteps({ accounting, books, mailer }: Core): Promi
   }));
 }
 
-/** A site with this many ended jobs is in use, whatever became of the latest ones. */
+/** A site with this many finished jobs counts as in use, even if none of the latest ones printed. */
 const recentJobs = 50;
 
 /**

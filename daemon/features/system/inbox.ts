@@ -1,5 +1,5 @@
-// Collects what waits for an operator. Each kind of task is read with the permission that acting on it needs,
-// and within the sites and departments where the operator has that permission.
+// Collects an operator's tasks for the home page. The operator sees a task only if they have the permission
+// to act on it, and only within the sites and departments where they have that permission.
 import { isAwaitingApproval } from "../../domain/approval.ts";
 import { isHeld } from "../../domain/job.ts";
 import { hasPermission, type Permission } from "../../domain/role-permissions.ts";
@@ -17,7 +17,7 @@ import type { SystemContext } from "./service.ts";
 const maxTasksOfKind = 25;
 /** A site with more people or printers than this is large. */
 const smallSite = { people: 2_000, printers: 50 };
-/** How long a large site keeps its findings and its count of people who cannot print. */
+/** On a large site, the box caches the findings and the count of people who cannot print for this long. */
 const largeSiteCacheMs = minuteMs;
 
 /** The findings that the inbox shows as a task of another kind. */
@@ -80,7 +80,10 @@ async function listBlocked({ accounting }: SystemContext): Promise<Tasks> {
   return found.map((each) => ({ kind: "blocked", ...each, units: [...each.units] }));
 }
 
-/** Printers for which documents wait come first. A changed certificate is a finding, with a remedy of its own. */
+/**
+ * Printers with waiting documents come first. A printer whose certificate changed is reported as a finding
+ * instead, because it needs a different fix.
+ */
 function listBrokenPrinters(context: SystemContext): Tasks {
   const broken = context.accounting.query({ name: "printers" }).flatMap(({ name, title = name }) => {
     const [alert] = listCurrentAlerts(context, name);

@@ -42,7 +42,7 @@ export interface SystemService
   /** The code with which the first administrator claims the box. */
   readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;
   readonly firstRun: FirstRun;
-  /** The tasks that take long to find on a large site. */
+  /** Caches the tasks that are slow to compute on a large site. */
   readonly slowTasks: RecentResults<readonly TaskView[]>;
   readonly locale: LocaleService;
   /** The document of the first run's test print: three pages, one in colour. */

@@ -6,7 +6,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { addAmounts, noAmounts, sumAmounts } from "../../domain/till.ts";
 import { dayMs } from "../../domain/time-units.ts";
 
-/** An older shortage is no longer a task. It stays in the till's closings. */
+/** The home page stops showing a shortage after this time. The till's closings still list it. */
 const shortageWindowMs = 60 * dayMs;
 
 interface Shortage {

@@ -1,4 +1,4 @@
-// Renders single pages of waiting PDFs, so that their owners can choose pages by sight. Nothing is stored.
+// Renders single pages of waiting PDFs, so that their owners can see which to print. Nothing is stored.
 import type { Job } from "../../domain/job.ts";
 import { createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import type { Clock } from "../../runtime/clock.ts";

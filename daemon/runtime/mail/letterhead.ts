@@ -2,7 +2,7 @@
 import { fitLogo, type Letterhead } from "../../domain/establishment.ts";
 import { escapeHtml } from "./html.ts";
 
-/** The logo travels inside the mail under this id, because a box is seldom reachable from where mail is read. */
+/** The mail embeds the logo under this id, because a recipient's mail client can seldom reach the box. */
 export const logoContentId = "logo@quoin";
 
 interface MailBody {
@@ -10,7 +10,7 @@ interface MailBody {
   readonly html: string;
 }
 
-/** Signs the text with the name, and begins the HTML with the logo and the name. */
+/** Appends the name to the plain text, and puts the logo and the name at the top of the HTML. */
 export function addLetterhead({ text, html }: MailBody, { name, subtitle, logo }: Letterhead): MailBody {
   const size = logo && fitLogo(logo, 160, 48);
   const picture = size

@@ -1,4 +1,4 @@
-// Records why money was missing from a till. An explanation moves no money, and leaves the till's lines as they are.
+// Records why money was missing from a till. An explanation moves no money and changes no till line.
 import type { TillName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
@@ -25,7 +25,10 @@ export const tillShortageCommands: CommandTable<TillShortageCommands> = {
   },
 };
 
-/** At least as many as the shortages that are read from the ledger, so that an explained one never comes back. */
+/**
+ * This must be at least the number of shortages that the box reads from the ledger. Otherwise an explained
+ * shortage could reappear as a task.
+ */
 const maxExplainedLines = 500;
 
 function explainShortage(command: CommandOf<TillShortageCommands>, view: View): { done: true } | Refusal {

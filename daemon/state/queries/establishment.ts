@@ -8,7 +8,7 @@ import type { QueryTable } from "./query-table.ts";
 
 export interface EstablishmentQueries {
   "declined-steps": { input: object; answer: readonly FirstStep[] };
-  /** This and the letterhead are undefined until an administrator has named the establishment. */
+  /** This query and `letterhead` return undefined until an administrator has named the establishment. */
   establishment: { input: object; answer: Establishment | undefined };
   /** The name together with the logo's picture. */
   letterhead: { input: object; answer: Letterhead | undefined };

@@ -11,7 +11,10 @@ export interface TillQueries {
   till: { input: { till: TillName }; answer: TillView | undefined };
   /** The numbers of the lines whose shortage was explained. */
   "explained-till-lines": { input: { till: TillName }; answer: readonly number[] };
-  /** The issuer name that is printed on the receipts of `box` at the time `at` (ms since 1970). Defaults to the establishment's name. */
+  /**
+   * The issuer name that is printed on the receipts of `box` at the time `at` (ms since 1970). Defaults to
+   * the establishment's name.
+   */
   issuer: { input: { box: BoxId; at: number }; answer: string | undefined };
 }
 

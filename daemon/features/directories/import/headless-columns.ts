@@ -63,8 +63,9 @@ function beginsWithNames([first = [], second = [], ...others]: readonly Cells[])
 const initialAndSurname = /^(?![bcfgkptv][lr]|[cdgkpstz]h|d[jmry]|s[ckptvw]|[dgk]w)[b-df-hj-np-tv-xz]{2}/i;
 
 /**
- * Says whether bare words may be first names: they are in capitals and stand alone, or the list has classes. They
- * are logins if another column has the whole names or matching mail addresses, or if many look like `jdupont`.
+ * Says whether a column of single words may hold first names. It may if the list has classes, or if it is the
+ * only column and is in capitals. The words are logins instead if another column has full names or matching
+ * mail addresses, or if many of them look like `jdupont`.
  */
 function mayBeFirstNames(words: Cells, others: readonly Cells[], hasClasses: boolean): boolean {
   const standsAlone = others.every((cells) => cells.length === 0);

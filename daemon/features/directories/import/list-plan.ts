@@ -34,7 +34,9 @@ export interface ListReading
     Pick<ImportedList, "layout" | "headerRow" | "unreadEnds"> {
   /** True if no column says who the people are. The plan is then empty. */
   readonly needsColumns: boolean;
-  /** The logins of listed people who keep their end date: a past one or, at a new school year, a future one. */
+  /**
+   * The logins of listed people who keep their end date: a past one or, at a new school year, a future one.
+   */
   readonly keptEnds?: readonly string[];
 }
 

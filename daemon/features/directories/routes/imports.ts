@@ -50,7 +50,10 @@ export const importPreview = z
     sample: z
       .array(z.object({ row: z.int(), cells: z.array(z.string()), login: z.string().exactOptional() }))
       .exactOptional(),
-    /** The first thousand classes or departments, each with its first people. No name: the people who have none. */
+    /**
+     * The first thousand classes or departments, each with its first few people. The entry with an empty name
+     * holds the people who have no department.
+     */
     departments: z
       .array(
         z.object({

@@ -84,7 +84,10 @@ export class ScimUpkeep {
     }
   }
 
-  /** Says whether runs have settled, so that none can still add a user who was deleted after it read them. */
+  /**
+   * Says whether no sync is running. A running sync could still add a user who was deleted after the sync
+   * read them.
+   */
   #isAtRest(source: Source): boolean {
     const run = this.#parts.accounting.query({ name: "run", source: source.name });
     return run === undefined || run.endedAt !== undefined;

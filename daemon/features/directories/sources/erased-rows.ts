@@ -44,7 +44,7 @@ export async function findErasedRows(
   return rows;
 }
 
-/** An ambiguous row is taken to belong to a namesake in the same class. */
+/** The box assumes that an ambiguous row belongs to the user of the same name in the same class. */
 async function listRowsWithAccount(
   { accounting, secrets, zone, clock }: RowIdDeps,
   list: ImportedList,

@@ -69,7 +69,7 @@ export class ListEraser {
       if (options.headerRow && row === list.headerRow) kept = Array.from({ length: row - 2 }, () => []);
       if (!isTheirs) kept.push(cleaned);
     }
-    // The box does not understand a workbook's other sheets, so it cannot tell whom they name and drops them.
+    // The box drops a workbook's other sheets, because it cannot tell which people they mention.
     const hasOtherSheets = sheet.sheets.length > 1;
     if (isChanged || hasOtherSheets) await this.#files.rewrite(file, found, formatList(kept));
     if (hasOtherSheets)

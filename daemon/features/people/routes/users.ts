@@ -87,13 +87,16 @@ export const userView = z
     ...creditParts,
     /** How far the user's balance may go below zero. */
     overdraft: moneyOut,
-    /** Whether the user can print now. One user has it, and a list that asks for it. Closed users lack it. */
+    /**
+     * Whether the user can print now. The API includes it for a single user, and in a list if the client asks
+     * for `standing`. It is absent for closed users.
+     */
     standing: z
       .object({
         /** What keeps the user from printing one black page. */
         obstacle: z.enum(obstacles).exactOptional(),
         isQuotaUsedUp: z.boolean(),
-        /** The limit of pages or sheets that has the least left. */
+        /** The page or sheet quota of which the user has the least left. */
         pages: z.object({ left: z.int(), limit: z.int() }).exactOptional(),
       })
       .exactOptional(),

@@ -1,4 +1,4 @@
-// Words the note that tells the slips of namesakes in one class apart. Pure.
+// Builds the notes that distinguish the slips of people with the same name in one class. Pure.
 import type { User } from "../../../domain/user.ts";
 import { type Language, say } from "../../../words/index.ts";
 
@@ -15,8 +15,9 @@ const listFacts = ({ email, groups = [] }: Person): readonly string[] => [
 ];
 
 /**
- * Returns the notes by login. Namesakes are numbered by their logins, which an import makes in the order of its list.
- * A note adds a mail address or a group that only this namesake has.
+ * Returns the notes by login. People with the same name are numbered in the order of their logins, which an
+ * import creates in the order of its list. A note also gives a mail address or a group that only this person
+ * has.
  */
 export function describeNamesakes(
   people: readonly Person[],

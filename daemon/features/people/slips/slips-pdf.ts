@@ -14,7 +14,7 @@ export interface PrintedSlip {
   readonly login: string;
   /** The class. Empty if the person has none. */
   readonly department: string;
-  /** Tells the person from others of the same name in the class. */
+  /** A note that distinguishes the person from others of the same name in the class. */
   readonly namesake?: string;
   readonly password: string;
   readonly link: string;

@@ -134,7 +134,7 @@ export const printerView = z
     supplies: z.array(supply),
     /** Paper level of each tray. Absent if the printer reports no trays. */
     paperLevels: z.array(paperLevel).exactOptional(),
-    /** What is wrong with the printer now, the worst first. Absent if nothing is. */
+    /** The printer's current alerts, with the most serious first. Absent if it has none. */
     alerts: z.array(currentAlert).exactOptional(),
   })
   .meta({ id: "Printer" });

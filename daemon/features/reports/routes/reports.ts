@@ -50,7 +50,7 @@ const row = z.object({
   isRest: z.literal(true).exactOptional(),
   name: z.string(),
   values: z.array(z.number().nullable()),
-  /** In the report of costs: the day on which the row's budget is empty at its pace so far. */
+  /** The day when the row's budget will run out at its current rate. Only the cost report has it. */
   runsOut: z.iso.date().exactOptional(),
 });
 
@@ -67,7 +67,7 @@ const trend = z.object({
     z.object({
       month: z.string(),
       finished: measures.exactOptional(),
-      /** What the current month has come to. */
+      /** The current month's totals so far. */
       soFar: measures.exactOptional(),
       before: measures.exactOptional(),
       forecast: measures.exactOptional(),
@@ -112,7 +112,7 @@ export const reportView = z
     currency: z.string(),
     /** The number of the last ledger row that the report covers. */
     upTo: z.int(),
-    /** Only in the report of costs. */
+    /** Only the cost report has a trend. */
     trend: trend.exactOptional(),
   })
   .meta({ id: "Report" });

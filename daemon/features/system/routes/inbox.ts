@@ -1,4 +1,4 @@
-// Route for the console's home page: what waits for the operator who is signed in.
+// Route that lists the signed-in operator's tasks for the console's home page.
 import { z } from "zod";
 import { obstacles } from "../../../domain/group-overview.ts";
 import { defineRoutes } from "../../../http/route.ts";
@@ -41,7 +41,10 @@ const task = z
       cashier: z.string(),
       at: time,
     }),
-    /** Things of one sort that wait in a list of their own. `since` is the time of the oldest. */
+    /**
+     * One task that stands for all waiting items of a kind, such as approvals or orders, which the console
+     * lists on another page. `since` is the time of the oldest item.
+     */
     z.object({
       kind: z.literal("pile"),
       of: z.enum(["approvals", "print-approvals", "orders", "unclaimed"]),
@@ -54,7 +57,7 @@ const task = z
 export type TaskView = z.output<typeof task>;
 
 const inbox = z.object({
-  /** The worst first. Each kind of task has a limit, so that one kind cannot hide the others. */
+  /** The most urgent tasks come first. Each kind has a limit, so that one kind cannot hide the others. */
   tasks: z.array(task),
   /** The number of tasks, including those beyond the limits. */
   total: z.int(),

@@ -1,4 +1,4 @@
-// Routes for the services that an administrator sets up, such as mail or backups: their state and their tests.
+// Routes that show and test the services that an administrator sets up, such as mail or backups.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
@@ -26,9 +26,9 @@ const serviceView = z
     facts: z.array(z.object({ label: z.string(), text: z.string() })),
     /** The most urgent finding about the service. */
     finding: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
-    /** False if the service, as it is set up, depends on nothing that the box could try. */
+    /** False if the service is off, or if its current settings leave the box nothing to test. */
     canTest: z.boolean(),
-    /** The last test at this box. It is absent once the service has been set up differently. */
+    /** The result of the last test on this box. It is absent if the tested settings have changed since. */
     test: z.object({ at: time, passed: z.boolean(), sentence: z.string() }).exactOptional(),
   })
   .meta({ id: "Service" });

@@ -1,4 +1,4 @@
-// The services that bring people in and let them pay: directories, sign-in, guests and online payment.
+// Describes and tests the services for directories, sign-in, guests and online payment.
 import type { IdentityProvider } from "../../../domain/identity-provider.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/user-source.ts";
@@ -68,7 +68,7 @@ export const directory: ServiceEntry = {
   },
 };
 
-/** Asks for the first page that a sign-in needs. Only a person with a password can try the rest. */
+/** Requests the provider's first sign-in page. The box cannot test further without a user's password. */
 async function isProviderAnswering(
   { http }: SystemContext,
   { kind, address }: IdentityProvider,

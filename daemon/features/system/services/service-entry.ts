@@ -1,11 +1,11 @@
-// What each service tells about itself, so that the console can show it as a card.
+// Defines the interface that each service implements, so that the console can show it as a card.
 import type { Key } from "../../../words/en.ts";
 import type { Language } from "../../../words/say.ts";
 import type { SystemContext } from "../service.ts";
 
 export interface TestOutcome {
   readonly passed: boolean;
-  /** The sentence is stored and outlives erasures, so it must not name a person. */
+  /** The box stores this sentence and keeps it when a person is erased, so it must not name anyone. */
   readonly describe: (language: Language) => string;
 }
 
@@ -22,7 +22,7 @@ export interface ServiceEntry {
 }
 
 interface TestPlan {
-  /** The setup that the test tries. A stored result counts only while this stays the same. */
+  /** The settings under test. The box shows a stored result only while they are unchanged. */
   readonly setup: unknown;
   /** `login` names the operator who asked for the test. */
   readonly run: (login: string) => Promise<TestOutcome>;

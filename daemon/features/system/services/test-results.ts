@@ -1,5 +1,5 @@
-// Keeps the last test of each service in a file. Each box has its own, because each reaches other servers by
-// its own network.
+// Stores each service's last test result in a file. Each box keeps its own results, because each box reaches
+// other servers through its own network.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";

@@ -101,7 +101,9 @@ export class GoogleDirectory implements CloudDirectory {
       yield entries.map(toAccount);
   }
 
-  /** Google sorts pages by address, so a person who is renamed during a read can be missing from all pages. */
+  /**
+   * Google sorts pages by address, so a person who is renamed during a read can be missing from all pages.
+   */
   async hasAccount(id: string): Promise<boolean> {
     try {
       // The status is 412 during the 20 days in which a deleted account can be restored.
