@@ -55,6 +55,8 @@ export interface TrimmingParts {
   readonly clock: Pick<Clock, "now" | "sleep">;
   /** The store revision up to which every box of the cluster has copied rows into its ledger. */
   readonly allHave?: number;
+  /** False if the clock was stepped and nothing has confirmed it. What people can still look at then stays. */
+  readonly isClockRight?: boolean;
 }
 
 /**
@@ -69,6 +71,7 @@ export async function trimStore({
   books,
   clock,
   allHave = Number.POSITIVE_INFINITY,
+  isClockRight = true,
 }: TrimmingParts): Promise<{ receipts: number; locks: number; sessions: number }> {
   const now = clock.now();
   const breathe = (): Promise<void> => clock.sleep(0);
@@ -107,7 +110,7 @@ export async function trimStore({
   await accounting.trim("/q/allowance/", isSpent, breathe);
   const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now), breathe);
   await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, breathe);
-  await trimMoney({ accounting, clock });
+  if (isClockRight) await trimMoney({ accounting, clock });
   await trimPayments({ accounting, books, clock, allHave });
   await trimVisits({ accounting, clock });
   return { receipts, locks, sessions };
@@ -138,7 +141,12 @@ async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
 }
 
 /** Deletes online payments that have ended. A credited one is deleted only when every box's ledger has it. */
-async function trimPayments({ accounting, books, clock, allHave }: Required<TrimmingParts>): Promise<void> {
+async function trimPayments({
+  accounting,
+  books,
+  clock,
+  allHave,
+}: TrimmingAccess & Pick<Required<TrimmingParts>, "books" | "allHave">): Promise<void> {
   const isOld = isOldAt(clock.now());
   const breathe = (): Promise<void> => clock.sleep(0);
   // Keep open and pending payments much longer. The provider has not confirmed how they ended (for example

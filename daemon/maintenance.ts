@@ -30,6 +30,8 @@ interface MaintenanceParts {
   /** Ledger replication. Absent if the box is not in a cluster. */
   readonly together?: ClusterBooks;
   readonly clock: Clock;
+  /** Says whether the clock is good enough to tell how old a record is. */
+  readonly isClockRight: () => boolean;
   readonly log: Log;
   readonly shutdown: Shutdown;
 }
@@ -88,9 +90,15 @@ export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keepe
   return { keeper, verifier };
 }
 
-async function trim({ accounting, books, clock, together }: MaintenanceParts): Promise<void> {
+async function trim({ accounting, books, clock, together, isClockRight }: MaintenanceParts): Promise<void> {
   if (together?.mayTrim() === false) return;
-  await trimStore({ accounting, books, clock, ...(together ? { allHave: together.allHave() } : {}) });
+  await trimStore({
+    accounting,
+    books,
+    clock,
+    isClockRight: isClockRight(),
+    ...(together ? { allHave: together.allHave() } : {}),
+  });
 }
 
 /**

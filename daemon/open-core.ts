@@ -75,6 +75,7 @@ export async function openCore(parts: CoreParts) {
   });
   const secrets = await unlockSecrets(parts, inUse);
   const watched: WatchedClock = {};
+  const isClockRight = createClockCheck(watched, books, clock);
   const securityEvents = createSecurityEvents({ log: parts.securityLog, clock });
   shutdown.add("security events", securityEvents.flush);
   const recordSecurityEvent = securityEvents.record;
@@ -86,11 +87,11 @@ export async function openCore(parts: CoreParts) {
     books,
     failed: diskFailed,
     watched,
+    isClockRight,
     decideOnKeys,
     newId,
     keys: secrets.fingerprints,
   });
-  const isClockRight = createClockCheck(watched, books, clock);
   const time = await watchClock({ data, clock, log: log.child("clock") });
   shutdown.add("clock", () => time.stop());
   watched.time = time;
@@ -151,6 +152,7 @@ interface LedgerParts extends Pick<CoreParts, "decideOnKeys" | "newId"> {
   readonly recordSecurityEvent: RecordSecurityEvent;
   readonly texts: TitleTexts;
   readonly secrecy: Secrecy;
+  readonly isClockRight: () => boolean;
   readonly watched: WatchedClock;
   readonly data: string;
   readonly failed: (error: Error) => void;

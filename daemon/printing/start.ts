@@ -178,7 +178,7 @@ async function resumeJobs(
   const stops = createStops(parts, { releases, recovery });
 
   const copies = documents && createDocumentReplicas(parts, spool, documents);
-  const holds = await HoldTimes.open(parts);
+  const holds = await HoldTimes.open(parts, join(parts.data, "hold-times.json"));
   const retention = startUpkeep(parts, {
     holds,
     spool,

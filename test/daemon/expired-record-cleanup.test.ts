@@ -330,3 +330,17 @@ test("others get their turn at every thousand records", async () => {
   assert.deepEqual([turns, looked], [2, 2_500]);
   await place.close();
 });
+
+test("ended orders and decided refunds are left alone while the clock is stepped", async () => {
+  const listTrimmed = async (isClockRight: boolean): Promise<string[]> => {
+    const trimmed: string[] = [];
+    const accounting = {
+      trim: async (prefix: string) => trimmed.push(prefix),
+      query: () => undefined,
+    } as never;
+    const clock = { now: () => 0, sleep: async () => {} };
+    await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
+    return trimmed.filter((prefix) => prefix === "/q/order/" || prefix === "/q/refund/");
+  };
+  assert.deepEqual([await listTrimmed(true), await listTrimmed(false)], [["/q/refund/", "/q/order/"], []]);
+});

@@ -14,6 +14,8 @@ export interface JumpingClock {
    * flight may time out.
    */
   forward(box: BoxProcess, seconds: number): Promise<void>;
+  /** Advances the clocks without waiting for a box, for example while it is off. */
+  jump(seconds: number): Promise<void>;
 }
 
 /** Creates the clock; it starts `ahead` seconds ahead of real time. */
@@ -23,14 +25,17 @@ export async function createJumpingClock(t: TestContext, ahead = 0): Promise<Jum
   t.after(() => removeDirectory(directory));
   const file = join(directory, "offset");
   let offset = ahead;
-  const write = (): Promise<void> => writeFile(file, `+${offset}s\n`);
-  await write();
+  const jump = (seconds: number): Promise<void> => {
+    offset += seconds;
+    return writeFile(file, `+${offset}s\n`);
+  };
+  await jump(0);
   return {
+    jump,
     env: { LD_PRELOAD: library, FAKETIME_TIMESTAMP_FILE: file, FAKETIME_CACHE_DURATION: "1" },
     forward: async (box, seconds) => {
       const from = await fetchBoxTime(box);
-      offset += seconds;
-      await write();
+      await jump(seconds);
       await until(
         "the box to see its clock move",
         async () => (await fetchBoxTime(box).catch(() => from)) >= from + seconds * 1000 || undefined,

@@ -10,6 +10,8 @@ import { isHeld } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { RestoreDecision } from "../../restart-state.ts";
+import { dayMs } from "../../domain/time-units.ts";
+import type { Log } from "../../runtime/log.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { makeDirectory } from "../../runtime/files.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
@@ -29,8 +31,9 @@ export interface RestoreParts {
   readonly accounting: Pick<Accounting, "query">;
   readonly books: Pick<Books, "rows" | "hashOf" | "rowsAfter">;
   readonly keeper: Pick<Keeper, "settled">;
-  readonly clock: Pick<Clock, "sleep" | "now">;
+  readonly clock: Pick<Clock, "sleep" | "now" | "after">;
   readonly random: Random;
+  readonly log: Pick<Log, "warn">;
   /** Result of the last restore. */
   readonly restored: RestoreState;
   readonly prepareRestore: (file: string, passphrase: string | undefined) => Promise<PreparedBackup>;
@@ -51,6 +54,9 @@ const minFreeBytes = 256 * 1024 ** 2;
 /** Rows compared before yielding to the event loop. */
 const rowsPerBatch = 1_000;
 
+/** An upload holds everybody's data, so one that nobody restores is deleted after this time. */
+const uploadLifetimeMs = dayMs;
+
 interface UploadedBackup {
   readonly id: string;
   readonly bytes: number;
@@ -61,8 +67,10 @@ export function createRestores(parts: RestoreParts): { readonly restores: Restor
   const { data, restored } = parts;
   let uploaded: UploadedBackup | undefined;
   let isUnderWay = false;
+  let cancelExpiry = (): void => undefined;
 
   const discard = async (): Promise<void> => {
+    cancelExpiry();
     uploaded = undefined;
     await rm(restoreFolderOf(data), { recursive: true, force: true });
   };
@@ -80,6 +88,10 @@ export function createRestores(parts: RestoreParts): { readonly restores: Restor
     if (isRefusal(prepared)) return prepared;
     if (!prepared.hasAdministrator) return refuse("backup-unusable", { detail: "backup-unclaimed" });
     uploaded = { id: uuidv7(parts.clock.now(), parts.random), bytes, prepared };
+    cancelExpiry = parts.clock.after(uploadLifetimeMs, () => {
+      if (isUnderWay) return;
+      discard().catch((error: unknown) => parts.log.warn("an uploaded backup was not deleted", { error }));
+    });
     return buildRestoreView(parts, uploaded);
   };
 

@@ -7,6 +7,7 @@ import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type CutReason, rightByScanTarget, type Scanner, type ScanTarget } from "../../domain/scan.ts";
 import { dayMs, minuteMs } from "../../domain/time-units.ts";
+import type { HoldTimes } from "../../printing/jobs/held-time-counter.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
@@ -29,6 +30,7 @@ export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting"> {
     signal: AbortSignal,
   ) => Promise<DocumentFacts | Refusal>;
   readonly keepDays: () => number;
+  readonly holds: Pick<HoldTimes, "count" | "of" | "keep">;
   /** The site's time zone, used in file names. */
   readonly zone: string;
   readonly clock: Clock;
@@ -99,7 +101,7 @@ export class Scans {
   constructor(parts: ScansParts) {
     this.#parts = parts;
     this.#deliveries = new ScanDeliveries(parts);
-    this.#upkeep = runEvery(10 * minuteMs, "old scans", () => this.#deleteExpired(), parts);
+    this.#upkeep = runEvery(minuteMs, "old scans", () => this.#deleteExpired(), parts);
     this.#unfollow = parts.visits.follow((terminal, user) => void this.#offerRecentScans(terminal, user));
     void this.#upkeep.runNow();
     this.#resumed = this.#resume();
@@ -109,6 +111,7 @@ export class Scans {
     this.#unfollow();
     this.#closing.abort();
     await Promise.all([this.#resumed, this.#upkeep.stop(), this.#deliveries.close()]);
+    await this.#countAges(true);
   }
 
   scanner(name: string): Scanner | undefined {
@@ -391,15 +394,22 @@ export class Scans {
   }
 
   async #deleteExpired(): Promise<void> {
-    const { accounting, store, clock, keepDays } = this.#parts;
-    for (const { id, at, owner, arrived, nextAt, leavingSince } of store.list()) {
+    const { accounting, store, clock, keepDays, holds } = this.#parts;
+    await this.#countAges();
+    for (const { id, owner, arrived, nextAt, leavingSince } of store.list()) {
       const days = nextAt !== undefined && !arrived ? Math.max(maxUndeliveredDays, keepDays()) : keepDays();
       const user = owner && accounting.query({ name: "user", id: owner });
       const isGone = owner !== undefined && (!user || user.erasedAt !== undefined);
       const isLeft = leavingSince !== undefined && clock.now() - leavingSince > undoMs;
       if (isGone) await store.destroy(id);
-      else if (isLeft || clock.now() - at > days * dayMs) await this.remove(id);
+      else if (isLeft || holds.of(id) > days * dayMs) await this.remove(id);
     }
+  }
+
+  #countAges(isEnd = false): Promise<void> {
+    const { store, holds } = this.#parts;
+    holds.count(store.list().map(({ id, at }) => ({ id, createdAt: at })));
+    return holds.keep(isEnd);
   }
 
   #nameOf(providedName: string | undefined, format: DocumentFormat): string {

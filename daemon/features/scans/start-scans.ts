@@ -12,6 +12,7 @@ import type { Accounting } from "../../accounting.ts";
 import type { BoxId, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Scanner } from "../../domain/scan.ts";
 import { zoneOf } from "../../layered-settings.ts";
+import { HoldTimes, type HoldTimesDeps } from "../../printing/jobs/held-time-counter.ts";
 import { openTrust } from "../../printing/printers/drivers/certificate-pinning.ts";
 import type { Printing } from "../../printing/start.ts";
 import type { Clock } from "../../runtime/clock.ts";
@@ -43,6 +44,7 @@ export interface ScansStart {
   readonly recordSecurityEvent: RecordSecurityEvent;
   readonly others?: PersonalScansParts["others"];
   readonly clock: Clock;
+  readonly time: HoldTimesDeps["time"];
   readonly random: Random;
   readonly log: Log;
   readonly shutdown: Shutdown;
@@ -71,6 +73,7 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
     store,
     log,
     inspect: printing.inspect,
+    holds: await HoldTimes.open(parts, join(data, "scan-times.json"), { trustsDates: true }),
     keepDays: () => config.scans.keepDays,
     language: () => config.language,
     zone: zoneOf(config),

@@ -1,123 +1,168 @@
-// Measures how long each document has been held in this box. It counts the machine's uptime and saves the
-// totals across restarts. The wall clock is unsuitable: a box without a clock battery boots with a date years
-// in the past, and its clock jumps when it learns the real date.
+// Measures how long each document has been kept in this box. While the daemon runs, it counts the machine's
+// uptime, which nobody can set, so a step of the clock makes no document older. The time during which the
+// daemon did not run is read from the calendar, if the clock was trusted before and is trusted again.
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
-import type { JobId } from "../../domain/ids.ts";
+import { clockToleranceMs } from "../../domain/clock-trust.ts";
+import { defined } from "../../domain/defined.ts";
+import { hourMs, minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { ClockWatch } from "../../runtime/clock-watch.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
 
 export interface HoldTimesDeps {
-  /** The data directory. */
-  readonly data: string;
   readonly clock: Pick<Clock, "now">;
   readonly time: Pick<ClockWatch, "boot" | "up" | "trust">;
   readonly log: Pick<Log, "warn">;
 }
 
+export interface KeptDocument {
+  readonly id: string;
+  /** What the box's clock showed when the document arrived. */
+  readonly createdAt: number;
+}
+
 interface StoredHoldTimes {
   readonly boot: string;
   readonly up: number;
-  /** When the file was written, in ms since 1970. Present only if the clock was trusted then. */
+  /** The time at which the documents had waited this long. Present only if the clock was trusted then. */
   readonly at?: number;
-  readonly waited: Readonly<Record<JobId, number>>;
+  readonly waited: Readonly<Record<string, number>>;
+  /** The arrival dates that still wait for a trusted clock. */
+  readonly dates?: Readonly<Record<string, number>>;
+  /** Set if somebody stepped the clock while those dates waited. */
+  readonly wasStepped?: true;
 }
 
-/**
- * Save only hourly, because writes wear out the SD card. Time lost in a crash only lets documents stay
- * longer.
- */
-const saveIntervalMs = 60 * 60_000;
+/** The file is saved hourly, because writes wear out the SD card, and at once when the clock's state changes. */
+const saveIntervalMs = hourMs;
+/** A hardware clock can be wrong, so a time server gets this long after the start to correct it. */
+const chipDelayMs = 5 * minuteMs;
 const emptyHoldTimes: StoredHoldTimes = { boot: "", up: 0, waited: {} };
 
-/** How long each document has been held, persisted in a file. */
+/** How long each document has been kept, persisted in a file. */
 export class HoldTimes {
   readonly #deps: HoldTimesDeps;
   readonly #file: string;
-  readonly #waited: Map<JobId, number>;
-  #countedAt: number;
-  #savedAt: number;
-  #hasSavedEntries: boolean;
+  readonly #openedAt: number;
+  #waited: Map<string, number>;
   /**
-   * Set after a reboot. `since` is when the machine went off. The time spent off is added to the hold times
-   * once the clock can be trusted.
+   * When the documents from before this start arrived, by a trusted clock. Once the clock is trusted again,
+   * each is as old as its date says, and the dates are dropped.
    */
-  #downtime:
-    | { readonly since: number; readonly openedAt: number; readonly jobs: ReadonlySet<JobId> }
-    | undefined;
+  readonly #dates: Map<string, number>;
+  /** A document that the file does not list, and that arrived from this time on, has a trustworthy date. */
+  #datedFrom: number | undefined;
+  #wasStepped: boolean;
+  #countedAt: number;
+  #saved: Pick<StoredHoldTimes, "up" | "at"> & { readonly isEmpty: boolean };
 
-  private constructor(deps: HoldTimesDeps, file: string, { boot, up, at, waited }: StoredHoldTimes) {
-    const { time } = deps;
-    const now = time.up();
+  private constructor(deps: HoldTimesDeps, file: string, stored: StoredHoldTimes) {
+    const { boot, up, at, waited, dates = {}, wasStepped = false } = stored;
+    const entries = Object.entries(waited);
     this.#deps = deps;
     this.#file = file;
-    this.#waited = new Map(Object.entries(waited) as [JobId, number][]);
-    this.#countedAt = boot === time.boot ? Math.min(up, now) : now;
-    this.#savedAt = now;
-    this.#hasSavedEntries = this.#waited.size > 0;
-    if (boot !== time.boot && at !== undefined)
-      this.#downtime = { since: at, openedAt: now, jobs: new Set(this.#waited.keys()) };
-  }
-
-  static async open(deps: HoldTimesDeps): Promise<HoldTimes> {
-    const file = join(deps.data, "hold-times.json");
-    return new HoldTimes(deps, file, parseHoldTimes(await readFile(file, "utf8").catch(() => "")));
+    this.#openedAt = deps.time.up();
+    this.#waited = new Map(entries);
+    this.#dates = new Map([
+      ...(at === undefined ? [] : entries.map(([id, ms]) => [id, at - ms] as const)),
+      ...Object.entries(dates),
+    ]);
+    this.#datedFrom = at;
+    this.#wasStepped = wasStepped;
+    this.#countedAt = boot === deps.time.boot ? Math.min(up, this.#openedAt) : this.#openedAt;
+    this.#saved = { up: this.#openedAt, ...defined({ at }), isEmpty: entries.length === 0 };
   }
 
   /**
-   * Adds the time since the last call to each of these jobs, and forgets all other jobs. A new job starts at
-   * 0.
+   * Reads the file. `trustsDates` is for documents that earlier releases kept by their own dates: if there is
+   * no file yet, those dates count.
    */
-  count(jobs: readonly JobId[]): void {
-    const now = this.#deps.time.up();
-    const passed = Math.max(0, now - this.#countedAt);
-    this.#countedAt = now;
-    const downtime = this.#takeDowntime(now);
-    const before = new Map(this.#waited);
-    this.#waited.clear();
-    for (const id of jobs) {
-      const waited = before.get(id);
-      this.#waited.set(
-        id,
-        waited === undefined ? 0 : waited + passed + (downtime?.jobs.has(id) ? downtime.ms : 0),
-      );
-    }
+  static async open(deps: HoldTimesDeps, file: string, { trustsDates = false } = {}): Promise<HoldTimes> {
+    const text = await readFile(file, "utf8").catch(() => undefined);
+    const isDated = text === undefined && trustsDates;
+    return new HoldTimes(deps, file, isDated ? { ...emptyHoldTimes, at: 0 } : parseHoldTimes(text ?? ""));
   }
 
-  /** How long the job has been held, in ms. */
-  of(job: JobId): number {
-    return this.#waited.get(job) ?? 0;
+  /**
+   * Adds the time since the last call to each of these documents, and forgets all others. A new document
+   * starts at 0.
+   */
+  count(documents: readonly KeptDocument[]): void {
+    const up = this.#deps.time.up();
+    const passed = Math.max(0, up - this.#countedAt);
+    const before = this.#waited;
+    this.#countedAt = up;
+    this.#waited = new Map();
+    for (const { id, createdAt } of documents) {
+      const waited = before.get(id);
+      this.#waited.set(id, waited === undefined ? 0 : waited + passed);
+      // The power was cut before the file could list this document.
+      if (waited === undefined && this.#datedFrom !== undefined && createdAt >= this.#datedFrom)
+        this.#dates.set(id, createdAt);
+    }
+    this.#datedFrom = undefined;
+    this.#applyDates(up);
+  }
+
+  /** How long the document has been kept, in ms. */
+  of(id: string): number {
+    return this.#waited.get(id) ?? 0;
+  }
+
+  /** Says whether the clock may still be about to show that documents are older than they count now. */
+  isSettling(): boolean {
+    return this.#dates.size > 0 && this.#countedAt - this.#openedAt < chipDelayMs;
+  }
+
+  /** Gives up the time that has not been counted for a document, because its owner was told when it ends. */
+  forgetDate(id: string): void {
+    this.#dates.delete(id);
   }
 
   /** Saves the hold times to the file, if that is due or `isEnd` says that the box is stopping. */
   async keep(isEnd = false): Promise<void> {
     const { time, clock, log } = this.#deps;
-    const isDue = isEnd || time.up() - this.#savedAt >= saveIntervalMs;
-    if (!isDue || (this.#waited.size === 0 && !this.#hasSavedEntries)) return;
-    const at = time.trust().trusted ? { at: clock.now() } : {};
+    const up = this.#countedAt;
+    const at = time.trust().trusted ? clock.now() - (time.up() - up) : undefined;
+    const isEmpty = this.#waited.size === 0;
+    const isDue = (isEnd || up - this.#saved.up >= saveIntervalMs) && !(isEmpty && this.#saved.isEmpty);
+    if (!isDue && !this.#hasClockChanged(up, at)) return;
     const stored: StoredHoldTimes = {
       boot: time.boot,
-      up: this.#countedAt,
-      ...at,
+      up,
+      ...defined({ at }),
       waited: Object.fromEntries(this.#waited),
+      ...(this.#dates.size > 0 ? { dates: Object.fromEntries(this.#dates) } : {}),
+      ...(this.#dates.size > 0 && this.#wasStepped ? { wasStepped: true } : {}),
     };
     try {
       await replaceFile(this.#file, JSON.stringify(stored));
-      this.#savedAt = time.up();
-      this.#hasSavedEntries = this.#waited.size > 0;
+      this.#saved = { up, ...defined({ at }), isEmpty };
     } catch (error) {
       log.warn("how long documents have waited was not written down", { error });
     }
   }
 
-  #takeDowntime(up: number): { readonly ms: number; readonly jobs: ReadonlySet<JobId> } | undefined {
-    const downtime = this.#downtime;
-    if (!downtime || !this.#deps.time.trust().trusted) return undefined;
-    this.#downtime = undefined;
-    const openedAt = this.#deps.clock.now() - (up - downtime.openedAt);
-    return { ms: Math.max(0, openedAt - downtime.since), jobs: downtime.jobs };
+  /** Says whether the clock has gained or lost its trust, or was stepped, since the file was saved. */
+  #hasClockChanged(up: number, at: number | undefined): boolean {
+    const saved = this.#saved;
+    if (at === undefined || saved.at === undefined) return at !== saved.at;
+    return Math.abs(at - saved.at - (up - saved.up)) > clockToleranceMs;
+  }
+
+  #applyDates(up: number): void {
+    const trust = this.#deps.time.trust();
+    this.#wasStepped ||= !trust.trusted && trust.why === "stepped";
+    // A step also sets the hardware clock, which then repeats the wrong time after the next boot.
+    const mayTrustChip = !this.#wasStepped && up - this.#openedAt >= chipDelayMs;
+    const isTrusted = trust.trusted && (trust.by !== "chip" || mayTrustChip);
+    for (const [id, date] of this.#dates) {
+      const waited = this.#waited.get(id);
+      if (waited === undefined || isTrusted) this.#dates.delete(id);
+      if (waited !== undefined && isTrusted)
+        this.#waited.set(id, Math.max(waited, this.#deps.clock.now() - date));
+    }
   }
 }
 
@@ -127,13 +172,14 @@ export class HoldTimes {
  */
 function parseHoldTimes(text: string): StoredHoldTimes {
   try {
-    const { boot, up, at, waited } = JSON.parse(text) as Partial<StoredHoldTimes>;
+    const { boot, up, at, waited, dates = {}, wasStepped } = JSON.parse(text) as StoredHoldTimes;
     const isValid =
       typeof boot === "string" &&
-      Number.isFinite(up) &&
-      Object.values(waited ?? {}).every((ms) => Number.isFinite(ms) && ms >= 0);
-    if (!isValid || up === undefined || waited === undefined) return emptyHoldTimes;
-    return { boot, up, waited, ...(typeof at === "number" && Number.isFinite(at) ? { at } : {}) };
+      [up, at ?? 0, ...Object.values(dates)].every(Number.isFinite) &&
+      Object.values(waited).every((ms) => Number.isFinite(ms) && ms >= 0);
+    return isValid
+      ? { boot, up, waited, dates, ...defined({ at: at ?? undefined, wasStepped }) }
+      : emptyHoldTimes;
   } catch {
     return emptyHoldTimes;
   }

@@ -73,7 +73,7 @@ export interface RetentionDeps {
   readonly holdMs: () => number;
   /** The jobs whose documents are in this box's spool. */
   readonly jobs: () => readonly Job[];
-  readonly holds: Pick<HoldTimes, "count" | "of" | "keep">;
+  readonly holds: Pick<HoldTimes, "count" | "of" | "keep" | "isSettling" | "forgetDate">;
   /**
    * Says whether a job's document is still needed: by the job's record in the store, by the code that
    * receives jobs, or by a print in progress.
@@ -113,9 +113,12 @@ export function createRetention(deps: RetentionDeps): Retention {
 
   const cancelOverdue = async (): Promise<void> => {
     const jobs = deps.jobs();
-    holds.count(jobs.map(({ id }) => id));
+    holds.count(jobs);
     await holds.keep();
-    for (const { job, leftMs } of findExpiringJobs(jobs, deps.holdMs(), (id) => holds.of(id))) {
+    // A warning names the time of the end, so it waits until the time that the box was off is known.
+    const expiring = holds.isSettling() ? [] : findExpiringJobs(jobs, deps.holdMs(), (id) => holds.of(id));
+    for (const { job, leftMs } of expiring) {
+      holds.forgetDate(job);
       await attempt("owner not warned", job, () => deps.warn(job, leftMs));
     }
     const overdueJobs = findOverdueJobs(jobs, deps.holdMs(), (id) => holds.of(id)).slice(
@@ -175,7 +178,7 @@ export function createRetention(deps: RetentionDeps): Retention {
     },
     stop: async () => {
       await schedule?.stop();
-      holds.count(deps.jobs().map(({ id }) => id));
+      holds.count(deps.jobs());
       await holds.keep(true);
     },
   };

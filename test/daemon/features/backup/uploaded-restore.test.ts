@@ -12,6 +12,8 @@ import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { type PreparedBackup, UnusableBackup } from "../../../../daemon/features/backup/restore/restore.ts";
 import { createRestores, type RestoreParts } from "../../../../daemon/features/backup/uploaded-restore.ts";
 import type { RestoreDecision } from "../../../../daemon/restart-state.ts";
+import { dayMs } from "../../../../daemon/domain/time-units.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 
@@ -67,6 +69,7 @@ async function setUp(t: TestContext, more: Partial<RestoreParts> = {}) {
     keeper: { settled: async () => undefined },
     clock: systemClock,
     random: systemRandom,
+    log: { warn: (event) => assert.fail(event) },
     restored: { is: "none" },
     prepareRestore: async () => prepared,
     restore: (decision) => decisions.push(decision),
@@ -90,6 +93,16 @@ test("what is in it, what the books say that it does not, and what becomes of do
   assert.deepEqual(view.lost, { rows: 3, jobs: 1, paidIn: 50_000, charged: 3_000, goesOn: true, since: 4 });
   assert.deepEqual(view.documents, { here: 2, kept: 2, missing: 1 });
   assert.deepEqual(await restores.findUploaded(), view, "a page that is loaded again sees the same");
+});
+
+test("an upload that nobody restores is gone after a day", async (t) => {
+  const clock = new ManualClock();
+  const { restores } = await setUp(t, { clock });
+  await restores.upload(bytes());
+  clock.advance(dayMs - 1);
+  assert.ok(await restores.findUploaded());
+  clock.advance(1);
+  assert.equal(await restores.findUploaded(), undefined);
 });
 
 test("another box's: all that stands here goes, and so do the documents", async (t) => {

@@ -59,6 +59,7 @@ test("a document that the disk refuses at its end gives its room back", async ()
     zone: "UTC",
     language: () => "en",
     keepDays: () => 14,
+    holds: { count: () => undefined, keep: async () => undefined },
     store: { begin: async () => arriving, list: () => [] },
     visits: { lately: () => [], follow: () => () => undefined },
     accounting: { query: ({ name }: { name: string }) => (name === "scanning" ? noScanning : []) },

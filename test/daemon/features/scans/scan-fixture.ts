@@ -12,6 +12,8 @@ import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { noScanning, type Scanning } from "../../../../daemon/domain/scan.ts";
 import { ScanStore } from "../../../../daemon/features/scans/scan-store.ts";
 import { Scans, type ScansParts } from "../../../../daemon/features/scans/scans.ts";
+import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
+import { createMachineTime, type FakeMachineTime } from "../../../fakes/machine-time.ts";
 import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import type { MailFailure } from "../../../../daemon/runtime/mail/mail-failure.ts";
@@ -53,6 +55,7 @@ export interface ScanFixture {
   /** If true, counting a scan's pages hangs until the box stops. */
   isCountStuck: boolean;
   isTiffDamaged: boolean;
+  readonly time: FakeMachineTime;
   again(): Promise<Scans>;
 }
 
@@ -65,6 +68,7 @@ export async function createScanFixture(
   const visits = new TerminalSessionLog(clock);
   const log = createLog({ level: "error", sink: { write: () => undefined } });
   const open: Scans[] = [];
+  const time = createMachineTime(clock);
   const start = async (): Promise<Scans> => {
     const store = await ScanStore.open({
       directory,
@@ -103,6 +107,7 @@ export async function createScanFixture(
       zone: "Europe/Paris",
       language: () => "en",
       keepDays: () => 14,
+      holds: await HoldTimes.open({ clock, time, log }, `${directory}.json`, { trustsDates: true }),
       accounting: { query: ask } as unknown as ScansParts["accounting"],
       secrets: { unseal: (text) => text },
       mailer: { isSetUp: true, attempt: async (mail) => made.mailFails ?? void made.mails.push(mail) },
@@ -124,6 +129,7 @@ export async function createScanFixture(
     rights: {} as Rights,
     mailFails: undefined as MailFailure | undefined,
     again: start,
+    time,
     scanning: { ...noScanning, scanners: [{ name: scanner, terminal: hall }] } as Scanning,
     scans: undefined as unknown as Scans,
     store: undefined as unknown as ScanStore,
@@ -134,6 +140,7 @@ export async function createScanFixture(
   t.after(async () => {
     for (const scans of open) await scans.close();
     await rm(directory, { recursive: true, force: true });
+    await rm(`${directory}.json`, { force: true });
   });
   return made;
 }

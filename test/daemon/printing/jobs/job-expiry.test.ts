@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import type { ClockTrust } from "../../../../daemon/domain/clock-trust.ts";
 import type { JobId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
@@ -15,6 +14,7 @@ import {
 } from "../../../../daemon/printing/jobs/job-expiry.ts";
 import type { Clock } from "../../../../daemon/runtime/clock.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
+import { createMachineTime } from "../../../fakes/machine-time.ts";
 import { buildSubmission, createIntakeFixture, createPausedStream, pdf } from "../intake-fixture.ts";
 import {
   assertAccepted,
@@ -38,14 +38,9 @@ async function holdTimes(
   clock: Clock,
   { data = "", boot = "run 1", trusted = true, wall = clock as Pick<Clock, "now"> } = {},
 ) {
-  const anchor = { now: 0, up: 0, by: "network" } as const;
-  const trust = (): ClockTrust => (trusted ? { trusted, by: "network", anchor } : { trusted, why: "unset" });
-  return HoldTimes.open({
-    data: data || (await createTempDirectory(t)),
-    clock: wall,
-    log: discardingLog,
-    time: { boot, up: () => clock.monotonic(), trust },
-  });
+  const time = createMachineTime(clock, trusted ? "network" : "unset", boot);
+  const file = join(data || (await createTempDirectory(t)), "hold-times.json");
+  return HoldTimes.open({ clock: wall, log: discardingLog, time }, file);
 }
 
 test("only held jobs grow too old, the one that waited longest goes first", () => {
@@ -86,7 +81,7 @@ test("the bytes of a job that ended are gone within a minute, those of a held on
   const live = new Map([held, forgotten].map((job) => [job.id, job]));
   let cancels = 0;
   const holds = await holdTimes(t, clock);
-  holds.count([forgotten.id]);
+  holds.count([forgotten]);
   clock.advance(73 * hour);
   const retention = createRetention({
     spool,
@@ -226,7 +221,7 @@ test("a clock set by months, ahead or back, makes no job old; the time that pass
 });
 
 test("how long a document has waited outlasts restarts; the hours that the machine was off count where its clock can be trusted", async (t) => {
-  const job = "j" as JobId;
+  const job = { id: "j", createdAt: 0 };
   for (const [trusted, waitedMs] of [
     [true, 10 * hour],
     [false, 4 * hour],
@@ -242,14 +237,14 @@ test("how long a document has waited outlasts restarts; the hours that the machi
     clock.advance(2 * hour);
     const second = await holdTimes(t, clock, { data, trusted });
     second.count([job]);
-    assert.equal(second.of(job), 3 * hour);
+    assert.equal(second.of(job.id), 3 * hour);
     await second.keep(true);
     // This time the machine itself was off, for six hours.
     clock.advance(6 * hour);
     const third = await holdTimes(t, clock, { data, trusted, boot: "run 2" });
     clock.advance(hour);
-    third.count([job, "new" as JobId]);
-    assert.deepEqual([third.of(job), third.of("new" as JobId)], [waitedMs, 0]);
+    third.count([job, { id: "new", createdAt: 0 }]);
+    assert.deepEqual([third.of(job.id), third.of("new")], [waitedMs, 0]);
   }
 });
 
@@ -259,8 +254,8 @@ test("a damaged record of hold times destroys nothing", async (t) => {
   await writeFile(join(data, "hold-times.json"), '{"boot":"run 1","up":0,"waited":{"j":"long"}}');
   const holds = await holdTimes(t, clock, { data });
   clock.advance(100 * hour);
-  holds.count(["j" as JobId]);
-  assert.equal(holds.of("j" as JobId), 0);
+  holds.count([{ id: "j", createdAt: 0 }]);
+  assert.equal(holds.of("j"), 0);
 });
 
 test("the owner of a document that waits a day is warned after twenty hours, once, and it goes at the end of the day", async (t) => {

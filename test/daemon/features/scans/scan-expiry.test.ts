@@ -1,0 +1,35 @@
+// Tests that scans are kept by the calendar, and that a step of the clock deletes none.
+import assert from "node:assert/strict";
+import { Readable } from "node:stream";
+import { test } from "node:test";
+import { dayMs } from "../../../../daemon/domain/time-units.ts";
+import type { Clock } from "../../../../daemon/runtime/clock.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { createScanFixture, scanner } from "./scan-fixture.ts";
+
+test("a scan outlasts a step of the clock, and goes after fourteen days of which the box was off for most", async (t) => {
+  const steady = new ManualClock();
+  let aheadMs = 0;
+  const clock: Clock = {
+    now: () => steady.now() + aheadMs,
+    monotonic: () => steady.monotonic(),
+    after: (ms, act) => steady.after(ms, act),
+    sleep: (ms, signal) => steady.sleep(ms, signal),
+    timeout: (ms) => steady.timeout(ms),
+  };
+  const fixture = await createScanFixture(t, clock);
+  await fixture.scans.take({ scanner, document: Readable.from([Buffer.from("%PDF-1.4\n%%EOF")]) });
+  await fixture.scans.close();
+  const countAfterStart = async (): Promise<number> => {
+    await (await fixture.again()).close();
+    return fixture.store.list().length;
+  };
+  aheadMs = 400 * dayMs;
+  fixture.time.state = "stepped";
+  assert.equal(await countAfterStart(), 1);
+  fixture.time.state = "network";
+  aheadMs = 13 * dayMs;
+  assert.equal(await countAfterStart(), 1);
+  aheadMs = 15 * dayMs;
+  assert.equal(await countAfterStart(), 0);
+});

@@ -1,0 +1,138 @@
+// Tests that held jobs end by the calendar in a box that is switched off at the wall, and that no step of the
+// clock ends one.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { Job } from "../../../../daemon/domain/job.ts";
+import { dayMs, hourMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
+import { HoldTimes } from "../../../../daemon/printing/jobs/held-time-counter.ts";
+import { createRetention, type Retention } from "../../../../daemon/printing/jobs/job-expiry.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { type ClockState, createMachineTime } from "../../../fakes/machine-time.ts";
+import { buildSpoolJob, createTempDirectory, discardingLog } from "../spool-fixture.ts";
+
+/** A box with one job that is held for a day. It is never stopped: each boot follows a power cut. */
+async function createBox(t: TestContext) {
+  const file = join(await createTempDirectory(t), "hold-times.json");
+  let clock = new ManualClock();
+  let stepMs = 0;
+  let boots = 0;
+  let time = createMachineTime(clock);
+  let retention: Retention;
+  const now = (): number => clock.now() + stepMs;
+  const box = {
+    job: undefined as Job | undefined,
+    /** The ends that the owner was told. */
+    warnings: [] as number[],
+    now,
+    send: (): void => void (box.job = buildSpoolJob({ createdAt: now() })),
+    /** Lets time pass, and sweeps once. */
+    run: (ms: number, state = time.state): Promise<void> => {
+      clock.advance(ms);
+      time.state = state;
+      return retention.sweep();
+    },
+    step: (ms: number): void => void (stepMs += ms),
+    boot: async (offMs: number, state: ClockState): Promise<void> => {
+      clock = new ManualClock(clock.now() + offMs);
+      time = createMachineTime(clock, state, `boot ${++boots}`);
+      retention = createRetention({
+        spool: { ids: async () => [], isBeingWritten: () => false, destroy: async () => undefined },
+        holds: await HoldTimes.open({ clock: { now }, time, log: discardingLog }, file),
+        clock,
+        log: discardingLog,
+        holdMs: () => dayMs,
+        keepPrintedMs: () => 0,
+        jobs: () => (box.job ? [box.job] : []),
+        needed: () => true,
+        cancel: async () => void (box.job = undefined),
+        warn: async (_job, leftMs) => {
+          box.warnings.push(now() + leftMs);
+          box.job = box.job && { ...box.job, warned: true };
+        },
+      });
+      await retention.sweep();
+    },
+  };
+  await box.boot(0, "network");
+  return box;
+}
+
+test("a job sent just before the power is cut ends a day later, at the time that its owner was told", async (t) => {
+  const box = await createBox(t);
+  await box.run(10 * minuteMs);
+  box.send();
+  const end = box.now() + dayMs;
+  await box.boot(14 * hourMs, "unset");
+  await box.run(minuteMs, "network");
+  await box.run(7 * hourMs);
+  assert.deepEqual(box.warnings, [end]);
+  await box.run(end - box.now());
+  assert.ok(box.job);
+  await box.run(1);
+  assert.equal(box.job, undefined);
+});
+
+test("the nights count as soon as the clock is trusted again, however many boots later", async (t) => {
+  const box = await createBox(t);
+  box.send();
+  await box.run(hourMs);
+  for (let day = 0; day < 3; day++) {
+    await box.boot(22 * hourMs, "unset");
+    await box.run(2 * hourMs);
+  }
+  assert.ok(box.job, "it has waited six hours by the uptime");
+  await box.run(1, "person");
+  assert.equal(box.job, undefined);
+});
+
+test("a hardware clock is believed after five minutes, unless a time server has corrected it", async (t) => {
+  for (const [wrongByMs, offMs, state, isKept] of [
+    [0, 2 * dayMs, "chip", false],
+    [2 * dayMs, hourMs, "network", true],
+  ] as const) {
+    const box = await createBox(t);
+    box.send();
+    box.step(wrongByMs);
+    await box.boot(offMs, "chip");
+    await box.run(minuteMs);
+    assert.ok(box.job);
+    box.step(-wrongByMs);
+    await box.run(5 * minuteMs, state);
+    assert.equal(box.job !== undefined, isKept, state);
+  }
+});
+
+test("a step of the clock ends no job, also when the hardware clock repeats it after a boot", async (t) => {
+  for (const state of ["stepped", "network"] as const) {
+    const box = await createBox(t);
+    box.send();
+    await box.run(hourMs);
+    box.step(30 * dayMs);
+    await box.run(minuteMs, state);
+    await box.boot(hourMs, "chip");
+    await box.run(hourMs);
+    assert.deepEqual([box.job !== undefined, box.warnings], [true, []], state);
+  }
+  const box = await createBox(t);
+  box.send();
+  box.step(30 * dayMs);
+  await box.boot(0, "stepped");
+  await box.boot(0, "chip");
+  await box.run(hourMs);
+  assert.ok(box.job, "the step was made while the daemon was stopped");
+});
+
+test("a job does not end before the time that its owner was told, when a night is learnt of later", async (t) => {
+  const box = await createBox(t);
+  box.send();
+  await box.run(minuteMs);
+  await box.run(19 * hourMs);
+  await box.boot(10 * hourMs, "unset");
+  await box.run(2 * hourMs);
+  const [end = 0] = box.warnings;
+  await box.run(end - box.now(), "network");
+  assert.ok(box.job);
+  await box.run(1);
+  assert.equal(box.job, undefined);
+});
