@@ -6,11 +6,6 @@ import { type Revision, storeLimits, type Transaction } from "./store.ts";
 type KeyReader = (key: string) => { readonly value: string; readonly revision: Revision } | undefined;
 
 /**
- * Limit on the total size of a transaction's values. etcd accepts requests below 1.5 MB, including keys and
- * framing.
- */
-const maxValueBytes = 1_000_000;
-/**
  * Placeholder revision for a value that an earlier command in this batch wrote, and that is not committed
  * yet.
  */
@@ -71,7 +66,7 @@ export class Batch {
     // Adding the two sizes may count a key twice, so the sum is an upper bound. Count the distinct keys only
     // if the sum is over the limit.
     const fits =
-      valueBytes <= maxValueBytes &&
+      valueBytes <= storeLimits.valueBytes &&
       (this.#compares.size + reads.size <= storeLimits.operations ||
         unionSize(this.#compares, reads) <= storeLimits.operations) &&
       (this.writes.size + writes.size <= storeLimits.operations ||

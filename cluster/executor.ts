@@ -6,6 +6,7 @@ import { Batch } from "./batch.ts";
 import {
   AmbiguousOutcome,
   type CommitResult,
+  type KeyValue,
   type Projection,
   type Revision,
   type StateStore,
@@ -27,6 +28,11 @@ export interface Decision<Outcome> {
    * absent).
    */
   readonly reads: ReadonlyMap<string, Revision>;
+  /**
+   * Those of `reads` that stand for further keys, which the decision read without listing them. Whoever writes
+   * such a further key has to write its guard as well.
+   */
+  readonly guards?: readonly string[];
   /** The keys to write; a value of undefined deletes the key. */
   readonly writes: ReadonlyMap<string, string | undefined>;
 }
@@ -46,7 +52,7 @@ export interface ExecutorOptions<Command, Outcome, Stamp> {
   readonly stamp: (order: number) => Stamp;
   /** Called with each committed batch before its commands resolve. Must not throw or block. */
   readonly committed?: (revision: Revision, writes: ReadonlyMap<string, string | undefined>) => void;
-  /** Waits before a commit with an unknown outcome is retried, for stores that may briefly have no leader. */
+  /** Waits before a commit is retried, while the store has no leader or the local copy lacks a guard's change. */
   readonly pause?: () => Promise<void>;
 }
 
@@ -113,6 +119,7 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     { readonly value: string | undefined; readonly revision: Revision }
   >();
   #newerUpTo: Revision = 0;
+  readonly #guards = new Set<string>();
 
   constructor(options: ExecutorOptions<Command, Outcome, Stamp>) {
     this.#options = options;
@@ -140,7 +147,9 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
       const decided = this.#fill(batch);
       if (decided.length === 0) continue;
       try {
-        this.#finish(batch, decided, await commitWithRetry(this.#options, batch.transaction()));
+        const result = await commitWithRetry(this.#options, batch.transaction());
+        this.#finish(batch, decided, result);
+        if (!result.committed && this.#lacksGuardedKeys(batch, result.found)) await this.#options.pause?.();
       } catch (error) {
         for (const { proposal } of decided) proposal.reject(error);
       }
@@ -164,6 +173,7 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
           if (decided.length > 0) break; // the batch is full, so this command is run again in the next one
           throw new RangeError("one command reads or writes more than a transaction takes");
         }
+        for (const key of decision.guards ?? []) this.#guards.add(key);
         decided.push({ proposal, outcome: decision.outcome });
       } catch (error) {
         proposal.reject(error);
@@ -187,9 +197,18 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
         `what these commands read changed ${maxConflicts} times before they could be committed`,
       );
     }
+    // A guard's newer value would vouch for keys that the local copy still has in their older state.
     for (const [i, key] of batch.comparedKeys().entries())
-      this.#rememberNewer(key, result.found[i]?.value, result.found[i]?.revision ?? result.revision);
+      if (!this.#guards.has(key))
+        this.#rememberNewer(key, result.found[i]?.value, result.found[i]?.revision ?? result.revision);
     this.#waiting = [...decided.map(({ proposal }) => proposal), ...this.#waiting];
+  }
+
+  /** Whether the store has a newer guard than the local copy, which then needs time to catch up. */
+  #lacksGuardedKeys(batch: Batch, found: readonly (KeyValue | undefined)[]): boolean {
+    const isNewer = (key: string, i: number): boolean =>
+      this.#guards.has(key) && (found[i]?.revision ?? 0) > (this.#read(key)?.revision ?? 0);
+    return batch.comparedKeys().some(isNewer);
   }
 
   #announceCommit(revision: Revision, writes: ReadonlyMap<string, string | undefined>): void {
@@ -212,6 +231,8 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
     if (this.#newerValues.size === 0) return stored;
     const newer = this.#newerValues.get(key);
     if (newer === undefined || (stored?.revision ?? 0) >= newer.revision) return stored;
+    // The local copy may have gone past that revision and deleted the key since.
+    if (this.#options.projection.revision >= newer.revision) return stored;
     return newer.value === undefined ? undefined : { value: newer.value, revision: newer.revision };
   };
 

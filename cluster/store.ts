@@ -131,6 +131,8 @@ export const storeLimits = {
   valueLength: 65_536,
   /** Limit of compares, and of writes, in one transaction. */
   operations: 512,
+  /** Limit of all values of one transaction, in UTF-8 bytes. It leaves room for keys and framing. */
+  valueBytes: 1_000_000,
 } as const;
 
 /** Synchronous reads from the box's own copy of the keys. Commands and queries both use it. */

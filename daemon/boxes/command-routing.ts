@@ -1,6 +1,7 @@
 // Routes commands: a voter (a box that runs etcd) can run them itself, and other boxes forward them to a
 // voter.
 import {
+  AmbiguousOutcome,
   createExecutor,
   createForwarder,
   type DecidedOutcome,
@@ -13,7 +14,7 @@ import {
   serveCommands,
 } from "../../cluster/index.ts";
 import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type RefusalCode } from "../domain/refusal.ts";
+import { isRefusal, type RefusalCode, isStoreLimitRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { tokenHash } from "../runtime/secrets.ts";
@@ -66,7 +67,7 @@ export function startCommandRouting(
       log.error("a command of another box could not be decided", { box: senderBox, error }),
     );
   }
-  return createForwarder<Command, Outcome>({
+  const forward = createForwarder<Command, Outcome>({
     node,
     executor,
     voters,
@@ -75,6 +76,16 @@ export function startCommandRouting(
     clock,
     ...(decideLocally ? { here: decideLocally } : {}),
   });
+  return (command, shown) =>
+    forward(command, shown).catch((error: unknown) => {
+      if (error instanceof StoreUnavailable || error instanceof AmbiguousOutcome) throw error;
+      // A voter of an older version fails on what is too large, and does not say why. A trial here tells.
+      const session = shown === undefined ? {} : { session: tokenHash(shown) };
+      const stamp = { at: now(), order: 0, box: node as BoxId, ...session };
+      const { outcome } = decide(command, (key) => replica.get(key), stamp);
+      if (isRefusal(outcome) && isStoreLimitRefusal(outcome)) return { outcome, revision: replica.revision };
+      throw error;
+    });
 }
 
 /**

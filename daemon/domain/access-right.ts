@@ -35,10 +35,15 @@ export interface GroupRights {
   readonly printerGroups?: Readonly<Record<string, Ticks>>;
   /** Overrides for single printers, which take precedence over all others. */
   readonly printers?: Readonly<Record<string, Ticks>>;
+  /** What `saysOnlyNever` says of the whole row. A reader that leaves out some cells has to set it. */
+  readonly isOnlyNever?: boolean;
 }
 
 /** The whole rights matrix, by user group. */
 export type Rights = Readonly<Record<string, GroupRights>>;
+
+/** One request sets a group's rights at this many printers at most. Its audit row names them all. */
+export const maxPrintersPerRightChange = 500;
 
 /** Name of the row in the rights matrix that applies to users who are in none of the listed groups. */
 export const defaultRightsGroup = "*";
@@ -97,18 +102,24 @@ export const listTicks = ({ all, printers = {}, printerGroups = {} }: GroupRight
  * forbidding one function would allow all that this row forbids.
  */
 export function saysOnlyNever(row: GroupRights): boolean {
+  if (row.isOnlyNever !== undefined) return row.isOnlyNever;
   const ticks = listTicks(row);
   return ticks.length > 0 && ticks.every((tick) => tick === "never");
 }
 
 /**
- * Lists one stand-in for each printer and each group of printers that the matrix names, and undefined for all
- * other printers. Judging a right at each of them tells whether it holds anywhere.
+ * Lists one stand-in for each printer and each group of printers at which the matrix sets one of
+ * `functions`, and undefined for all other printers. Judging such a right at each tells whether it holds anywhere.
  */
-export function listNamedPrinters(rights: Rights): readonly (GroupedPrinter | undefined)[] {
+export function listNamedPrinters(
+  rights: Rights,
+  functions: readonly PrinterFunction[],
+): readonly (GroupedPrinter | undefined)[] {
+  const listNames = (cells: Readonly<Record<string, Ticks>> = {}): string[] =>
+    Object.keys(cells).filter((name) => functions.some((each) => cells[name]?.[each] !== undefined));
   const rows = Object.values(rights);
-  const names = new Set(rows.flatMap(({ printers = {} }) => Object.keys(printers)));
-  const groups = new Set(rows.flatMap(({ printerGroups = {} }) => Object.keys(printerGroups)));
+  const names = new Set(rows.flatMap(({ printers }) => listNames(printers)));
+  const groups = new Set(rows.flatMap(({ printerGroups }) => listNames(printerGroups)));
   return [
     undefined,
     ...Array.from(names, (name) => ({ name: name as PrinterName })),

@@ -29,10 +29,12 @@ export function findGrantPlan(
   const groupPlans = groups
     .map(foldForSearch)
     .flatMap((group) => (Object.hasOwn(plans, group) ? (plans[group] ?? []) : []));
-  return groupPlans.toSorted(
-    (a, b) => b.amount / typicalDaysInSpan[b.span] - a.amount / typicalDaysInSpan[a.span],
-  )[0];
+  return pickMostGenerous(groupPlans);
 }
+
+/** Returns the plan that gives most in a day, and the first of several such plans. */
+export const pickMostGenerous = (plans: readonly GrantPlan[]): GrantPlan | undefined =>
+  plans.toSorted((a, b) => b.amount / typicalDaysInSpan[b.span] - a.amount / typicalDaysInSpan[a.span])[0];
 
 /** The most free credit that a plan grants one user in a year; 0 without a plan. */
 export const yearlyAmount = (plan: Pick<GrantPlan, "amount" | "span"> | undefined): number =>

@@ -31,13 +31,6 @@ export interface NestedGroup {
   readonly parents: readonly string[];
 }
 
-/** What groups' records say about nesting. The keys are names without capitals and accents. */
-export interface GroupLinks {
-  readonly groups?: Readonly<Record<string, NestedGroup>>;
-  /** For each department, the groups that contain all its people. */
-  readonly departments?: Readonly<Record<string, readonly string[]>>;
-}
-
 /** Looks up the links of one group or department. */
 export interface Nesting {
   parentsOf(group: string): readonly string[];
@@ -48,20 +41,6 @@ export interface Nesting {
 export interface Membership {
   readonly groups?: readonly string[] | undefined;
   readonly department?: string | undefined;
-}
-
-/** Makes a `Nesting` from a function that returns the links in which a folded name would be listed. */
-export function toNesting(linksFor: (folded: string) => GroupLinks | undefined): Nesting {
-  return {
-    parentsOf: (group) => {
-      const folded = foldForSearch(group);
-      return entryOf(linksFor(folded)?.groups, folded)?.parents ?? [];
-    },
-    groupsOfDepartment: (department) => {
-      const folded = foldForSearch(department);
-      return entryOf(linksFor(folded)?.departments, folded) ?? [];
-    },
-  };
 }
 
 /** Reads an entry of a record whose keys people chose, such as "constructor". */

@@ -81,6 +81,9 @@ export interface Rule {
   readonly off?: true;
 }
 
+/** Every release runs all rules, so their number is limited. */
+export const maxRules = 2_000;
+
 /** All of a site's rules, in order. */
 export interface RuleBook {
   readonly rules: readonly Rule[];

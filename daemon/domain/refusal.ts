@@ -28,6 +28,7 @@ export type RefusalCode =
   | "box-not-new" // joining would delete the box's data
   | "box-observes" // only a voting box of the cluster may do this
   | "box-expected" // upgrades cannot skip box `name` before `day`, because it reported recently
+  | "too-large-to-store" // a record, a key or the transaction is beyond what the store takes
   | "box-outdated" // the box's software is too old for the features enabled in the cluster
   | "box-removed" // the box was permanently removed from its cluster
   | "box-silent" // box `name` does not answer
@@ -249,3 +250,7 @@ export const afterRequest = (refusal: Refusal): Refusal =>
 /** Whether the purse that pays, a user's credit or a budget, has too little. */
 export const lacksMoney = ({ refused }: Refusal): boolean =>
   refused === "account-limit-reached" || refused === "budget-reached";
+
+/** Whether a command was refused only because the store would not take its transaction. */
+export const isStoreLimitRefusal = ({ refused, with: facts }: Refusal): boolean =>
+  refused === "too-large-to-store" || (refused === "upgrade-under-way" && facts?.["full"] !== undefined);

@@ -1,12 +1,12 @@
 // Computes a user's current credit, including regular grants that are due and excluding expired ones.
 import type { Account } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
-import { findGrantPlan, type GrantPlan } from "../domain/grant-plan.ts";
+import type { GrantPlan } from "../domain/grant-plan.ts";
 import { type UserId, userAccount } from "../domain/ids.ts";
 import { type Entitlement, listDueGrantSteps } from "../domain/regular-grant.ts";
 import type { User } from "../domain/user.ts";
 import { featureLevelOf, grantRecordsFrom } from "./feature-levels.ts";
-import { groupsOf } from "./groups.ts";
+import { findPlanOfMember } from "./grant-plans.ts";
 import { keys } from "./keys.ts";
 import type { View } from "./transaction-view.ts";
 
@@ -29,10 +29,7 @@ export function entitlementOf(
   user: User | undefined,
   account: Account,
 ): Entitlement & Pick<Credit, "plan"> {
-  const plan =
-    !user || user.closed || !account.limited
-      ? undefined
-      : findGrantPlan(records.get(keys.grantPlans), groupsOf(records, user));
+  const plan = !user || user.closed || !account.limited ? undefined : findPlanOfMember(records, user);
   const keepsRecord = plan !== undefined && featureLevelOf(records.get(keys.meta)) >= grantRecordsFrom;
   return { ...defined({ plan }), closed: user?.closed ?? false, keepsRecord };
 }

@@ -182,6 +182,9 @@ export const slipsFrom = 3;
 /** From this feature level on, users can add passkeys. */
 export const passkeysFrom = 3;
 
+/** From this feature level on, what grows with the site is stored in tables (`daemon/state/tables.ts`). */
+export const tablesFrom = 3;
+
 /** Returns the feature level that every box supports. Fields of a higher level must not be written yet. */
 export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number => meta?.level ?? 1;
 

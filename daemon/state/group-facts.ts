@@ -13,14 +13,17 @@ import { keys } from "./keys.ts";
 import { PrintObstacles } from "./print-obstacles.ts";
 import { findPresetPurse } from "./purse-choice.ts";
 import type { StateReader } from "./reader.ts";
+import { readAllRights } from "./rights.ts";
+import { readRuleBook } from "./rule-books.ts";
+import { readTable } from "./tables.ts";
 
 export function* readGroupFacts(state: StateReader, within: Reach): LongWork<GroupFacts> {
   const facts = {
     units: [...state.scan("/q/unit/")].filter(({ kind }) => kind === "group"),
-    rights: state.get(keys.rights) ?? {},
-    quotas: Object.values(state.get(keys.groupQuotas) ?? {}),
-    payers: Object.values(state.get(keys.groupPayers) ?? {}),
-    rules: state.get(keys.rules)?.rules ?? [],
+    rights: readAllRights(state),
+    quotas: readTable(state, "group-quotas").values(),
+    payers: readTable(state, "group-payers").values(),
+    rules: readRuleBook(state)?.rules ?? [],
     prices: [...state.scan("/q/price/")].map((profile) => pricesAt(profile, state.at)),
     printers: [...state.scan("/q/printer/")],
   };

@@ -1,50 +1,38 @@
 // Finds all groups of a person. A group's record names its parents and its department. These links are also
-// kept in a few shared records, so that a person with 1,000 groups needs no more keys than a transaction takes.
-import {
-  expandGroups,
-  type GroupLinks,
-  type Membership,
-  type Nesting,
-  toNesting,
-} from "../domain/group-nesting.ts";
-import { keys } from "./keys.ts";
+// kept in two tables, so that a person with 1,000 groups needs no more keys than a transaction takes.
+import { expandGroups, type Membership, type Nesting } from "../domain/group-nesting.ts";
+import { foldForSearch } from "../domain/search-text.ts";
+import type { Tables } from "./table-records.ts";
+import { readTable, setTableEntry } from "./tables.ts";
 import { View } from "./transaction-view.ts";
 
 type Records = Pick<View, "get">;
 
-/** Number of records among which the links are divided. It is part of the stored format. */
-const linkRecordCount = 16;
-
-/** Returns the number of the record that holds the links of a name without capitals and accents. */
-export function linkRecordOf(folded: string): number {
-  let sum = 0;
-  for (let i = 0; i < folded.length; i++) sum = (sum * 31 + folded.charCodeAt(i)) % 65_521;
-  return sum % linkRecordCount;
-}
-
-/** Reads the links of all groups. */
-export const listGroupLinks = (view: Records): readonly GroupLinks[] =>
-  Array.from({ length: linkRecordCount }, (_, n) => view.get(keys.groupLinks(n)) ?? {});
-
-/** A decision asks for a person's groups several times, and its view parses a record at every read. */
-const linksByView = new WeakMap<View, GroupLinks[]>();
+/** A decision asks for a person's groups several times. */
 const lastGroupsByView = new WeakMap<View, { readonly user: Membership; readonly all: readonly string[] }>();
 
-/** Reads links as they are asked for, each record once. Do not keep the result beyond a change of the state. */
+/** Whether any group is in another, or names a department. */
+export const hasNesting = (view: Records): boolean =>
+  !readTable(view, "group-parents").isEmpty || !readTable(view, "department-groups").isEmpty;
+
+/** Reads links as they are asked for. Do not keep the result beyond a change of the state. */
 export function readNesting(view: Records): Nesting {
-  const read = view instanceof View ? (linksByView.get(view) ?? []) : [];
-  if (view instanceof View) linksByView.set(view, read);
-  return toNesting((folded) => {
-    const n = linkRecordOf(folded);
-    read[n] ??= view.get(keys.groupLinks(n)) ?? {};
-    return read[n];
-  });
+  const parents = readTable(view, "group-parents");
+  const departments = readTable(view, "department-groups");
+  return {
+    parentsOf: (group) => parents.get(foldForSearch(group))?.parents ?? [],
+    groupsOfDepartment: (department) => departments.get(foldForSearch(department)) ?? [],
+  };
 }
 
-/** Stores one record of links. */
-export function putGroupLinks(view: View, n: number, links: GroupLinks): void {
-  view.put(keys.groupLinks(n), links);
-  linksByView.delete(view);
+/** Stores the links of one group or department. */
+export function putGroupLink<N extends "group-parents" | "department-groups">(
+  view: View,
+  table: N,
+  name: string,
+  link: Tables[N] | undefined,
+): void {
+  setTableEntry(view, table, foldForSearch(name), link);
   lastGroupsByView.delete(view);
 }
 

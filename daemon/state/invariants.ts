@@ -137,7 +137,7 @@ export function* findRowViolations(row: Row): Generator<string> {
   if (currency) yield `row ${row.id} does not sum to zero in ${currency}`;
 }
 
-/** Checks that the shared records of links say exactly what the groups' own records say. */
+/** Checks that the tables of links say exactly what the groups' own records say. */
 function* findGroupLinkViolations(state: WholeState): Generator<string> {
   const own = new Set<string>();
   for (const { kind, name, parents = [], department } of state.scan("/q/unit/")) {
@@ -146,12 +146,12 @@ function* findGroupLinkViolations(state: WholeState): Generator<string> {
     if (department !== undefined) own.add(`group ${name} holds department ${foldForSearch(department)}`);
   }
   const shared = new Set<string>();
-  for (const { groups = {}, departments = {} } of state.scan("/q/group-links/")) {
-    for (const { name, parents } of Object.values(groups))
+  for (const page of state.scan("/q/page/group-parents/"))
+    for (const { name, parents } of Object.values(page))
       for (const parent of parents) shared.add(`group ${name} is in ${parent}`);
-    for (const [department, names] of Object.entries(departments))
+  for (const page of state.scan("/q/page/department-groups/"))
+    for (const [department, names] of Object.entries(page))
       for (const name of names) shared.add(`group ${name} holds department ${department}`);
-  }
   for (const link of [...own, ...shared])
     if (own.has(link) !== shared.has(link)) yield `only one of two records says that ${link}`;
 }

@@ -16,7 +16,6 @@ import type { Copier } from "../domain/copier.ts";
 import type { Delegation } from "../domain/delegation.ts";
 import type { Erasure } from "../domain/erasure.ts";
 import type { GrantPlans } from "../domain/grant-plan.ts";
-import type { GroupLinks } from "../domain/group-nesting.ts";
 import type { IdentityProvider, ProvenSignIn, SamlKey, SecondFactor } from "../domain/identity-provider.ts";
 import type {
   AccountId,
@@ -76,6 +75,7 @@ import type { Source, SourceRun } from "../domain/user-source.ts";
 import type { VatRule } from "../domain/vat.ts";
 import type { Voucher, VoucherBatch } from "../domain/voucher.ts";
 import type { Webhook } from "../domain/webhook.ts";
+import type { TableName, TableRecords } from "./table-records.ts";
 
 export interface Meta {
   /**
@@ -152,6 +152,9 @@ export interface IdempotencyRecord {
   readonly at: number;
 }
 
+/** The print rules as they are stored: `rules` is followed by those of `moreParts` records (`rule-books.ts`). */
+export type StoredRuleBook = RuleBook & { readonly moreParts?: number };
+
 export const keys = {
   meta: "/q/meta",
   levels: "/q/levels",
@@ -175,14 +178,15 @@ export const keys = {
     `/q/quota/${kind}/${encodeURIComponent(foldForSearch(name).toWellFormed())}` as const,
   quotaUsage: ({ kind, name }: QuotaOwner) =>
     `/q/usage/${kind}/${encodeURIComponent(foldForSearch(name).toWellFormed())}` as const,
-  /** One of the records that repeat which groups are in which, and which groups name a department. */
-  groupLinks: (n: number) => `/q/group-links/${n}` as const,
+  table: (table: TableName) => `/q/table/${table}` as const,
+  page: (table: TableName, page: number) => `/q/page/${table}/${page}` as const,
+  rightCells: (row: number, kind: string, page: number) =>
+    `/q/page/right-cells/${row}/${kind}/${page}` as const,
   groupQuotas: "/q/quotas/group",
   grantPlans: "/q/grant-plans",
   budget: (account: AccountId) => `/q/budget/${account}` as const,
   budgetMember: (user: UserId) => `/q/budget-member/${user}` as const,
   payer: (user: UserId) => `/q/payer/${user}` as const,
-  groupPayers: "/q/payers/group",
   rights: "/q/rights",
   closedMonths: "/q/closed-months",
   reportMails: "/q/report-mails",
@@ -199,6 +203,7 @@ export const keys = {
   rules: "/q/rules",
   /** Earlier versions of the rules. */
   formerRules: (version: number) => `/q/rules-before/${version}` as const,
+  rulePart: (version: number, part: number) => `/q/rule-part/${version}/${part}` as const,
   source: (name: SourceName) => `/q/source/${name}` as const,
   run: (name: SourceName) => `/q/run/${name}` as const,
   scimResource: ({ source, type, id }: ScimAddress) => `/q/scim-resource/${source}/${type}/${id}` as const,
@@ -282,7 +287,7 @@ export const keys = {
 } as const;
 
 /** The record type for each key prefix. The longest matching prefix decides. */
-export interface Records {
+export interface Records extends TableRecords {
   "/q/meta": Meta;
   /**
    * For each feature level, the number of boxes that support that level and no higher one. Only boxes that
@@ -301,18 +306,16 @@ export interface Records {
   "/q/linked/": UserId;
   "/q/delegation/": Delegation;
   "/q/unit/": Unit;
-  "/q/group-links/": GroupLinks;
   "/q/quota/": Quota;
   "/q/usage/": QuotaUsage;
-  /** Quotas that apply to the members of a group, by group. */
+  /** Read these two through `tables.ts`, which also knows the tables that take their place. */
   "/q/quotas/group": Readonly<Record<string, Quota>>;
   "/q/grant-plans": GrantPlans;
   /** The terms of a budget, by the id of its account. */
   "/q/budget/": Budget;
   "/q/budget-member/": BudgetMembership;
   "/q/payer/": OwnedPayerSetting;
-  /** Who pays for the members of a group, by the group's name without capitals and accents. */
-  "/q/payers/group": Readonly<Record<string, OwnedPayerSetting>>;
+  /** Read it through `rights.ts`, which also knows the table that takes its place. */
   "/q/rights": Rights;
   /** The first and the last closed month, and the end of the last in ms since 1970. */
   "/q/closed-months": { readonly first: string; readonly last: string; readonly to: number };
@@ -332,8 +335,9 @@ export interface Records {
   "/q/incidents": Readonly<Record<string, Incident>>;
   /** Alerts of a printer or a box that have not ended. */
   "/q/alert/": readonly OpenAlert[];
-  "/q/rules": RuleBook;
-  "/q/rules-before/": RuleBook;
+  "/q/rules": StoredRuleBook;
+  "/q/rules-before/": StoredRuleBook;
+  "/q/rule-part/": RuleBook;
   "/q/source/": Source;
   "/q/run/": SourceRun;
   "/q/scim-resource/": ScimResource;

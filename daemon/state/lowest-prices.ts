@@ -4,8 +4,8 @@ import { type PriceProfile, pricesFor, sidePrices } from "../domain/price.ts";
 import { countAlikePrinters } from "../domain/printer-access.ts";
 import type { Printer } from "../domain/printing.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
+import { readAllRights } from "./rights.ts";
 
 /** Reads rights, printers and prices once. Make a new one for each query. */
 export class LowestPrices {
@@ -20,7 +20,7 @@ export class LowestPrices {
 
   constructor(state: StateReader) {
     this.#at = state.at;
-    const rights = state.get(keys.rights) ?? {};
+    const rights = readAllRights(state);
     const profiles = [...state.scan("/q/price/")];
     const printers = Map.groupBy(state.scan("/q/printer/"), ({ price }) => price);
     const priced = profiles.flatMap(({ groups, next }) => Object.keys({ ...groups, ...next?.groups }));

@@ -1,10 +1,10 @@
 // Works out what a group's new parents or department give to people, for fresh proofs and approvals.
-import { findGrantPlan, yearlyAmount } from "../domain/grant-plan.ts";
-import { entryOf } from "../domain/group-nesting.ts";
+import { yearlyAmount } from "../domain/grant-plan.ts";
 import type { Unit } from "../domain/organisational-unit.ts";
 import { foldForSearch } from "../domain/search-text.ts";
+import { findPlanOfGroups } from "./grant-plans.ts";
 import { groupsOf } from "./groups.ts";
-import { keys } from "./keys.ts";
+import { readTable } from "./tables.ts";
 import type { View } from "./transaction-view.ts";
 
 export interface NestingGifts {
@@ -23,10 +23,10 @@ export function measureNestingGifts(
 ): NestingGifts {
   const termsUnder = (parents: readonly string[] = []) => {
     const groups = [after.name, ...groupsOf(view, { groups: parents })];
-    const payers = view.get(keys.groupPayers);
+    const payers = readTable(view, "group-payers");
     return {
-      grant: yearlyAmount(findGrantPlan(view.get(keys.grantPlans), groups)),
-      isFree: groups.some((group) => entryOf(payers, foldForSearch(group))?.pays === "establishment"),
+      grant: yearlyAmount(findPlanOfGroups(view, groups)),
+      isFree: groups.some((group) => payers.get(foldForSearch(group))?.pays === "establishment"),
     };
   };
   const old = termsUnder(before?.parents);

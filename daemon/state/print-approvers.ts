@@ -7,6 +7,7 @@ import { type Refusal, refuse } from "../domain/refusal.ts";
 import { isUserActive, type User } from "../domain/user.ts";
 import { groupsOf, readNesting } from "./groups.ts";
 import { keys } from "./keys.ts";
+import { readRuleBook } from "./rule-books.ts";
 import type { View } from "./transaction-view.ts";
 
 type Reads = Pick<View, "get" | "at">;
@@ -71,7 +72,7 @@ export function listApprovers(
 
 /** Whether a person may answer a request: a rule that is on still names them, and the job is not their own. */
 export const mayApprove = (view: Reads, approver: Approver, owner: User, user: UserId): boolean =>
-  asksApprover(view.get(keys.rules)?.rules.filter(({ off }) => !off) ?? [], approver) &&
+  asksApprover(readRuleBook(view)?.rules.filter(({ off }) => !off) ?? [], approver) &&
   listApprovers(view, approver, owner, [user]).some(({ id }) => id === user);
 
 const asksApprover = (rules: readonly Rule[], approver: Approver): boolean =>

@@ -3,7 +3,6 @@
 // opening hours and print rules, which depend on the moment and the document.
 import { fundsOf } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
-import { findGrantPlan } from "../domain/grant-plan.ts";
 import type { Obstacle } from "../domain/group-overview.ts";
 import type { UserId } from "../domain/ids.ts";
 import type { Purse } from "../domain/purse.ts";
@@ -13,6 +12,7 @@ import type { User } from "../domain/user.ts";
 import { activityOf } from "./activities.ts";
 import { budgetOfPurse, currentBudgetAccount } from "./budgets.ts";
 import { computeCurrentCredit } from "./current-credit.ts";
+import { findPlanOfGroups } from "./grant-plans.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { LowestPrices } from "./lowest-prices.ts";
@@ -20,6 +20,7 @@ import type { IndexedPerson } from "./people-index.ts";
 import { findPresetPurse, listOwnPurses } from "./purse-choice.ts";
 import type { StateReader } from "./reader.ts";
 import { type CountedLimit, quotaAccountOf, quotaLimitsFor } from "./remaining-quota.ts";
+import { readRuleBook } from "./rule-books.ts";
 
 /**
  * Says when a person should be able to print. `ever` ignores obstacles that clear by themselves: a used-up
@@ -77,7 +78,7 @@ export class PrintObstacles {
     const settings = [...state.scan("/q/quota/"), ...state.scan("/q/payer/")];
     this.exceptions = new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
     this.#prices = new LowestPrices(state);
-    const rules = horizon !== "now" ? (state.get(keys.rules)?.rules ?? []) : [];
+    const rules = horizon !== "now" ? (readRuleBook(state)?.rules ?? []) : [];
     this.#hasFreeRule = rules.some(
       ({ off, action }) => !off && action.do === "price" && action.permille === 0,
     );
@@ -158,7 +159,7 @@ export class PrintObstacles {
       preset: findPresetPurse(state, user, activity).purse,
       allowsCredit: purses.includes("credit"),
       isPaidFor: purses.some(canPay),
-      getsGrants: findGrantPlan(state.get(keys.grantPlans), groups) !== undefined,
+      getsGrants: findPlanOfGroups(state, groups) !== undefined,
     };
   }
 

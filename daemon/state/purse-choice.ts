@@ -27,6 +27,7 @@ import {
 } from "./budgets.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
+import { readTable } from "./tables.ts";
 import type { View } from "./transaction-view.ts";
 
 type Records = Pick<View, "get">;
@@ -226,11 +227,11 @@ function listSettings(view: Records, user: User): readonly (OwnedPayerSetting & 
     return budget ? [{ ...setting, purse: toBudgetName(budget.owner) }] : [];
   };
   const own = resolve(view.get(keys.payer(user.id)));
-  const ofGroups = own.length > 0 || isPayingVisitor(user) ? undefined : view.get(keys.groupPayers);
-  if (!ofGroups) return own;
+  const ofGroups = own.length > 0 || isPayingVisitor(user) ? undefined : readTable(view, "group-payers");
+  if (!ofGroups || ofGroups.isEmpty) return own;
   return sortByGenerosity(
     groupsOf(view, user)
       .map(foldForSearch)
-      .flatMap((group) => (Object.hasOwn(ofGroups, group) ? resolve(ofGroups[group]) : [])),
+      .flatMap((group) => resolve(ofGroups.get(group))),
   );
 }

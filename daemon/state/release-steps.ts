@@ -1,5 +1,5 @@
 // Turns what the decision of a release found into the steps that people read.
-import { defaultRightsGroup, judgeRight } from "../domain/access-right.ts";
+import { defaultRightsGroup } from "../domain/access-right.ts";
 import { availableCredit, spendableCredit } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
 import { budgetOwnerOf } from "../domain/purse.ts";
@@ -19,6 +19,7 @@ import { openPurse } from "./decide/purse-holds.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { lentAccountOf, quotaAccountOf, quotaLimitsFor } from "./remaining-quota.ts";
+import { judgeStoredRight } from "./rights.ts";
 import type { View } from "./transaction-view.ts";
 
 /** What a decision had found when it ended. */
@@ -91,7 +92,7 @@ const describeRules = ({ ruled: { applied } }: RuledPrint): readonly ReleaseStep
 function describeRights(view: View, { user, printer, queue, quote }: RuledPrint): readonly ReleaseStep[] {
   if (queue.mode === "tracked") return [];
   const needed = quote.impressionsColor > 0 ? "print-color" : "print";
-  const { group } = judgeRight(view.get(keys.rights) ?? {}, groupsOf(view, user), needed, printer);
+  const { group } = judgeStoredRight(view, groupsOf(view, user), needed, printer);
   return [
     pass("right", group === undefined ? "right-default" : "right-given", {
       function: needed,
@@ -102,11 +103,10 @@ function describeRights(view: View, { user, printer, queue, quote }: RuledPrint)
 
 /** Adds to the refusal by a `never` one of the person's groups that says yes, as the fact `over`. */
 function nameOverruledGroup(view: View, { user, printer }: RuledPrint, refusal: Refusal): Refusal {
-  const rights = refusal.with?.["never"] && view.get(keys.rights);
-  if (!rights) return refusal;
+  if (!refusal.with?.["never"]) return refusal;
   const needed = refusal.with?.["function"] === "print" ? "print" : "print-color";
   const over = groupsOf(view, user)
-    .map((group) => judgeRight(rights, [group], needed, printer))
+    .map((group) => judgeStoredRight(view, [group], needed, printer))
     .find(({ allowed, group = defaultRightsGroup }) => allowed && group !== defaultRightsGroup)?.group;
   return { ...refusal, with: { ...refusal.with, ...defined({ over }) } };
 }

@@ -3,7 +3,6 @@
 // decides commands cannot scan the state.
 import { availableCredit, spendableCredit } from "../domain/account.ts";
 import { firstDayOfPreviousSpan } from "../domain/calendar.ts";
-import { entryOf } from "../domain/group-nesting.ts";
 import type { AccountId } from "../domain/ids.ts";
 import { money } from "../domain/money.ts";
 import {
@@ -26,17 +25,15 @@ import { isPayingVisitor, type User } from "../domain/user.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { quotaUsageOf, storedQuotaAccount } from "./quota-usage.ts";
+import { readTable } from "./tables.ts";
 import type { View } from "./transaction-view.ts";
 
 type Records = Pick<View, "get">;
 
-/**
- * Finds the quota of a user, group, department or activity. All group quotas share one record, so releasing a
- * job reads one store key for them, however many groups the user is in.
- */
+/** Finds the quota of a user, group, department or activity. */
 export function quotaOf(view: Records, { kind, name }: QuotaOwner): Quota | undefined {
   return kind === "group"
-    ? view.get(keys.groupQuotas)?.[foldForSearch(name)]
+    ? readTable(view, "group-quotas").get(foldForSearch(name))
     : view.get(keys.quota(kind, name));
 }
 
@@ -53,12 +50,12 @@ export function personalLimitsOf(
   user: Pick<User, "id" | "groups" | "department" | "visit" | "visitOffered">,
 ): readonly UserLimit[] {
   const own = quotaOf(view, { kind: "user", name: user.id });
-  const all = own ? undefined : view.get(keys.groupQuotas);
+  const all = own ? undefined : readTable(view, "group-quotas");
   return limitsOf(
     own,
-    all
+    all && !all.isEmpty
       ? groupsOf(view, user)
-          .map((group) => entryOf(all, foldForSearch(group)))
+          .map((group) => all.get(foldForSearch(group)))
           .filter((quota) => holdsFor(user, quota))
       : [],
   );

@@ -1,5 +1,4 @@
 // Works out a user's groups and department after a sign-in service has named them.
-import { judgeRight, listNamedPrinters } from "../domain/access-right.ts";
 import { expandGroups, fitGroups, fitOwnGroups, type Membership } from "../domain/group-nesting.ts";
 import type { IdentityProvider } from "../domain/identity-provider.ts";
 import { foldForSearch } from "../domain/search-text.ts";
@@ -7,6 +6,7 @@ import type { User } from "../domain/user.ts";
 import { readNesting } from "./groups.ts";
 import { keys } from "./keys.ts";
 import type { View } from "./transaction-view.ts";
+import { hasOwnAdminRightAnywhere } from "./trusted-credentials.ts";
 
 type Records = Pick<View, "get">;
 
@@ -25,15 +25,8 @@ function createWithholdingTest(
   provider: IdentityProvider | undefined,
 ): (membership: Membership) => boolean {
   if (provider?.operators === "trusted") return () => false;
-  const rights = view.get(keys.rights) ?? {};
   const nesting = readNesting(view);
-  const printers = listNamedPrinters(rights).filter(
-    (printer) => !judgeRight(rights, [], "admin", printer).allowed,
-  );
-  return (membership) => {
-    const groups = expandGroups(nesting, membership);
-    return printers.some((printer) => judgeRight(rights, groups, "admin", printer).allowed);
-  };
+  return (membership) => hasOwnAdminRightAnywhere(view, expandGroups(nesting, membership));
 }
 
 /** Lists those of the groups and the department that the service may not give. */

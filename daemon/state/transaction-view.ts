@@ -1,12 +1,14 @@
 // The state as one command sees it. The view records every key that is read, with its revision. These become
 // the conditions of the etcd transaction, so a command depends on exactly what it read. Only individual keys
-// can be read, because etcd's conditions on key ranges miss deletions.
+// can be read, because etcd's conditions on key ranges miss deletions. The pages of a table are no conditions:
+// its head stands for all of them.
 import type { AuditAct } from "../domain/audit-acts.ts";
 import { assert } from "../domain/bug.ts";
 import { type RowId, rowId, type UserId } from "../domain/ids.ts";
 import type { AuditRow, Row } from "../domain/ledger.ts";
 import { featureLevelOf, saltedRowsFrom } from "./feature-levels.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
+import { isTableHead, isTablePage } from "./table-records.ts";
 
 /**
  * Reads a key from the underlying state: the parsed record and the revision of its last change, or revision 0
@@ -24,6 +26,8 @@ export type NewRow = Row extends infer R
 export class View {
   readonly reads = new Map<string, number>();
   readonly writes = new Map<string, unknown>();
+  /** The heads and pages that were read. A decision asks for the same ones many times. */
+  readonly #tableRecords = new Map<string, unknown>();
   #rowCount = 0;
   /** How many ledger rows have been appended for each operation id (`act`). */
   readonly #rowsByAct = new Map<string, number>();
@@ -68,8 +72,11 @@ export class View {
 
   /** Reads a key as it was before this command wrote to it. */
   getStored<K extends Key>(key: K): RecordOf<K> | undefined {
+    if (this.#tableRecords.has(key)) return this.#tableRecords.get(key) as RecordOf<K> | undefined;
     const found = this.#readBase(key);
-    this.reads.set(key, found.revision);
+    const isPage = isTablePage(key);
+    if (isPage || isTableHead(key)) this.#tableRecords.set(key, found.value);
+    if (!isPage) this.reads.set(key, found.revision);
     return found.value as RecordOf<K> | undefined;
   }
 

@@ -1,12 +1,13 @@
 // Says whether a user's credentials open a power (`daemon/domain/credential-trust.ts`). A command does not say
 // how its sender signed in, so every credential that leads to the power has to open it.
-import { type GroupedPrinter, judgeRight } from "../domain/access-right.ts";
+import { type GroupedPrinter, judgeRight, listNamedPrinters, type Rights } from "../domain/access-right.ts";
 import { heading, type Power, releasingAll, releasingFor } from "../domain/credential-trust.ts";
 import type { ProviderName } from "../domain/ids.ts";
 import type { Unit } from "../domain/organisational-unit.ts";
 import { type CredentialKind, isCardValid, type SetterRights, type User } from "../domain/user.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
+import { readRightsOf } from "./rights.ts";
 import type { View } from "./transaction-view.ts";
 
 type Reads = Pick<View, "get" | "at">;
@@ -47,13 +48,19 @@ const allOpen = (credentials: readonly LimitedCredential[], power: Power): boole
 export const isTrustedToRelease = (view: Reads, user: User, holder: User = user): boolean =>
   !holder.roles?.length || allOpen(listReleaseCredentials(view, user), releasingFor(holder));
 
+const isOwnAdminRight = (rights: Rights, groups: readonly string[], printer?: GroupedPrinter): boolean =>
+  judgeRight(rights, groups, "admin", printer).allowed && !judgeRight(rights, [], "admin", printer).allowed;
+
 /** Whether the user's groups have the right "Admin" at a printer where not everybody has it. */
-export function hasOwnAdminRight(view: Reads, user: User, printer: GroupedPrinter | undefined): boolean {
-  const rights = view.get(keys.rights) ?? {};
-  return (
-    judgeRight(rights, groupsOf(view, user), "admin", printer).allowed &&
-    !judgeRight(rights, [], "admin", printer).allowed
-  );
+function hasOwnAdminRight(view: Reads, user: User, printer: GroupedPrinter): boolean {
+  const groups = groupsOf(view, user);
+  return isOwnAdminRight(readRightsOf(view, groups, printer), groups, printer);
+}
+
+/** Whether the members of these groups have the right "Admin" at some printer where not everybody has it. */
+export function hasOwnAdminRightAnywhere(view: Pick<View, "get">, groups: readonly string[]): boolean {
+  const rights = readRightsOf(view, groups, "every");
+  return listNamedPrinters(rights, ["admin"]).some((printer) => isOwnAdminRight(rights, groups, printer));
 }
 
 /** Whether a user may use the right "Admin" that their groups have at a printer. */

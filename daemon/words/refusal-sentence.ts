@@ -44,6 +44,9 @@ function toQuotaFacts(facts: Facts): Facts {
 
 /** Facts that choose a sentence without appearing in it. */
 export const selectingFacts: ReadonlySet<string> = new Set([
+  "full",
+  "parts",
+  "long",
   "establishment",
   "gone",
   "same",

@@ -435,7 +435,12 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "time-differs": entry("time-differs", "client-error-not-possible", 409),
   "time-untrusted": entry("time-untrusted", "client-error-not-possible", 409),
   "too-many-addresses": entry("too-many-addresses", "client-error-not-possible", 409),
-  "upgrade-under-way": entry("upgrade-under-way", "client-error-not-possible", 409),
+  "too-large-to-store": entry("too-large-to-store", "client-error-not-possible", 409, {
+    more: { parts: ["parts"], long: ["long"] },
+  }),
+  "upgrade-under-way": entry("upgrade-under-way", "client-error-not-possible", 409, {
+    more: { full: ["full"] },
+  }),
 };
 
 /** Returns the IPP status code of a refusal. */

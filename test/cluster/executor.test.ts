@@ -195,6 +195,29 @@ describe("limits", () => {
   });
 });
 
+test("a guard that changed elsewhere makes a command wait for the keys behind it", async () => {
+  const store = world.bent();
+  const current = (store as unknown as { projection: Projection }).projection;
+  const writes = ["guard", "page"].map((key) => ({ key, value: "new" }));
+  await store.commit({ compares: [], writes });
+  let isBehind = true;
+  const executor = createExecutor<undefined, string | undefined, undefined>({
+    store,
+    projection: { get: (key) => (isBehind ? undefined : current.get(key)), scan: () => [], revision: 0 },
+    stamp: () => undefined,
+    decide: (_command, read) => ({
+      outcome: read("page")?.value,
+      reads: new Map([["guard", read("guard")?.revision ?? 0]]),
+      guards: ["guard"],
+      writes: new Map([["result", "1"]]),
+    }),
+    pause: async () => {
+      isBehind = false;
+    },
+  });
+  assert.equal(await executor.propose(undefined), "new");
+});
+
 test("a command that would write more than a value may hold fails alone", async () => {
   const projection = world.bent();
   const executor = createExecutor<number, string, undefined>({

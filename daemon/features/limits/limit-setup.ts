@@ -49,14 +49,25 @@ export const removeQuota = (
 
 type RightChange = Call<(typeof rightRoutes)["PUT /api/v1/rights/{group}"]>["body"];
 
-/** Saves what a group may do: everywhere, at one printer, or at a group of printers. */
+/** Saves what a group may do: everywhere, at one or several printers, or at a group of printers. */
 export async function saveRight(
   core: Core,
   group: string,
   change: RightChange,
   by: Actor,
 ): Promise<Outcome<"set-right">> {
-  const { printer, printerGroup: typed, ...rest } = change;
+  const { printer, printers, printerGroup: typed, ...rest } = change;
+  if (printers) {
+    if (printer !== undefined || typed !== undefined)
+      return refuse("bad-input", { field: "printers", detail: "alone", name: "printer, printerGroup" });
+    return core.accounting.execute({
+      name: "set-right-at-printers",
+      by,
+      group,
+      ...rest,
+      printers: [...new Set(printers)],
+    });
+  }
   const printerGroup = typed === undefined ? undefined : findPrinterGroup(core, typed);
   if (typed !== undefined && printerGroup === undefined)
     return refuse("no-such-thing", { kind: "printer-group", name: typed });

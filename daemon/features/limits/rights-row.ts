@@ -22,7 +22,7 @@ export const readRightsRow = ({
   printerGroups = {},
   printers,
   never,
-}: RightsRow): Required<GroupRights> => ({
+}: RightsRow): Required<Omit<GroupRights, "isOnlyNever">> => ({
   all: withNever(all, never?.all),
   printerGroups: eachWithNever(printerGroups, never?.printerGroups),
   printers: eachWithNever(printers, never?.printers),

@@ -73,7 +73,7 @@ export async function eraseFromState(
     const remaining = orders.filter((order) => !("user" in order && erased.has(order.user, order.at)));
     return withoutNames(remaining, erased, undatedAt);
   });
-  for (const prefix of ["/q/rules", "/q/rules-before/"] as const)
+  for (const prefix of ["/q/rules", "/q/rules-before/", "/q/rule-part/"] as const)
     await accounting.amend(
       prefix,
       (book) => withoutErasedInRules(book, erased, book.at ?? undatedAt),

@@ -58,8 +58,8 @@ const groupsOfUser = (accounting: State, id: UserId): readonly string[] =>
 /** Says whether a user's groups may send Internet faxes from a scanner. */
 export function maySendFaxes(accounting: State, user: UserId, scanner: string): boolean {
   const groups = groupsOfUser(accounting, user);
-  return judgeRight(accounting.query({ name: "rights" }), groups, "ifax", machineOf(accounting, scanner))
-    .allowed;
+  const printer = machineOf(accounting, scanner);
+  return judgeRight(accounting.query({ name: "rights", groups, printer }), groups, "ifax", printer).allowed;
 }
 
 /**
@@ -70,7 +70,7 @@ export function allowedScanTargets(accounting: State, user: UserId, scanner?: st
   const groups = groupsOfUser(accounting, user);
   return listScanTargets(
     accounting.query({ name: "scanning" }),
-    accounting.query({ name: "rights" }),
+    accounting.query({ name: "rights", groups, printer: machine }),
     groups,
     machine,
   );

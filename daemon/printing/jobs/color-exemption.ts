@@ -11,9 +11,7 @@ export function mayKeepColor(
   printer: PrinterName,
 ): boolean {
   const user = id === undefined ? undefined : accounting.query({ name: "user", id });
-  return mayOverrideBlackRule(
-    accounting.query({ name: "rights" }),
-    accounting.query({ name: "groups-of", member: user }),
-    accounting.query({ name: "printer", printer }),
-  );
+  const groups = accounting.query({ name: "groups-of", member: user });
+  const at = accounting.query({ name: "printer", printer });
+  return mayOverrideBlackRule(accounting.query({ name: "rights", groups, printer: at }), groups, at);
 }

@@ -2,12 +2,13 @@
 // the one that it replaces.
 import type { AuditAct } from "../../domain/audit-acts.ts";
 import { type AuditChange, type AuditValues, listChanges } from "../../domain/audit-changes.ts";
-import { entryOf } from "../../domain/group-nesting.ts";
 import { budgetOwnerOf, type PayerSetting } from "../../domain/purse.ts";
 import type { Quota } from "../../domain/quota.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { vatRuleSet } from "../../domain/vat.ts";
 import type { Key, Records } from "../keys.ts";
+import type { TableName, Tables } from "../table-records.ts";
+import { readStoredTable, readTable } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 
 /** `subject` is that of the audit row. It picks the record, where a key or a command holds several. */
@@ -26,6 +27,18 @@ const compare =
       .filter(([key]) => key.startsWith(prefix))
       .flatMap(([key, record]) => listChanges(valuesOf(view.getStored(key as Key)), valuesOf(record)));
   };
+
+/** Compares what a table has for the group that is the row's subject. */
+const compareGroup =
+  <N extends TableName>(
+    table: N,
+    pick: (entry: Tables[N] | undefined) => AuditValues | undefined,
+  ): Comparison =>
+  (view, group) =>
+    listChanges(
+      pick(readStoredTable(view, table).get(foldForSearch(group))) ?? {},
+      pick(readTable(view, table).get(foldForSearch(group))) ?? {},
+    );
 
 const user = compare("/q/user/", (record, login) => {
   const { roles, scope, groups, department, site, activities, limited, overdraft, endsAt } = record;
@@ -66,15 +79,10 @@ const pickQuota = (quota: Quota | undefined): AuditValues | undefined =>
     paysBeyond: quota.offered?.beyond === "credit",
   };
 const ownQuota = compare("/q/quota/", pickQuota);
-const groupQuota = compare("/q/quotas/group", (quotas, group) =>
-  pickQuota(entryOf(quotas, foldForSearch(group))),
-);
+const groupQuota = compareGroup("group-quotas", pickQuota);
 const quota: Comparison = (view, subject) => [...ownQuota(view, subject), ...groupQuota(view, subject)];
 
-const grant = compare("/q/grant-plans", (plans, group) => ({
-  amount: plans[group]?.amount,
-  span: plans[group]?.span,
-}));
+const grant = compareGroup("grant-plans", (plan) => ({ amount: plan?.amount, span: plan?.span }));
 
 const budget = compare("/q/budget/", ({ pays, code, unlimited, refill, warnBelow }) => ({
   pays,
@@ -93,7 +101,7 @@ function pickPayer(setting: PayerSetting | undefined): AuditValues | undefined {
   );
 }
 const ownPayer = compare("/q/payer/", pickPayer);
-const groupPayer = compare("/q/payers/group", (payers, group) => pickPayer(payers[foldForSearch(group)]));
+const groupPayer = compareGroup("group-payers", pickPayer);
 const payer: Comparison = (view, subject) => [...ownPayer(view, subject), ...groupPayer(view, subject)];
 
 const till = compare("/q/till/", ({ mostHeld, mostADay, paysOut }) => ({ mostHeld, mostADay, paysOut }));

@@ -9,6 +9,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { budgetOf, storedBudgetAccount, titleOfBudget, toNewBudget } from "../budgets.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
+import { readTable } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import {
@@ -175,8 +176,9 @@ export function removeBudget(view: View, command: CommandHeader, owner: BudgetOw
   if (reserved > 0) return refuse("budget-in-use", { name, reserved });
   if (balance !== 0)
     return refuse("budget-in-use", balance > 0 ? { name, balance } : { name, debt: -balance });
-  const group = Object.values(view.get(keys.groupPayers) ?? {}).find((each) => namesBudget(each, owner))
-    ?.owner.name;
+  const group = readTable(view, "group-payers")
+    .values()
+    .find((each) => namesBudget(each, owner))?.owner.name;
   if (group !== undefined) return refuse("budget-in-use", { name, group });
   view.delete(keys.budget(id));
   const kept: BudgetAccount = { ...account, generation: generation + 1 };

@@ -1,7 +1,7 @@
 // Books pages made at a copier. They are already printed, so nothing is refused; pages beyond the user's
 // credit are flagged for review.
 
-import { judgeRight, type PrinterFunction } from "../../domain/access-right.ts";
+import type { PrinterFunction } from "../../domain/access-right.ts";
 import { type Account, availableCredit, postAmount } from "../../domain/account.ts";
 import type { Copier, CopierReview, CopierService } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
@@ -41,6 +41,7 @@ import type { User } from "../../domain/user.ts";
 import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
 import { activityOfChoice, choosePurseLeniently } from "../purse-choice.ts";
+import { judgeStoredRight } from "../rights.ts";
 import type { View } from "../transaction-view.ts";
 import { noteBudgetCharge } from "./budget-booking.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
@@ -314,11 +315,7 @@ export function mayUseCopierFunction(
   user: User,
   printerFunction: PrinterFunction,
 ): boolean {
-  const rights = view.get(keys.rights);
-  return (
-    rights === undefined ||
-    judgeRight(rights, groupsOf(view, user), printerFunction, machineOf(view, copier)).allowed
-  );
+  return judgeStoredRight(view, groupsOf(view, user), printerFunction, machineOf(view, copier)).allowed;
 }
 
 /**
@@ -351,10 +348,7 @@ export function copierPricesFor(view: Reads, copier: Copier, user: User | undefi
     defaultPrice;
   const profile: PriceProfile = view.get(keys.price(name)) ?? { name, mono: zero, color: zero, sizes: {} };
   const prices = pricesFor(profile, view.at, groupsOf(view, user));
-  const isFree =
-    user !== undefined &&
-    view.get(keys.rights) !== undefined &&
-    mayUseCopierFunction(view, copier, user, "free");
+  const isFree = user !== undefined && mayUseCopierFunction(view, copier, user, "free");
   return isFree ? { ...prices, group: { name: "free", permille: 0 } } : prices;
 }
 

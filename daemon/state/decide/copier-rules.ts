@@ -12,6 +12,7 @@ import { activityOf } from "../activities.ts";
 import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
 import { createQuotaLeftReader } from "../remaining-quota.ts";
+import { readRuleBook } from "../rule-books.ts";
 import type { View } from "../transaction-view.ts";
 
 export interface CopyCheck {
@@ -82,7 +83,7 @@ export function judgeCopies(
   { copier, user, own, sides, at, activity: chosen }: CopyCheck,
 ): CopyVerdict {
   const isOpen = isCopierOpenAt(view, copier, at);
-  const book = view.get(keys.rules);
+  const book = readRuleBook(view);
   const rules =
     book?.rules.filter(
       (rule) => isForCopies(rule) && !(copier.interface === "codes" && needsSessionDetails(rule)),

@@ -1,6 +1,5 @@
 // Decides delegations, and who may release another user's job.
 
-import { judgeRight } from "../../domain/access-right.ts";
 import {
   type Delegation,
   isDelegationActive,
@@ -15,6 +14,7 @@ import { hasPermission, isWithinReach, reachOf } from "../../domain/role-permiss
 import { isUserActive, type User } from "../../domain/user.ts";
 import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
+import { judgeStoredRight } from "../rights.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
@@ -120,12 +120,10 @@ export function mayReleaseAsUser(
 
 /** Says whether a group of the user has the right "Admin" at a printer, and the user's credentials open it. */
 export function hasAdminRightAt(view: Pick<View, "get" | "at">, user: User, printer: PrinterName): boolean {
-  const rights = view.get(keys.rights);
   const found = view.get(keys.printer(printer));
   return (
-    rights !== undefined &&
     found !== undefined &&
-    judgeRight(rights, groupsOf(view, user), "admin", found).allowed &&
+    judgeStoredRight(view, groupsOf(view, user), "admin", found).allowed &&
     isTrustedWithAdminRight(view, user, found)
   );
 }

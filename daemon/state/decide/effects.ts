@@ -4,7 +4,7 @@ import type { Actor } from "../../domain/actor.ts";
 import { isKeyExpired } from "../../domain/api-key.ts";
 import { isLooserApprovalRule } from "../../domain/approval.ts";
 import type { ListedBudget } from "../../domain/budget.ts";
-import { findGrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";
+import { yearlyAmount, type GrantPlans } from "../../domain/grant-plan.ts";
 import { type UserId, nobody } from "../../domain/ids.ts";
 import { isMoneyRow } from "../../domain/ledger.ts";
 import { findMovement, movements } from "../../domain/movement.ts";
@@ -12,9 +12,10 @@ import { budgetAccount, budgetOwnerOf } from "../../domain/purse.ts";
 import type { Effect } from "../../domain/safeguards.ts";
 import type { User } from "../../domain/user.ts";
 import { findListedBudget } from "../budgets.ts";
-import { groupsOf } from "../groups.ts";
+import { findPlanOfMember } from "../grant-plans.ts";
 import { keys, type Prefix, type Records } from "../keys.ts";
 import { measureNestingGifts } from "../nesting-gifts.ts";
+import { readStoredTable } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 import { changesFactor } from "./account-control.ts";
 import type { RecordChange } from "./changed-records.ts";
@@ -39,9 +40,7 @@ function differs({ before, after }: RecordChange<object>, ignored: readonly stri
 export const readUser: Reader<"/q/user/"> = ({ before, after }, view) => {
   if (!after || after.closed) return [];
   const user = after.id;
-  const plans = view.get(keys.grantPlans);
-  const yearlyGrant = (person: User | undefined): number =>
-    yearlyAmount(findGrantPlan(plans, plans ? groupsOf(view, person) : []));
+  const yearlyGrant = (person: User | undefined): number => yearlyAmount(findPlanOfMember(view, person));
   const given =
     Math.max(0, (after.overdraft ?? 0) - (before?.overdraft ?? 0)) +
     Math.max(0, yearlyGrant(after) - yearlyGrant(before));
@@ -83,12 +82,13 @@ export const readUnit: Reader<"/q/unit/"> = ({ before, after }, view) => {
 };
 
 /** Counts one member of each group, because a decision cannot list them. The route counts them all. */
-export const readGrantPlans: Reader<"/q/grant-plans"> = ({ before, after = {} }) =>
-  Object.values(after).flatMap((plan) =>
-    when(yearlyAmount(plan) > yearlyAmount(findGrantPlan(before, [plan.group])), {
-      given: yearlyAmount(plan),
-    }),
+export const readGrantPlans: EffectReader<GrantPlans> = ({ after = {} }, view) => {
+  // A plan that is new on its page may only have moved there.
+  const before = readStoredTable(view, "grant-plans");
+  return Object.entries(after).flatMap(([group, plan]) =>
+    when(yearlyAmount(plan) > yearlyAmount(before.get(group)), { given: yearlyAmount(plan) }),
   );
+};
 
 /** A refill counts with what it can give in a year. */
 export const readBudget: Reader<"/q/budget/"> = ({ before, after }) => {
@@ -123,10 +123,15 @@ export const readPayer: Reader<"/q/payer/"> = ({ before, after }) =>
     user: after?.owner.name as UserId,
   });
 
-export const readGroupPayers: Reader<"/q/payers/group"> = ({ before = {}, after = {} }) =>
-  Object.entries(after).flatMap(([group, { pays, owner }]) =>
-    when(pays === "establishment" && before[group]?.pays !== pays, { unlimited: true, subject: owner.name }),
+export const readGroupPayers: Reader<"/q/page/group-payers/"> = ({ after = {} }, view) => {
+  const before = readStoredTable(view, "group-payers");
+  return Object.entries(after).flatMap(([group, { pays, owner }]) =>
+    when(pays === "establishment" && before.get(group)?.pays !== pays, {
+      unlimited: true,
+      subject: owner.name,
+    }),
   );
+};
 
 export const readApiKeys: Reader<"/q/api-keys"> = ({ before = {}, after = {} }, { at }) =>
   Object.values(after).flatMap((key) => {

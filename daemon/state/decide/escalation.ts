@@ -1,16 +1,18 @@
 // Keeps operators and API keys from gaining rights through what they change. The checks compare records
 // before and after a decision, so they hold for every command, also for one that names a person indirectly.
 import { type GroupedPrinter, judgeRight, listNamedPrinters } from "../../domain/access-right.ts";
-import { findGrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";
+import { yearlyAmount } from "../../domain/grant-plan.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { listScanTargets, noScanning } from "../../domain/scan.ts";
+import { listScanTargets, noScanning, rightByScanTarget } from "../../domain/scan.ts";
 import type { User } from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
+import { findPlanOfGroups } from "../grant-plans.ts";
 import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
 import { gainsOfferedPages } from "../offering-quotas.ts";
 import { listGainedPurses } from "../purse-choice.ts";
+import { judgeStoredRight, listGroupsWithRights, readRightsOf } from "../rights.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import {
   administersDepartmentsOf,
@@ -208,28 +210,26 @@ function mayGiveGroups(
   const old = groupsOf(view, before);
   const groups = groupsOf(view, after);
   if (isEqual(old, groups)) return true;
-  const rights = view.get(keys.rights) ?? {};
+  const rights = readRightsOf(view, [...old, ...groups], "every");
   const gains = (right: "admin" | "free"): boolean =>
-    listNamedPrinters(rights).some(
+    listNamedPrinters(rights, [right]).some(
       (printer) =>
         judgeRight(rights, groups, right, printer).allowed &&
         !judgeRight(rights, old, right, printer).allowed,
     );
   if (gains("admin")) return false;
   if (hasPermissionFor(operator, "money.correct", after)) return true;
-  const plans = view.get(keys.grantPlans);
-  const getsMore = yearlyAmount(findGrantPlan(plans, groups)) > yearlyAmount(findGrantPlan(plans, old));
+  const getsMore = yearlyAmount(findPlanOfGroups(view, groups)) > yearlyAmount(findPlanOfGroups(view, old));
   return !gains("free") && !(before && getsMore);
 }
 
 /** Whether a printer's new groups would give some user group the right "Admin" or free printing there. */
 function wouldWidenRights(view: RightsView, name: PrinterName, groups: readonly string[]): boolean {
-  const rights = view.get(keys.rights) ?? {};
   const before: GroupedPrinter = view.get(keys.printer(name)) ?? { name };
-  return [[], ...Object.keys(rights).map((group) => [group])].some((userGroups) =>
+  return [[], ...listGroupsWithRights(view).map((group) => [group])].some((userGroups) =>
     (["admin", "free"] as const).some((right) => {
-      const old = judgeRight(rights, userGroups, right, before);
-      const now = judgeRight(rights, userGroups, right, { name, groups });
+      const old = judgeStoredRight(view, userGroups, right, before);
+      const now = judgeStoredRight(view, userGroups, right, { name, groups });
       // Without its `never`, a member may have the right through another group.
       return (now.allowed && !old.allowed) || (old.never && !now.never);
     }),
@@ -242,9 +242,9 @@ function redirectsScans(view: RightsView, user: User, changed: readonly string[]
   if (user.closed || !(isNew("email") || isNew("login") || isNew("homeFolder"))) return false;
   const scanning = view.get(keys.scanning) ?? noScanning;
   if (scanning.folder !== undefined && (isNew("login") || isNew("homeFolder"))) return true;
-  const rights = view.get(keys.rights) ?? {};
+  const rights = readRightsOf(view, groupsOf(view, user), "every");
   const isInUse = scanning.scanners.length > 0 || scanning.to === "mail";
   const mayMail = (printer: GroupedPrinter | undefined): boolean =>
     listScanTargets(scanning, rights, groupsOf(view, user), printer).includes("mail");
-  return isNew("email") && isInUse && listNamedPrinters(rights).some(mayMail);
+  return isNew("email") && isInUse && listNamedPrinters(rights, [rightByScanTarget.mail]).some(mayMail);
 }

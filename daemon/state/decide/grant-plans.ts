@@ -4,6 +4,7 @@ import { type UserId, userAccount } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { keys } from "../keys.ts";
+import { readTable, setTableEntry } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
@@ -37,7 +38,6 @@ export const grantPlanCommands: CommandTable<GrantPlanCommands> = {
 
 type Command<N extends keyof GrantPlanCommands> = CommandOf<GrantPlanCommands, N>;
 
-const maxPlans = 200;
 /**
  * Maximum number of users in one "book-grants" command. For each user the command writes an account and up to
  * three ledger rows, and a transaction allows 512 operations.
@@ -62,12 +62,8 @@ function bookGrants({ users }: Command<"book-grants">, view: View): { done: true
  */
 function setGrantPlan(command: Command<"set-grant-plan">, view: View): GrantPlans | Refusal {
   const { group, plan } = command;
-  const { [foldForSearch(group)]: _before, ...others } = view.get(keys.grantPlans) ?? {};
-  if (plan && Object.keys(others).length >= maxPlans)
-    return refuse("bad-input", { field: "group", detail: "too-many", n: maxPlans });
   if (plan && plan.amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  const plans: GrantPlans = plan ? { ...others, [foldForSearch(group)]: { group, ...plan } } : others;
-  view.put(keys.grantPlans, plans);
+  setTableEntry(view, "grant-plans", foldForSearch(group), plan && { group, ...plan });
   appendAuditRow(
     view,
     command,
@@ -75,5 +71,5 @@ function setGrantPlan(command: Command<"set-grant-plan">, view: View): GrantPlan
     group,
     plan && `${plan.amount} each ${plan.span}`,
   );
-  return plans;
+  return Object.fromEntries(readTable(view, "grant-plans").entries());
 }

@@ -1,6 +1,5 @@
 // Finds out whose rights stand behind a command, and whether another person has more rights than that.
 import { type ApiKey, isKeyExpired, keyOfActor } from "../../domain/api-key.ts";
-import { listNamedPrinters } from "../../domain/access-right.ts";
 import type { Actor } from "../../domain/actor.ts";
 import { budgetOwnerOf, type Purse } from "../../domain/purse.ts";
 import {
@@ -13,10 +12,11 @@ import {
   trustedProgramNames,
 } from "../../domain/role-permissions.ts";
 import { isAdministrator, isUserActive, type User } from "../../domain/user.ts";
+import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { apiKeyOf } from "./api-keys.ts";
-import { hasOwnAdminRight } from "../trusted-credentials.ts";
+import { hasOwnAdminRightAnywhere } from "../trusted-credentials.ts";
 
 /** A member of staff or an API key that may do some things, but not everything. */
 export type LimitedOperator = { readonly user: User } | { readonly key: ApiKey };
@@ -93,8 +93,7 @@ export const releasesEverywhere = (operator: LimitedOperator): boolean =>
  * while the operator cannot. Whoever could sign in as that person would gain this right.
  */
 export const releasesMoreThan = (view: RightsView, person: User, operator: LimitedOperator): boolean =>
-  !releasesEverywhere(operator) &&
-  listNamedPrinters(view.get(keys.rights) ?? {}).some((printer) => hasOwnAdminRight(view, person, printer));
+  !releasesEverywhere(operator) && hasOwnAdminRightAnywhere(view, groupsOf(view, person));
 
 /** Whether a person releases the documents of somebody whose roles the operator could not give. */
 export const isDelegateAbove = (view: RightsView, { id }: User, operator: LimitedOperator): boolean =>

@@ -3,14 +3,18 @@
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
 import { keys } from "../keys.ts";
+import { isTableHead } from "../table-records.ts";
 import { type Stamp, View } from "../transaction-view.ts";
 import { decide } from "./index.ts";
 import type { EarlierRows } from "./repeated-commands.ts";
+import { checkStoreLimits } from "./store-limits.ts";
 
 export interface DecisionOnKeys {
   readonly outcome: Outcome;
   /** Every key that the decision read, with its revision (0 if it did not exist). */
   readonly reads: ReadonlyMap<string, number>;
+  /** The heads of the tables that the decision read. Each stands for pages that are not among `reads`. */
+  readonly guards?: readonly string[];
   /** The writes; undefined deletes a key. A refusal writes at most its idempotency record. */
   readonly writes: ReadonlyMap<string, string | undefined>;
 }
@@ -35,5 +39,8 @@ export function decideOnKeys(
   for (const [key, value] of view.writes)
     if (!isRefusal(outcome) || key === idempotencyKey)
       writes.set(key, value === undefined ? undefined : JSON.stringify(value));
-  return { outcome, reads: view.reads, writes };
+  const tooLarge = checkStoreLimits(view, writes);
+  // This refusal has no conditions, because they might not fit either.
+  if (tooLarge) return { outcome: tooLarge, reads: new Map(), writes: new Map() };
+  return { outcome, reads: view.reads, guards: [...view.reads.keys()].filter(isTableHead), writes };
 }

@@ -1,7 +1,7 @@
 // Decides whether a job is allowed to print at a printer, who pays, and how much. Quoting a price and
 // reserving it run the same checks. If several checks would fail, the first one gives the refusal.
 
-import { judgeRight, mayOverrideBlackRule } from "../../domain/access-right.ts";
+import { mayOverrideBlackRule } from "../../domain/access-right.ts";
 import type { ConversionEngine } from "../../domain/conversion-plan.ts";
 import { defined } from "../../domain/defined.ts";
 import { type DocumentFormat, type PackedFacts, type Ticket, toPrintFormat } from "../../domain/document.ts";
@@ -28,6 +28,7 @@ import {
   chosenPurseOf,
   type PurseChoice,
 } from "../purse-choice.ts";
+import { judgeStoredRight, readRightsOf } from "../rights.ts";
 import type { View } from "../transaction-view.ts";
 import { mayReleaseAsUser } from "./delegations.ts";
 import {
@@ -196,9 +197,8 @@ export function priceAtOtherPrinter(
 
 /** Returns zero prices if one of the payer's groups has the right "free" at this printer. */
 function findFreePrices(view: Reads, payer: User | undefined, printer: Printer): UserPrices | undefined {
-  const rights = payer && view.get(keys.rights);
   const profile =
-    rights && judgeRight(rights, groupsOf(view, payer), "free", printer).allowed
+    payer && judgeStoredRight(view, groupsOf(view, payer), "free", printer).allowed
       ? view.get(keys.price(printer.price))
       : undefined;
   return profile && { ...pricesFor(profile, view.at), group: { name: "free", permille: 0 } };
@@ -218,9 +218,10 @@ function buildBaseTicket(
     printer,
   }: { readonly queue: Queue; readonly payer: User | undefined; readonly printer: Printer },
 ): Ticket {
+  const groups = groupsOf(view, payer);
   return {
     ...ticket,
-    ...(asSent && mayOverrideBlackRule(view.get(keys.rights) ?? {}, groupsOf(view, payer), printer)
+    ...(asSent && mayOverrideBlackRule(readRightsOf(view, groups, printer), groups, printer)
       ? { asSent }
       : {}),
     ...(queue.confidential ? { confidential: true } : {}),

@@ -13,6 +13,7 @@ import { foldForSearch } from "../../domain/search-text.ts";
 import { budgetOf, isPayerRemoved } from "../budgets.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
+import { readTable, setTableEntry } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
@@ -37,16 +38,12 @@ export const payerCommands: CommandTable<PayerCommands> = {
   },
 };
 
-/** The settings of all groups share one record, which must fit in the store. */
-const maxGroupPayers = 500;
-
 function setPayer(command: CommandOf<PayerCommands>, view: View): { setting?: OwnedPayerSetting } | Refusal {
   const { owner } = command;
   const user = owner.kind === "user" ? view.get(keys.user(owner.name as UserId)) : undefined;
   if (owner.kind === "user" && !user) return refuse("no-such-thing", { kind: "user", name: owner.name });
   const group = foldForSearch(owner.name);
-  const ofGroups = new Map(user ? [] : Object.entries(view.get(keys.groupPayers) ?? {}));
-  const before = user ? view.get(keys.payer(user.id)) : ofGroups.get(group);
+  const before = user ? view.get(keys.payer(user.id)) : readTable(view, "group-payers").get(group);
   const name = user?.login ?? owner.name;
   const shown = before && !isPayerRemoved(view, before) ? before : undefined;
   if (isStale(command, shown)) return refuse("changed-meanwhile", { kind: owner.kind, name });
@@ -67,13 +64,7 @@ function setPayer(command: CommandOf<PayerCommands>, view: View): { setting?: Ow
   };
   if (user && setting) view.put(keys.payer(user.id), setting);
   else if (user) view.delete(keys.payer(user.id));
-  else {
-    if (setting) ofGroups.set(group, setting);
-    else ofGroups.delete(group);
-    if (ofGroups.size > maxGroupPayers)
-      return refuse("bad-input", { field: "groups", detail: "too-many", n: maxGroupPayers });
-    view.put(keys.groupPayers, Object.fromEntries(ofGroups));
-  }
+  else setTableEntry(view, "group-payers", group, setting);
   appendAuditRow(view, command, setting ? "payer set" : "payer removed", name);
   return setting ? { setting } : {};
 }

@@ -28,12 +28,12 @@ import {
   quotaOf,
 } from "../remaining-quota.ts";
 import type { SeenVersion } from "../seen-version.ts";
+import { setTableEntry } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { isStale, nextVersion } from "./optimistic-locking.ts";
 import { saveQuotaAccount } from "./quota-counts.ts";
-import { checkGroupRecordSize } from "./shared-record-size.ts";
 
 export interface QuotaCommands {
   /**
@@ -80,13 +80,9 @@ export function setQuota(command: Command<"set-quota">, view: View): Quota | Ref
   const changed: Quota = { ...carriedOver, owner, limits, ...rest, version: nextVersion(before) };
   const quota = { ...changed, immediate: immediateTerms(before, changed, view.at) };
   const isNone = Object.keys(limits).length === 0;
-  if (owner.kind === "group") {
-    const { [foldForSearch(owner.name)]: _before, ...others } = view.get(keys.groupQuotas) ?? {};
-    const all = isNone ? others : { ...others, [foldForSearch(owner.name)]: quota };
-    const tooLarge = checkGroupRecordSize(all);
-    if (tooLarge) return tooLarge;
-    view.put(keys.groupQuotas, all);
-  } else if (!isNone) view.put(keys.quota(owner.kind, owner.name), quota);
+  if (owner.kind === "group")
+    setTableEntry(view, "group-quotas", foldForSearch(owner.name), isNone ? undefined : quota);
+  else if (!isNone) view.put(keys.quota(owner.kind, owner.name), quota);
   else if (before) view.delete(keys.quota(owner.kind, owner.name));
   appendAuditRow(
     view,

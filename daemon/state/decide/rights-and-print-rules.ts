@@ -14,6 +14,7 @@ import {
   type RulePrinter,
   runRules,
   testsQuota,
+  maxRules,
 } from "../../domain/print-rule.ts";
 import type { Printer } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -24,6 +25,8 @@ import { keys } from "../keys.ts";
 import { checkApproversExist } from "../print-approvers.ts";
 import { activityOfChoice } from "../purse-choice.ts";
 import { createQuotaLeftReader } from "../remaining-quota.ts";
+import { readRightsOf } from "../rights.ts";
+import { putRuleBook, readRuleBook } from "../rule-books.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
@@ -48,16 +51,12 @@ export const ruleCommands: CommandTable<RuleCommands> = {
 
 type Command<N extends keyof RuleCommands> = CommandOf<RuleCommands, N>;
 
-const maxRules = 200;
-/** Number of rule versions kept so that they can be restored. */
-const versionsKept = 20;
-
 const isUnknownToOlderBoxes = ({ when, action }: Rule): boolean =>
   action.do === "approve" || when.sources !== undefined || when.label !== undefined || testsQuota(when);
 
 /** Replaces all print rules with a new version, and keeps the recent versions. */
 function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
-  const before = view.get(keys.rules);
+  const before = readRuleBook(view);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
   if (command.rules.length > maxRules)
     return refuse("bad-input", { field: "rules", detail: "too-many", n: maxRules });
@@ -66,7 +65,7 @@ function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): Rule
   const unknown = checkApproversExist(view, command.rules, before?.rules ?? []);
   if (unknown) return unknown;
   const version = nextVersion(before);
-  const book: RuleBook = {
+  const book = {
     ...before,
     rules: command.rules,
     zone: command.zone,
@@ -74,11 +73,8 @@ function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): Rule
     at: stamp.at,
     by: command.by.name,
   };
-  if (before) view.put(keys.formerRules(version - 1), before);
-  if (view.get(keys.formerRules(version - versionsKept)))
-    view.delete(keys.formerRules(version - versionsKept));
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
-  view.put(keys.rules, book);
+  putRuleBook(view, book);
   appendAuditRow(
     view,
     command,
@@ -133,9 +129,8 @@ function checkPrintRights(
   { user, printer, quote, isUncounted }: PrintCheck,
   binding: "no" | "never" = "no",
 ): Refusal | undefined {
-  const rights = view.get(keys.rights);
-  if (!rights) return undefined;
   const groups = groupsOf(view, user);
+  const rights = readRightsOf(view, groups, printer);
   const check = (printerFunction: PrinterFunction, least: typeof binding): Refusal | undefined => {
     const { allowed, group = "", never } = judgeRight(rights, groups, printerFunction, printer);
     if (allowed || (least === "never" && !never)) return undefined;
@@ -180,7 +175,7 @@ export function applyRules(
   view: Pick<View, "get" | "at"> & Partial<Pick<View, "today">>,
   { job, facts, user, printer, ticket, at }: RuleParts,
 ): RuleOutcome {
-  const book = view.get(keys.rules);
+  const book = readRuleBook(view);
   if (!book || book.rules.length === 0) return { ticket, applied: [] };
   const ruled: RuledJob = {
     title: job.title,

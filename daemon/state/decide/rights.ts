@@ -16,10 +16,10 @@ import type { User } from "../../domain/user.ts";
 import { featureLevelOf, neverRightsFrom } from "../feature-levels.ts";
 import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
+import { putRightsRow, readRightsOf, readRightsRow } from "../rights.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
-import { checkGroupRecordSize } from "./shared-record-size.ts";
 
 export interface RightCommands {
   /**
@@ -37,6 +37,13 @@ export interface RightCommands {
     };
     answer: GroupRights;
   };
+  /** Does the same at several printers at once. */
+  "set-right-at-printers": {
+    input: Omit<RightCommands["set-right"]["input"], "printer" | "printerGroup"> & {
+      printers: readonly PrinterName[];
+    };
+    answer: GroupRights;
+  };
 }
 
 export const rightCommands: CommandTable<RightCommands> = {
@@ -48,39 +55,59 @@ export const rightCommands: CommandTable<RightCommands> = {
     offline: "never",
     repeat: "by-id",
   },
+  "set-right-at-printers": {
+    decide: (command, view) => changeRow(command, view, "printers", command.printers),
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
 };
 
-type SetRight = CommandOf<RightCommands, "set-right">;
+type SetRight = CommandOf<RightCommands>;
 
 /** Changes a group's rights for one printer, a printer group, or all printers. */
-function setRight(command: SetRight, view: View): GroupRights | Refusal {
-  const { group, ticks, printer, printerGroup } = command;
+function setRight(command: CommandOf<RightCommands, "set-right">, view: View): GroupRights | Refusal {
+  const { printer, printerGroup } = command;
+  if (printer !== undefined) return changeRow(command, view, "printers", [printer]);
+  return printerGroup === undefined
+    ? changeRow(command, view, "all", [])
+    : changeRow(command, view, "printerGroups", [printerGroup]);
+}
+
+function changeRow(
+  command: SetRight,
+  view: View,
+  field: "all" | "printers" | "printerGroups",
+  names: readonly string[],
+): GroupRights | Refusal {
+  const { group, ticks } = command;
   if (Object.values(ticks).includes("never") && featureLevelOf(view.get(keys.meta)) < neverRightsFrom)
     return refuse("upgrade-under-way");
-  const rights = view.get(keys.rights) ?? {};
-  const row = entryOf(rights, group) ?? { all: {} };
-  const where = printer ?? printerGroup;
-  const field = printer === undefined ? "printerGroups" : "printers";
-  const after = applyTicks(where === undefined ? row.all : (entryOf(row[field], where) ?? {}), command);
-  if (isRefusal(after)) return after;
-  const changed: GroupRights =
-    where === undefined ? { ...row, all: after } : { ...row, [field]: { ...row[field], [where]: after } };
-  const { [group]: _row, ...others } = rights;
+  const stored = readRightsRow(view, group);
+  const row = stored ?? { all: {} };
+  const cells: [string, Ticks][] = [];
+  for (const name of field === "all" ? [""] : names) {
+    const after = applyTicks(field === "all" ? row.all : (entryOf(row[field], name) ?? {}), command);
+    if (isRefusal(after)) return after;
+    cells.push([name, after]);
+  }
+  const first = cells[0]?.[1] ?? {};
+  const changed = {
+    ...row,
+    [field]: field === "all" ? first : { ...row[field], ...Object.fromEntries(cells) },
+  };
   // An empty row would take its group out of "everybody else", which a row of `never` had not done.
   const isDropped = saysOnlyNever(row) && listTicks(changed).length === 0;
-  const all = isDropped ? others : { ...rights, [group]: changed };
-  const tooLarge = checkGroupRecordSize(all);
-  if (tooLarge) return tooLarge;
+  putRightsRow(view, group, stored, isDropped ? undefined : changed);
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
-  view.put(keys.rights, all);
-  const list = Object.keys(ticks).map((name) => `${name} ${formatTick(after[name as PrinterFunction])}`);
-  appendAuditRow(
-    view,
-    command,
-    "right set",
-    group,
-    [...(where === undefined ? [] : [where]), ...list].join(", "),
+  // Among several printers, some may keep a `never` where the others take a no.
+  const shown = cells.length > 1 ? ticks : first;
+  const list = Object.keys(ticks).map(
+    (name) => `${name} ${formatTick(shown[name as PrinterFunction] ?? undefined)}`,
   );
+  appendAuditRow(view, command, "right set", group, [...names, ...list].join(", "));
   return changed;
 }
 
@@ -103,9 +130,8 @@ function applyTicks(before: Ticks, { group, ticks, liftsNever }: SetRight): Tick
 
 /** Refuses an order that is forbidden by a `never` for all printers. A plain no does not bind the print room. */
 export function checkOrderNotForbidden(view: View, user: User, hasColor: boolean): Refusal | undefined {
-  const rights = view.get(keys.rights);
-  if (!rights) return undefined;
   const groups = groupsOf(view, user);
+  const rights = readRightsOf(view, groups);
   for (const name of hasColor ? (["print", "print-color"] as const) : (["print"] as const)) {
     const { never, group = "" } = judgeRight(rights, groups, name);
     if (never) return refuse("right-missing", { function: name, group, never: "never" });

@@ -33,6 +33,7 @@ import {
   type PurseChoice,
 } from "../purse-choice.ts";
 import type { StateReader } from "../reader.ts";
+import { readTable } from "../tables.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 import { ifUserInScope } from "./scope-rules.ts";
 
@@ -86,7 +87,7 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
   "due-refills": { answer: listDueRefills, scope: { filter: () => [] } },
   payers: {
     answer: (state) =>
-      [...Object.values(state.get(keys.groupPayers) ?? {}), ...state.scan("/q/payer/")].filter(
+      [...readTable(state, "group-payers").values(), ...state.scan("/q/payer/")].filter(
         (each) => !isPayerRemoved(state, each),
       ),
     scope: {

@@ -14,12 +14,13 @@ import type { BudgetOwner } from "../../domain/purse.ts";
 import { hasPermission } from "../../domain/role-permissions.ts";
 import { type CredentialKind, credentialKinds, type User } from "../../domain/user.ts";
 import { budgetOf } from "../budgets.ts";
-import { readNesting } from "../groups.ts";
+import { groupsOf, readNesting } from "../groups.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
+import { listGroupsWithRights, readRightsOf } from "../rights.ts";
 import {
   actsAsHead,
-  hasOwnAdminRight,
+  hasOwnAdminRightAnywhere,
   isTrustedToRelease,
   type LimitedCredential,
   listBrowserCredentials,
@@ -113,11 +114,10 @@ function listAgainstOwnPowers(
   units: readonly HeadedUnit[],
 ): CredentialKind[] {
   const releasing = listReleaseCredentials(state, user);
-  const printers = releasing.length === 0 ? [] : listNamedPrinters(state.get(keys.rights) ?? {});
   return [
     ...(user.roles?.length ? listFailing(listRoleCredentials(state, user), rolesOf(user)) : []),
     ...(hasPermission(user, "jobs.release") ? listFailing(releasing, releasingFor(user)) : []),
-    ...(printers.some((printer) => hasOwnAdminRight(state, user, printer))
+    ...(releasing.length > 0 && hasOwnAdminRightAnywhere(state, groupsOf(state, user))
       ? listFailing(releasing, releasingAll)
       : []),
     ...units.flatMap((unit) =>
@@ -156,11 +156,12 @@ const maxMembersChecked = 1_000;
 
 function listHolders(state: StateReader): User[] {
   const units = listHeadedUnits(state);
-  const rights = state.get(keys.rights) ?? {};
-  const printers = listNamedPrinters(rights);
-  const adminGroups = Object.keys(rights).filter((group) =>
-    printers.some((printer) => judgeRight(rights, [group], "admin", printer).allowed),
-  );
+  const adminGroups = listGroupsWithRights(state).filter((group) => {
+    const rights = readRightsOf(state, [group], "every");
+    return listNamedPrinters(rights, ["admin"]).some(
+      (printer) => judgeRight(rights, [group], "admin", printer).allowed,
+    );
+  });
   const candidates = new Set([
     ...state.people.withRole(),
     ...units.map(({ manager }) => manager),

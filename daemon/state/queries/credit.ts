@@ -1,4 +1,5 @@
 // Queries about credit, grants, debts, refunds and VAT.
+import { readTable } from "../tables.ts";
 import { ifUserInScope, recordsInScope } from "./scope-rules.ts";
 import { debtOf, ownMoney, spendableCredit } from "../../domain/account.ts";
 import { type Grant, listRemainingGrants } from "../../domain/grant.ts";
@@ -59,7 +60,10 @@ export const creditQueries: QueryTable<CreditQueries> = {
     answer: (state, query) => state.people.debtors.list(query),
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
   },
-  "grant-plans": { answer: (state) => state.get(keys.grantPlans) ?? {}, scope: "unscoped" },
+  "grant-plans": {
+    answer: (state) => Object.fromEntries(readTable(state, "grant-plans").entries()),
+    scope: "unscoped",
+  },
   "due-grants": { answer: listDueGrants, scope: { filter: () => ({ users: [] }) } },
   "refund-requests": {
     answer: (state) => [...state.scan("/q/refund/")].sort((a, b) => b.at - a.at),

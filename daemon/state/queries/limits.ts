@@ -1,6 +1,6 @@
 // Queries about quotas, rights and print rules.
 
-import type { Rights } from "../../domain/access-right.ts";
+import type { GroupedPrinter, Rights } from "../../domain/access-right.ts";
 import { availableCredit } from "../../domain/account.ts";
 import type { AccountId, UserId } from "../../domain/ids.ts";
 import { outstandingAllowance } from "../../domain/offline-allowance.ts";
@@ -16,6 +16,9 @@ import { keys } from "../keys.ts";
 import { type LimitExceptions, listLimitExceptions } from "../limit-exceptions.ts";
 import type { StateReader } from "../reader.ts";
 import { quotaAccountOf, quotaLimitsFor, quotaOf } from "../remaining-quota.ts";
+import { readAllRights, readRightsOf } from "../rights.ts";
+import { readRuleBook, joinRuleParts } from "../rule-books.ts";
+import { readTable } from "../tables.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 
 export interface LimitQueries {
@@ -32,7 +35,8 @@ export interface LimitQueries {
   "blocked-people": { input: { within?: Reach }; answer: LongWork<readonly BlockedPeople[]> };
   /** The people who have a quota or a payer of their own. */
   "limit-exceptions": { input: { search: string; limit: number; within?: Reach }; answer: LimitExceptions };
-  rights: { input: object; answer: Rights };
+  /** All rights, or only those that can apply to the members of `groups`, or at `printer`. */
+  rights: { input: { groups?: readonly string[]; printer?: GroupedPrinter | undefined }; answer: Rights };
   rules: { input: object; answer: RuleBook | undefined };
   /** Earlier versions of the rules, newest first. */
   "former-rules": { input: object; answer: readonly RuleBook[] };
@@ -40,7 +44,7 @@ export interface LimitQueries {
 
 export const limitQueries: QueryTable<LimitQueries> = {
   quotas: {
-    answer: (state) => [...state.scan("/q/quota/"), ...Object.values(state.get(keys.groupQuotas) ?? {})],
+    answer: (state) => [...state.scan("/q/quota/"), ...readTable(state, "group-quotas").values()],
     scope: { filter: (all, scope) => all.filter(({ owner }) => isOwnerInScope(owner, scope)) },
   },
   "quota-lines": {
@@ -61,11 +65,17 @@ export const limitQueries: QueryTable<LimitQueries> = {
     answer: listLimitExceptions,
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
   },
-  rights: { answer: (state) => state.get(keys.rights) ?? {}, scope: "unscoped" },
-  rules: { answer: (state) => state.get(keys.rules), scope: "unscoped" },
+  rights: {
+    answer: (state, { groups, printer }) =>
+      groups ? readRightsOf(state, groups, printer ?? "every") : readAllRights(state, printer),
+    scope: "unscoped",
+  },
+  rules: { answer: (state) => readRuleBook(state), scope: "unscoped" },
   "former-rules": {
     answer: (state) =>
-      [...state.scan("/q/rules-before/")].sort((a, b) => (b.version ?? 0) - (a.version ?? 0)),
+      [...state.scan("/q/rules-before/")]
+        .map((book) => joinRuleParts(state, book))
+        .sort((a, b) => (b.version ?? 0) - (a.version ?? 0)),
     scope: "unscoped",
   },
 };

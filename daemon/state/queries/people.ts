@@ -1,5 +1,5 @@
 // Queries about people, their units and their activities.
-import { groupsOf, listGroupLinks, readNesting } from "../groups.ts";
+import { groupsOf, hasNesting, readNesting } from "../groups.ts";
 import { measureNestingGifts, type NestingGifts } from "../nesting-gifts.ts";
 import { ifUserInScope } from "./scope-rules.ts";
 import type { ApprovalRule, LargeAct } from "../../domain/approval.ts";
@@ -212,7 +212,7 @@ function buildLimitTest(
 
 /** Returns undefined where no group is nested, which spares a walk for every person. */
 const findNesting = (state: StateReader): Nesting | undefined =>
-  listGroupLinks(state).some((links) => Object.keys(links).length > 0) ? readNesting(state) : undefined;
+  hasNesting(state) ? readNesting(state) : undefined;
 
 function countUsers(state: StateReader, { within }: Query<"user-count">): number {
   if (within === undefined) return state.get(keys.userCount) ?? 0;

@@ -299,6 +299,13 @@ export const problems: Translation<typeof english> = {
   "refused.logo-blank": "Ce logo serait invisible sur du papier blanc. Choisissez-en un autre.",
   "refused.logo-too-large": "Cette image est trop grande. Choisissez-la dans la console, qui la réduit.",
   "refused.logo-unreadable": "Ce fichier n'est pas un PNG lisible. La console accepte aussi JPEG et SVG.",
+  "refused.too-large-to-store":
+    "Trop volumineux pour être enregistré. Raccourcissez les listes ou les textes.",
+  "refused.too-large-to-store.parts": "Trop de changements à la fois. Procédez en plusieurs étapes.",
+  "refused.too-large-to-store.long":
+    "Ce nom est trop long pour être enregistré. Choisissez-en un plus court.",
+  "refused.upgrade-under-way.full":
+    "Cette liste est pleine tant que tous les boîtiers ne sont pas à jour. Mettez-les à jour, puis réessayez.",
   "refused.still-in-use": "Suppression impossible : c'est encore utilisé ailleurs.",
   "refused.still-in-use.named": "Suppression impossible : {kind} « {name} » sert encore ailleurs.",
   "refused.strength-too-low":
@@ -313,7 +320,7 @@ export const problems: Translation<typeof english> = {
   "detail.too-big": "{n} ou moins",
   "detail.too-few": "au moins {n}",
   "detail.too-many": "{n} au plus",
-  "detail.no-room": "trop de groupes ont ce réglage. Placez-le sur un groupe qui en contient plusieurs",
+  "detail.alone": "incompatible avec {name}",
   "detail.positive": "plus de 0",
   "detail.not-zero": "tout sauf 0",
   "detail.most-money": "{total} au plus",

@@ -149,6 +149,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "claim-received-mail": ["nobody there", { mail: "m" }],
   "claim-report-mail": ["nobody there", { mail: "m1", first: "2026-01-01" }],
   "set-right": ["an administrator", { group: "staff", ticks: { print: true } }],
+  "set-right-at-printers": ["an administrator", { group: "staff", ticks: { print: true }, printers: [hall] }],
   "set-rules": ["an administrator", { rules: [], zone: "UTC" }],
   "set-delegation": ["the person", { ...person, to: ann, endsAt: Date.UTC(2026, 0, 9) }],
   "remove-delegation": ["the person", { ...person, to: ann }],

@@ -215,6 +215,7 @@ export const samples: Samples<CommandName> = {
     };
   },
   "finish-order": (_, n) => ({ by, user: amelie, order: firstOrder, state: n % 2 ? "printed" : "collected" }),
+  "set-right-at-printers": (_, n) => ({ by, group: "staff", ticks: { fax: n % 2 > 0 }, printers: [hall] }),
   "set-right": (_, n) => ({
     by,
     group: "staff",
@@ -444,7 +445,7 @@ export const samples: Samples<CommandName> = {
   "claim-job": () => ({ by: asAmelie, job: j2, sender: { ...nobody, strength: "bound", user: amelie } }),
   "assign-job": () => ({ by, job: j1, user: amelie, reason: "hers" }),
   "move-job": (_, n) => ({ by, job: j1, queue: n % 2 ? exam : pages }),
-  "cancel-job": () => ({ by, job: j2, reason: "old" }),
+  "cancel-job": (_, n) => ({ by: n % 2 ? by : byBox, job: j2, reason: "old" }),
   "warn-expiry": (_, n) => ({ by: byBox, job: j1, until: n }),
   "count-prints": () => ({ by, printer: hall, prints: [] }),
   "delete-later": (_, n) => ({ by: asAmelie, job: j1, ms: n % 2 ? 0 : 1 }),

@@ -8,6 +8,7 @@ import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
+import { isTablePage } from "../../../daemon/state/table-records.ts";
 import { View } from "../../../daemon/state/transaction-view.ts";
 import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
@@ -32,7 +33,7 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
  * Tells whether a value in the store is a record with named fields, as opposed to a count or a list of names.
  */
 const hasFields = (key: string, value: unknown): value is Record<string, unknown> =>
-  key.startsWith("/q/") && key !== "/q/levels" && isRecord(value);
+  key.startsWith("/q/") && key !== "/q/levels" && !isTablePage(key) && isRecord(value);
 
 test("fields that a newer box wrote survive every command of an older one", () => {
   const accepted = new Set<CommandName>();

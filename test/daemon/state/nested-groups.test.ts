@@ -10,7 +10,6 @@ import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { computeCurrentCredit } from "../../../daemon/state/current-credit.ts";
 import { hasAdminRightAt } from "../../../daemon/state/decide/delegations.ts";
-import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import { groupsOf } from "../../../daemon/state/groups.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
@@ -26,6 +25,7 @@ import {
   jobOf,
   operator as by,
 } from "./school.ts";
+import { decideAside } from "./stored-world.ts";
 import { box, type World } from "./world.ts";
 
 type GroupChange = Pick<Unit, "parents" | "department" | "title"> & { readonly closed?: boolean };
@@ -40,17 +40,6 @@ const codeOf = (outcome: object): string =>
 const stateOf = (world: World) => ({ get: (key) => world.get(key) }) as StateReader;
 const amelieIn = (world: World) => stateOf(world).get(keys.user(amelie)) ?? assert.fail();
 const release = { name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: box } as const;
-
-/** Decides a command as a box does, without applying it. */
-const decideAside = (world: World, command: Command) =>
-  decideOnKeys(
-    command,
-    (key) => {
-      const found = world.records.get(key);
-      return found && { value: JSON.stringify(found.value), revision: found.revision };
-    },
-    { at: world.now, box, order: 0 },
-  );
 
 /** Amélie's class 6A came in as a department. It is in Sixièmes, which is in Élèves. */
 function createClasses(): World {
@@ -141,7 +130,7 @@ test("of two changes that make a circle together, each depends on what the other
     [one, other],
     [other, one],
   ] as const)
-    assert.ok([...first.writes.keys()].some((key) => key.includes("group-links") && second.reads.has(key)));
+    assert.ok([...first.writes.keys()].some((key) => key.startsWith("/q/table/") && second.reads.has(key)));
 });
 
 test("a group that holds groups is not removed, and a removed group is in none", () => {

@@ -9,6 +9,7 @@ import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { computeCopierTerms } from "../../../daemon/state/queries/copiers.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
+import { readAllRights } from "../../../daemon/state/rights.ts";
 import {
   acceptTestJob,
   amelie,
@@ -29,7 +30,7 @@ type Change = Omit<Command<"set-right">, "name" | "by" | "group">;
 const codeOf = (outcome: object): string => (isRefusal(outcome) ? outcome.refused : "done");
 const setRight = (world: World, group: string, change: Change): string =>
   codeOf(world.execute({ name: "set-right", by, group, ...change }));
-const rightsOf = (world: World): Rights => world.get(keys.rights) as Rights;
+const rightsOf = (world: World): Rights => readAllRights(world as never);
 
 /** Amélie is in 6A, which is in Sixièmes, and in the art club, which may do everything. */
 function createClass(): World {
@@ -163,7 +164,7 @@ test("a client that knows only yes and no cannot erase a never", () => {
   setRight(world, "6A", { ticks: { fax: "never" } });
   assert.equal(setRight(world, "6A", { ticks: { fax: false, copy: true } }), "done");
   for (const fax of [true, null]) assert.equal(setRight(world, "6A", { ticks: { fax } }), "right-is-never");
-  assert.deepEqual(rightsOf(world), { "6A": { all: { fax: "never", copy: true } } });
+  assert.deepEqual(rightsOf(world), { "6A": { all: { fax: "never", copy: true }, isOnlyNever: false } });
   setRight(world, "6A", { ticks: { fax: false }, liftsNever: true });
   assert.equal(rightsOf(world)["6A"]?.all.fax, false);
 });

@@ -150,7 +150,7 @@ export const payerBugs = {
   "a cut-off box knows no groups in groups": {
     plan: "every way to pay",
     rule: "payers",
-    decideHere: misreading("reserve", "/q/group-links/", () => undefined),
+    decideHere: misreading("reserve", "/q/page/group-parents/", () => undefined),
   },
   "a cut costs money without a yes": {
     plan: "every way to pay",

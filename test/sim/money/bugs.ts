@@ -109,7 +109,7 @@ export const moneyBugs = {
   "the payer of a group does not hold for the groups in it": {
     rule: "payers",
     needsPayers: true,
-    plant: misreading("reserve", "/q/group-links/", () => undefined),
+    plant: misreading("reserve", "/q/page/group-parents/", () => undefined),
   },
   "a budget is refilled at each release": {
     rule: "budgets",

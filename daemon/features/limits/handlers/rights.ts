@@ -18,7 +18,7 @@ export const rightHandlers: Handlers<typeof rightRoutes> = {
   "GET /api/v1/users/{login}/rights": (core, { params, query }) =>
     withUser(core, params.login, (member) => {
       const groups = core.accounting.query({ name: "groups-of", member });
-      const rights = core.accounting.query({ name: "rights" });
+      const rights = core.accounting.query({ name: "rights", groups });
       const printer = query.printer && core.accounting.query({ name: "printer", printer: query.printer });
       const verdict = (name: PrinterFunction) => judgeRight(rights, groups, name, printer);
       const all = core.accounting.query({ name: "printers" });

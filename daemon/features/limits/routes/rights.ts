@@ -1,6 +1,6 @@
 // Access rights: what the people of a group may do at printers.
 import { z } from "zod";
-import { printerFunctions } from "../../../domain/access-right.ts";
+import { maxPrintersPerRightChange, printerFunctions } from "../../../domain/access-right.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
 
@@ -86,6 +86,8 @@ export const rightRoutes = defineRoutes({
       /** Needed to replace a `never`. Without it `false` leaves one as it is, and `true` or `null` is refused. */
       liftsNever: z.boolean().exactOptional(),
       printer: printerName.exactOptional(),
+      /** Several printers that get the same ticks, in place of `printer` and `printerGroup`. */
+      printers: z.array(printerName).min(1).max(maxPrintersPerRightChange).exactOptional(),
       printerGroup: text.exactOptional(),
     }),
     answer: rightsRow,

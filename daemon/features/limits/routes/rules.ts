@@ -1,6 +1,7 @@
 // Print rules, and their simulation on past jobs.
 import { z } from "zod";
 import { jobSources } from "../../../domain/job.ts";
+import { maxRules } from "../../../domain/print-rule.ts";
 import { unrecordedFacts } from "../../../domain/rule-trial.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";
@@ -147,7 +148,8 @@ export const ruleRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    body: z.strictObject({ rules: z.array(rule).max(200), version: version.exactOptional() }),
+    maxBodyBytes: 1_000_000,
+    body: z.strictObject({ rules: z.array(rule).max(maxRules), version: version.exactOptional() }),
     answer: rulesView,
   },
 });

@@ -1,0 +1,18 @@
+// Finds the regular grant of a person's groups.
+import { type GrantPlan, pickMostGenerous } from "../domain/grant-plan.ts";
+import type { Membership } from "../domain/group-nesting.ts";
+import { foldForSearch } from "../domain/search-text.ts";
+import { groupsOf } from "./groups.ts";
+import { readTable } from "./tables.ts";
+import type { View } from "./transaction-view.ts";
+
+type Records = Pick<View, "get">;
+
+/** Returns the most generous plan of these groups. */
+export function findPlanOfGroups(view: Records, groups: readonly string[]): GrantPlan | undefined {
+  const plans = readTable(view, "grant-plans");
+  return pickMostGenerous(groups.flatMap((group) => plans.get(foldForSearch(group)) ?? []));
+}
+
+export const findPlanOfMember = (view: Records, member: Membership | undefined): GrantPlan | undefined =>
+  readTable(view, "grant-plans").isEmpty ? undefined : findPlanOfGroups(view, groupsOf(view, member));

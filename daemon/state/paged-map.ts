@@ -1,0 +1,80 @@
+// A map of any size, stored as pages of a few entries each. The hash of an entry's name gives its page. When the
+// map grows, one page at a time is split in two (linear hashing), so a change writes at most three pages.
+import { entryOf } from "../domain/group-nesting.ts";
+import type { Key } from "./keys.ts";
+import type { MapSize, Page } from "./table-records.ts";
+import type { View } from "./transaction-view.ts";
+
+type Records = Pick<View, "get">;
+
+/** Where a map's pages are, and how many entries one holds on average. */
+export interface MapLayout {
+  readonly keyOf: (page: number) => Key;
+  readonly perPage: number;
+}
+
+export const emptyMap: MapSize = { pages: 1, entries: 0 };
+
+/** FNV-1a with a final mix, because the page comes from the low bits. It is part of the stored format. */
+function hashName(name: string): number {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  return (hash ^ (hash >>> 13)) >>> 0;
+}
+
+const largestPowerOfTwo = (upTo: number): number => 1 << (31 - Math.clz32(upTo));
+
+function findPage(name: string, pages: number): number {
+  const half = largestPowerOfTwo(pages);
+  const page = hashName(name) % (2 * half);
+  return page < pages ? page : page - half;
+}
+
+const readPage = <T>(view: Records, { keyOf }: MapLayout, page: number): Page<T> =>
+  (view.get(keyOf(page)) as Page<T> | undefined) ?? {};
+
+function writePage<T>(view: View, { keyOf }: MapLayout, page: number, entries: readonly [string, T][]): void {
+  if (entries.length === 0) view.delete(keyOf(page));
+  else view.put(keyOf(page), Object.fromEntries(entries) as never);
+}
+
+export const findMapEntry = <T>(
+  view: Records,
+  layout: MapLayout,
+  size: MapSize,
+  name: string,
+): T | undefined =>
+  size.entries === 0 ? undefined : entryOf(readPage<T>(view, layout, findPage(name, size.pages)), name);
+
+/** Lists all entries, in no particular order. */
+export function listMapEntries<T>(view: Records, layout: MapLayout, size: MapSize): [string, T][] {
+  const entries: [string, T][] = [];
+  for (let page = 0; page < size.pages && entries.length < size.entries; page++)
+    entries.push(...Object.entries(readPage<T>(view, layout, page)));
+  return entries;
+}
+
+/** Sets an entry, or removes it if `entry` is undefined. The caller stores the size that this returns. */
+export function setMapEntry<T>(
+  view: View,
+  layout: MapLayout,
+  size: MapSize,
+  name: string,
+  entry: T | undefined,
+): MapSize {
+  const page = findPage(name, size.pages);
+  const before = Object.entries(readPage<T>(view, layout, page));
+  const after = before.filter(([each]) => each !== name);
+  if (entry !== undefined) after.push([name, entry]);
+  writePage(view, layout, page, after);
+  const entries = size.entries + after.length - before.length;
+  if (entries <= size.pages * layout.perPage) return { ...size, entries };
+  const pages = size.pages + 1;
+  const divided = size.pages - largestPowerOfTwo(size.pages);
+  const parts = Map.groupBy(Object.entries(readPage<T>(view, layout, divided)), ([each]) =>
+    findPage(each, pages),
+  );
+  for (const each of [divided, size.pages]) writePage(view, layout, each, parts.get(each) ?? []);
+  return { ...size, pages, entries };
+}

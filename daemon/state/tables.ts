@@ -1,0 +1,89 @@
+// Tables: maps that grow with the site, such as the quotas of all groups. A table has a head and pages
+// (`paged-map.ts`). Every change writes the head, so the head alone is a condition of the transaction, and a
+// decision may read any number of pages.
+import { entryOf } from "../domain/group-nesting.ts";
+import { featureLevelOf, tablesFrom } from "./feature-levels.ts";
+import { type Key, keys } from "./keys.ts";
+import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntry } from "./paged-map.ts";
+import type { Page, TableHead, TableName, Tables } from "./table-records.ts";
+import type { View } from "./transaction-view.ts";
+
+type Records = Pick<View, "get">;
+
+/**
+ * The single records in which older boxes keep these tables. A cluster writes to them until all its boxes know
+ * tables. After that, an entry leaves its single record when it is next changed.
+ */
+const singleRecords: { readonly [N in TableName]?: Key } = {
+  "group-quotas": keys.groupQuotas,
+  "grant-plans": keys.grantPlans,
+};
+
+const entriesPerPage = 16;
+
+const layoutOf = (table: TableName): MapLayout => ({
+  keyOf: (page) => keys.page(table, page),
+  perPage: entriesPerPage,
+});
+
+function readSingleRecord<N extends TableName>(view: Records, table: N): Page<Tables[N]> | undefined {
+  const key = singleRecords[table];
+  return key && (view.get(key) as Page<Tables[N]> | undefined);
+}
+
+export interface Table<T> {
+  readonly isEmpty: boolean;
+  get(name: string): T | undefined;
+  /** Lists all entries in the order of their names. */
+  entries(): [string, T][];
+  values(): T[];
+}
+
+/** Opens a table for reading. Do not keep the result beyond a change of the state. */
+export function readTable<N extends TableName>(view: Records, table: N): Table<Tables[N]> {
+  const size = view.get(keys.table(table)) ?? emptyMap;
+  const single = readSingleRecord(view, table);
+  const layout = layoutOf(table);
+  const entries = () =>
+    [...Object.entries(single ?? {}), ...listMapEntries<Tables[N]>(view, layout, size)].sort(([a], [b]) =>
+      a < b ? -1 : 1,
+    );
+  return {
+    isEmpty: size.entries === 0 && single === undefined,
+    get: (name) => findMapEntry<Tables[N]>(view, layout, size, name) ?? entryOf(single, name),
+    entries,
+    values: () => entries().map(([, entry]) => entry),
+  };
+}
+
+/** Opens a table as it was before the command wrote to it. */
+export const readStoredTable = <N extends TableName>(view: View, table: N): Table<Tables[N]> =>
+  readTable({ get: (key) => view.getStored(key) }, table);
+
+/** Whether every box of the cluster knows tables. */
+export const hasTables = (view: Records): boolean => featureLevelOf(view.get(keys.meta)) >= tablesFrom;
+
+/** The number that the next change of a table will have. */
+export const nextChangeOf = (view: Records, table: TableName): number =>
+  (view.get(keys.table(table))?.changes ?? 0) + 1;
+
+/** Sets an entry, or removes it if `entry` is undefined. */
+export function setTableEntry<N extends TableName>(
+  view: View,
+  table: N,
+  name: string,
+  entry: Tables[N] | undefined,
+): void {
+  const singleKey = singleRecords[table];
+  const single = readSingleRecord(view, table);
+  const { [name]: _before, ...others } = single ?? {};
+  if (singleKey && !hasTables(view)) {
+    view.put(singleKey, (entry === undefined ? others : { ...others, [name]: entry }) as never);
+    return;
+  }
+  if (singleKey && single && Object.keys(others).length === 0) view.delete(singleKey);
+  else if (singleKey && entryOf(single, name) !== undefined) view.put(singleKey, others as never);
+  const size = setMapEntry(view, layoutOf(table), view.get(keys.table(table)) ?? emptyMap, name, entry);
+  const head: TableHead = { ...size, changes: nextChangeOf(view, table) };
+  view.put(keys.table(table), head);
+}
