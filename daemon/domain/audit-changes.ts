@@ -26,6 +26,8 @@ export const auditFields = {
   sheet: "money",
   finishing: "money",
   duplex: "permille",
+  a3: "permille",
+  a5: "permille",
   nextFrom: "time",
   nextMono: "money",
   nextColor: "money",

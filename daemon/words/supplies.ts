@@ -5,6 +5,8 @@ import { fill, isKey, type Language } from "./say.ts";
 const colors = ["black", "cyan", "magenta", "yellow"];
 const kinds = ["toner", "ink", "cartridge"];
 const plainWords = new Set([...colors, ...kinds]);
+const wasteBox =
+  /^(waste|used) (toner|ink)( (box|bottle|container|cartridge|tank|collector))?$|^toner collection unit$/;
 
 /** Describes a supply's level, as in "40 %", or its state if the printer measures none. */
 export const supplyLevelText = (
@@ -22,6 +24,7 @@ export const supplyLevelText = (
 export function supplyName(language: Language, name: string): string {
   if (name.trim() === "") return fill(language, "supply.unnamed", {});
   const words = name.toLowerCase().split(/[\s_-]+/);
+  if (wasteBox.test(words.join(" "))) return fill(language, "supply.waste", {});
   const [kind, color] = [kinds, colors].map((known) => known.find((word) => words.includes(word)));
   const key = `supply.${kind}-${color}`;
   return isKey(key) && words.every((word) => plainWords.has(word)) ? fill(language, key, {}) : name;

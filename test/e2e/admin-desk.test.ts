@@ -54,7 +54,6 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   await page.keyboard.press("Enter");
   await dialog.getByRole("button", { pressed: true }).waitFor();
   await dialog.getByLabel("Nom", { exact: true }).fill("Hall, rez-de-chaussée");
-  await dialog.getByText("Dans les adresses : Hall-rez-de-chaussee").waitFor();
   await picture("desk-printer-form", true);
   await accessible();
   await click(dialog.getByRole("combobox", { name: words("admin.printer.queue") }));

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { InboxView } from "../../daemon/features/system/routes/inbox.ts";
+import { say } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
@@ -9,7 +10,7 @@ import { startHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a missing program is named with its package; what is not encrypted leads to its settings", {
+test("a missing program is named with its package; what is not encrypted is encrypted with one button", {
   skip,
   timeout,
 }, async (t) => {
@@ -42,8 +43,11 @@ test("a missing program is named with its package; what is not encrypted leads t
   assert.ok(typed.includes("apt install poppler-utils"), typed.join());
   await picture("admin-home-findings", true);
   await accessible();
-  await page.getByRole("link", { name: "Ouvrir le réglage" }).click();
+  await page.getByRole("link", { name: "Chiffrer les pages" }).click();
   await page.unrouteAll({ behavior: "ignoreErrors" });
-  await page.locator('[data-setting="listen.https"]').waitFor();
-  await picture("admin-settings-listen");
+  await page.getByRole("button", { name: "Chiffrer les pages" }).click();
+  await page.getByRole("button", { name: say("fr", "settings.restart.now") }).waitFor();
+  await picture("admin-encrypt-pages");
+  const { settings } = await box.client.call("GET /api/v1/settings", {});
+  assert.equal(settings.find(({ name }) => name === "listen.https")?.value, "127.0.0.1:8443");
 });

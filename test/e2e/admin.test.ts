@@ -47,7 +47,7 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await page.getByLabel("TVA (%)").fill("5,5");
   await picture("admin-price-form");
   await accessible();
-  await page.getByRole("dialog").getByRole("button", { name: "Ajouter un profil" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Ajouter un tarif" }).click();
   await page.getByRole("cell", { name: "0,20 €" }).waitFor();
   const [price] = (await box.client.call("GET /api/v1/prices", {})).prices;
   assert.deepEqual([price?.groups, price?.vat], [{ personnel: 500 }, 55]);

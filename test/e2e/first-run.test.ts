@@ -202,7 +202,7 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
     "text/csv",
     buildList("Discipline", 300, 30, ["Lettres", "Sciences", "Langues"]),
   );
-  await page.getByRole("radio", { name: /^Du personnel/ }).click();
+  await page.getByRole("radio", { name: /^Du personnel/, checked: true }).waitFor();
   await page.getByLabel("Budget par département").fill("250");
   await show(window, "staff");
   const staffSlips = await createAccounts(page, 30, join(box.data, "staff.pdf"));
@@ -225,9 +225,13 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
   await show(window, "mail");
   await press(page, "Continuer");
 
-  await heading(page, "Imprimez une page d'essai");
+  await heading(page, "Imprimez un essai");
   await press(page, "Imprimer un essai");
-  await page.getByText(/C'est imprimé\s: 0,30/).waitFor();
+  await page.getByText(/C'est imprimé et compté\s: 0,30.*remboursé/).waitFor();
+  assert.partialDeepStrictEqual(await box.quoin("user", "show", "nadia"), {
+    balance: 0,
+    email: "nadia@trois-rives.example",
+  });
   await show(window, "ready");
   await press(page, "Ouvrir la console");
   await page.waitForURL(/\/admin$/);

@@ -235,5 +235,5 @@ test("a class gets its card and loses a printer, one person is an exception, and
     await reads(changes, text);
   assert.equal(await changes.getByText("Lettres").count(), 0, "budgets are in the whole list only");
   await openConsolePage(page, "Prix");
-  await main.getByRole("heading", { name: "Profils de prix", exact: true }).waitFor();
+  await main.getByRole("heading", { name: "Tarifs", exact: true }).waitFor();
 });

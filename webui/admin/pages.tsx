@@ -74,7 +74,8 @@ const menu: readonly MenuHead[] = [
     Icon: IconCurrencyEuro,
     tabs: [
       asOneTab("admin.page.cash-desk", tillPages),
-      ...asTabs(budgetPages, voucherPages),
+      // People look for prices here too. The page itself belongs to the first menu entry that lists it.
+      ...asTabs(pricePages, budgetPages, voucherPages),
       asOneTab("menu.online", paymentPages),
       asOneTab("menu.refunds", refundPages),
       ...asTabs(ledgerPages, closedMonthPages),
@@ -99,9 +100,9 @@ const menu: readonly MenuHead[] = [
   },
 ];
 
-export const consolePages: readonly ConsolePage[] = menu
-  .flatMap((head) => head.tabs)
-  .flatMap((tab) => tab.pages);
+export const consolePages: readonly ConsolePage[] = [
+  ...new Set(menu.flatMap((head) => head.tabs).flatMap((tab) => tab.pages)),
+];
 
 export const recordPages: readonly RecordPage[] = [
   ...peopleRecords,

@@ -223,7 +223,7 @@ export const copiers: Translation<typeof english> = {
   "cli.option.copier.interface": "Comment il est compté",
   "cli.option.copier.profile": "Les compteurs ou les codes de son fabricant",
   "cli.option.copier.module": "Adresse du module d'entrées-sorties",
-  "cli.option.copier.price": "Son profil de prix",
+  "cli.option.copier.price": "Son tarif",
   "cli.option.copier.title": "Nom pour les gens",
   "cli.copier-set": "Copieur {name} enregistré. {control}.",
   "cli.help.copier.profiles": "Lister les profils, leur preuve, et ce que chacun ignore",

@@ -57,13 +57,18 @@ const user = compare("/q/user/", (record, login) => {
   };
 });
 
-const price = compare("/q/price/", ({ mono, color, sheet, finishing, duplex, vat, next }) => ({
+const unlessNeutral = (permille: number | undefined) => (permille === 1_000 ? undefined : permille);
+
+/** A form that writes out the defaults, such as a sheet at 0.00, changes nothing by that. */
+const price = compare("/q/price/", ({ mono, color, sheet, finishing, duplex, sizes, vat, next }) => ({
   mono,
   color,
-  sheet,
-  finishing,
-  duplex,
-  vat,
+  sheet: sheet || undefined,
+  finishing: finishing || undefined,
+  duplex: unlessNeutral(duplex),
+  a3: unlessNeutral(sizes?.a3),
+  a5: unlessNeutral(sizes?.a5),
+  vat: vat || undefined,
   nextFrom: next?.from,
   nextMono: next?.mono,
   nextColor: next?.color,

@@ -70,7 +70,10 @@ export const settings = {
     label: "Port of the mail server",
     what: "587 with STARTTLS, 465 with TLS, 25 without encryption.",
   },
-  "mail.encryption": { label: "Encryption", what: "Without encryption, codes can be read on the way." },
+  "mail.encryption": {
+    label: "Encryption",
+    what: "Without encryption, passwords can be read on the network.",
+  },
   "mail.user": { label: "Account at the mail server", what: "Empty: none is needed." },
   "mail.password": { label: "Password of that account", what: "The mail account's password." },
   "mail.sender": { label: "Sender address", what: "Replies arrive at this address." },
@@ -90,7 +93,7 @@ export const settings = {
   },
   "mail.second.encryption": {
     label: "Encryption with the second server",
-    what: "Without encryption, codes can be read on the way.",
+    what: "Without encryption, passwords can be read on the network.",
   },
   "mail.second.user": { label: "Account at the second server", what: "Empty: none is needed." },
   "mail.second.password": { label: "Password at the second server", what: "The mail account's password." },
@@ -104,7 +107,7 @@ export const settings = {
   },
   "mail.third.encryption": {
     label: "Encryption with the third server",
-    what: "Without encryption, codes can be read on the way.",
+    what: "Without encryption, passwords can be read on the network.",
   },
   "mail.third.user": { label: "Account at the third server", what: "Empty: none is needed." },
   "mail.third.password": { label: "Password at the third server", what: "The mail account's password." },

@@ -17,7 +17,7 @@ export const labels: Translation<typeof english> = {
   "thing.impression": "page",
   "thing.job": "impression",
   "thing.personal-queue": "adresse personnelle",
-  "thing.price": "profil de prix",
+  "thing.price": "tarif",
   "thing.printer": "imprimante",
   "thing.printer-group": "groupe d'imprimantes",
   "thing.budget": "budget",

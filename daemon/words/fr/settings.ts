@@ -108,7 +108,10 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     label: "Port du serveur de messagerie",
     what: "587 avec STARTTLS, 465 avec TLS, 25 sans chiffrement.",
   },
-  "mail.encryption": { label: "Chiffrement", what: "Sans chiffrement, les codes se lisent en chemin." },
+  "mail.encryption": {
+    label: "Chiffrement",
+    what: "Sans chiffrement, les mots de passe peuvent être lus sur le réseau.",
+  },
   "mail.user": {
     label: "Compte sur ce serveur",
     what: "Vide : aucun n'est demandé.",
@@ -146,7 +149,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "mail.second.encryption": {
     label: "Chiffrement avec le deuxième serveur",
-    what: "Sans chiffrement, les codes se lisent en chemin.",
+    what: "Sans chiffrement, les mots de passe peuvent être lus sur le réseau.",
   },
   "mail.second.user": {
     label: "Compte sur le deuxième serveur",
@@ -169,7 +172,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "mail.third.encryption": {
     label: "Chiffrement avec le troisième serveur",
-    what: "Sans chiffrement, les codes se lisent en chemin.",
+    what: "Sans chiffrement, les mots de passe peuvent être lus sur le réseau.",
   },
   "mail.third.user": {
     label: "Compte sur le troisième serveur",

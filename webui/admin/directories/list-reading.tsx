@@ -137,6 +137,7 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
                 <Table.Th key={place} miw={130}>
                   <Select
                     size="xs"
+                    styles={{ input: { fieldSizing: "content", minWidth: "100%" } }}
                     label={columns[place]?.head || say("import.column", { n: place + 1 })}
                     labelProps={{ fz: 13 }}
                     value={chosen[place] ?? ""}

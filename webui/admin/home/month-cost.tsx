@@ -2,6 +2,7 @@
 import { Anchor, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
+import { Allowed } from "../parts/permissions.tsx";
 import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
 import { dateFormat, formatDay } from "../../../daemon/words/format.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -49,6 +50,11 @@ export function MonthCost() {
           {pages > 0 && <Figure name={say("home.month.color")} value={percent(color / pages, "auto")} />}
           <Figure name={say("home.month.paid-in")} value={money(paidIn)} />
         </Figures>
+        <Allowed to="people.see">
+          <Anchor component={Link} href="/admin/accounts?show=quota-used-up" fz={13} fw={500}>
+            {say("home.quotas")}
+          </Anchor>
+        </Allowed>
       </Stack>
     </Section>
   );

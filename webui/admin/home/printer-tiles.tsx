@@ -50,6 +50,7 @@ function Tile({ printer }: { readonly printer: PrinterView }) {
   const levels = toners
     .map((toner) => `${supplyName(language, toner.name)} ${supplyLevelText(language, toner)}`)
     .join(", ");
+  const [lowest] = toners.toSorted((a, b) => (a.level ?? 100) - (b.level ?? 100));
   const [alert] = printer.alerts ?? [];
   return (
     <Link
@@ -74,7 +75,9 @@ function Tile({ printer }: { readonly printer: PrinterView }) {
       <span className={classes.tileState}>
         <PrinterState printer={printer} />
         <Text component="span" fz={13} c="dimmed" truncate>
-          {alert && formatSince(words, alert)}
+          {alert
+            ? formatSince(words, alert)
+            : lowest && `${supplyName(language, lowest.name)} ${supplyLevelText(language, lowest)}`}
         </Text>
       </span>
     </Link>

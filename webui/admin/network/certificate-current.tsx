@@ -9,6 +9,7 @@ import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
+import { EncryptionOffer } from "./encryption-offer.tsx";
 
 /** A certificate expires "soon" within this many days, the same threshold as in the box's own warnings. */
 const soonDays = 30;
@@ -16,7 +17,7 @@ const soonDays = 30;
 /** Shows the certificate in use: its source, names, issuer, expiry and fingerprint. */
 export function CurrentCertificate({ view: { inForce, source } }: { readonly view: CertificateView }) {
   const { say, when } = useWords();
-  if (!inForce) return <Text>{say("admin.certificate.no-tls")}</Text>;
+  if (!inForce) return <EncryptionOffer />;
   const days = Math.floor((inForce.until - Date.now()) / dayMs);
   const renews = source !== "uploaded";
   const tone: Tone = days < 0 ? "needs" : source === "own" || inForce.end === "self" ? "waiting" : "ready";

@@ -143,7 +143,7 @@ function Clock({ network: { now, zone, clock, interfaces } }: { readonly network
     <Stack gap="xs">
       <Facts
         facts={[
-          [say("network.address"), address ?? say("network.none")],
+          [say("network.address"), address ?? say("network.no-address")],
           [say("time.now"), date(now)],
           [say("time.here"), date(Date.now())],
           [say("time.zone"), zone],

@@ -22,6 +22,7 @@ export const networkPages: readonly ConsolePage[] = [
     permissions: ["settings.change"],
     help: "certificates",
     fixes: [
+      { codes: ["no-tls"], label: "admin.fix.encrypt" },
       {
         codes: [
           "certificate-ends",

@@ -11,13 +11,20 @@ import { mailQuery } from "./queries.ts";
 
 const maxShown = 10;
 
+interface Props {
+  readonly server: 1 | 2 | 3;
+  /** Runs with the address once the server has accepted the mail. */
+  readonly onSent?: (to: string) => Promise<unknown>;
+}
+
 /** Sends a test mail through one mail server. */
-export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
+export function MailTrial({ server, onSent }: Props) {
   const { say, language } = useWords();
   const form = useForm({ initialValues: { to: "" } });
   const { to } = form.values;
   const { mutate, error, isPending, data } = useAction(async () => {
     await callApi("POST /api/v1/mail/trial", { body: { to: to.trim(), server } });
+    await onSent?.(to.trim());
     return to.trim();
   });
   const { data: mail } = useQuery(mailQuery(language));

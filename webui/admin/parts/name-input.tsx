@@ -52,6 +52,8 @@ export function NameInput({ value, change, hint, label }: Props) {
 }
 
 interface TitledProps {
+  /** Whether people will type or see an address that contains the name. */
+  readonly isInAddress?: boolean;
   readonly value: NameAndTitle;
   readonly change: (value: NameAndTitle) => void;
   readonly hint: string;
@@ -61,13 +63,15 @@ interface TitledProps {
  * Field for the title of a new item, such as a printer. The item's name, which is used in URLs, is derived
  * from the title.
  */
-export function TitledNameInput({ value: { name, title }, change, hint }: TitledProps) {
+export function TitledNameInput({ value: { name, title }, change, hint, isInAddress = false }: TitledProps) {
   const { say } = useWords();
   return (
     <TextInput
       label={say("admin.name")}
       description={
-        name === "" || titleToStore({ name, title }) === "" ? hint : say("place.address-name", { name })
+        isInAddress && name !== "" && titleToStore({ name, title }) !== ""
+          ? say("place.address-name", { name })
+          : hint
       }
       value={title}
       onChange={({ currentTarget: { value } }) =>

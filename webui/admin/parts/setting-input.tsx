@@ -24,11 +24,24 @@ export function FixedNote({ setting: { source, where = "" } }: { readonly settin
   return say(source === "file" ? "settings.fixed" : "settings.fixed.flag", { where });
 }
 
-/** Removes the quotes or brackets that an example has in the settings file. */
-const toFieldExample = (example: string): string => example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
+const frenchExampleWords: Readonly<Record<string, string>> = {
+  school: "ecole",
+  SCHOOL: "ECOLE",
+  print: "impression",
+  office: "accueil",
+};
+
+/** Removes the quotes or brackets that an example has in the settings file, and translates its made-up names. */
+function toFieldExample(example: string, language: string): string {
+  const bare = example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
+  return language === "fr" && bare.includes("school.example")
+    ? bare.replace(/\w+/g, (word) => frenchExampleWords[word] ?? word)
+    : bare;
+}
 
 export function SettingInput({ setting, value, change, error, autoFocus = false }: Props) {
   const { kind, label, what, options = [], optionLabels = options, secret, example } = setting;
+  const { language } = useWords();
   const disabled = isFixedSetting(setting);
   const common = {
     label,
@@ -58,7 +71,7 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
         data={options.map((option, n) => ({ value: option, label: optionLabels[n] ?? option }))}
       />
     );
-  const text = { ...typed, placeholder: secret ? "" : toFieldExample(example), spellCheck: false };
+  const text = { ...typed, placeholder: secret ? "" : toFieldExample(example, language), spellCheck: false };
   if (kind === "list" || setting.name === "network.authority")
     return (
       <Textarea {...text} autosize minRows={2} maxRows={16} styles={{ input: { fontFamily: "monospace" } }} />

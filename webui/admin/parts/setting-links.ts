@@ -6,7 +6,6 @@ const mail = "/admin/mail";
 
 /** The address for each text, by the text's key. A finding's remedy uses the key of the finding. */
 export const settingLinks = {
-  "doctor.no-tls": settingUrl("listen.https"),
   "doctor.snmp-anywhere": settingUrl("snmp.networks"),
   "doctor.device-ambiguous": settingUrl("terminals"),
   "doctor.device-absent": settingUrl("terminals"),

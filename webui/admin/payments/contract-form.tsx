@@ -146,7 +146,7 @@ function ContractNameFields({ contract, providers, form }: ContractNameFieldsPro
         allowDeselect={false}
         data={providers.map(({ name, title }) => ({ value: name, label: title }))}
       />
-      <TitledNameInput {...bindField(form, "naming")} hint={say("contracts.title.hint")} />
+      <TitledNameInput isInAddress {...bindField(form, "naming")} hint={say("contracts.title.hint")} />
     </>
   );
 }

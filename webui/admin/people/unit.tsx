@@ -3,6 +3,7 @@ import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link, useParams } from "wouter";
+import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
 import { callApi } from "../../shared/api.ts";
 import { StatusBadge } from "../../shared/states.tsx";
@@ -177,7 +178,10 @@ function GroupPrices({ unit }: Props) {
           href={`/admin/prices?open=${encodeURIComponent(price)}`}
           className="figures"
         >
-          {say("unit.price.times", { price, times: formatFactor(language, permille) })}
+          {say("unit.price.times", {
+            price: priceTitle(language, price),
+            times: formatFactor(language, permille),
+          })}
         </Anchor>
       ))}
     </Section>

@@ -132,7 +132,9 @@ export function PriceForm({ price, name: initialName = "", done, anew }: Props) 
     >
       <SimpleGrid cols={{ base: 1, sm: 2 }} spacing="lg">
         <Stack>
-          {!price && <NameInput {...bindField(form, "name")} hint={say("admin.price.name.hint")} />}
+          {!price && initialName === "" && (
+            <NameInput {...bindField(form, "name")} hint={say("admin.price.name.hint")} />
+          )}
           <BasePriceFields draft={draft} put={form.setValues} />
           <FinishPrices prices={draft.finishes} onChange={(finishes) => form.setValues({ finishes })} />
           <PaperTypePrices

@@ -5,6 +5,7 @@ import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Link } from "wouter";
+import { defaultPriceName, priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
@@ -23,7 +24,7 @@ import { pricesQuery } from "./queries.ts";
 
 export function PricesPage() {
   const words = useWords();
-  const { say } = words;
+  const { say, language } = words;
   const { data: prices, error, refetch } = useQuery(pricesQuery);
   const { data: printers } = useQuery(printersQuery);
   const aside = useAside();
@@ -57,9 +58,14 @@ export function PricesPage() {
         <PriceImport close={() => setImporting(false)} />
       </Aside>
       <Aside title={say("admin.prices.add")} opened={aside.adding} close={aside.close} size={720}>
-        {prices && <PriceForm done={close} {...(prices.length === 0 ? { name: "default" } : {})} />}
+        {prices && <PriceForm done={close} {...(prices.length === 0 ? { name: defaultPriceName } : {})} />}
       </Aside>
-      <Aside title={selected?.name ?? ""} opened={selected !== undefined} close={aside.close} size={720}>
+      <Aside
+        title={priceTitle(language, selected?.name ?? "")}
+        opened={selected !== undefined}
+        close={aside.close}
+        size={720}
+      >
         {selected && (
           <ReloadableForm key={selected.name}>
             {(reload) => <PriceForm price={selected} done={close} anew={reload} />}
@@ -100,11 +106,11 @@ function buildColumns(
     {
       key: "name",
       head: say("admin.name"),
-      text: ({ name }) => name,
+      text: ({ name }) => priceTitle(language, name),
       show: ({ name, next }) => (
         <Group gap="xs">
           <Anchor component={Link} href={addressOf(name)} fw={550}>
-            {name}
+            {priceTitle(language, name)}
           </Anchor>
           {next && (
             <Badge variant="light" color="yellow" c="var(--mantine-color-text)" tt="none" fw={550}>
@@ -126,6 +132,17 @@ function buildColumns(
           .filter(({ price }) => price === name)
           .map((printer) => printerName(printer.name))
           .join(", "),
+    },
+    {
+      key: "edit",
+      act: true,
+      head: say("page.edit"),
+      text: () => "",
+      show: ({ name }) => (
+        <Button component={Link} href={addressOf(name)} variant="default" size="xs">
+          {say("page.edit")}
+        </Button>
+      ),
     },
   ];
 }

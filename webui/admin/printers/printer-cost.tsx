@@ -2,6 +2,7 @@
 import { Anchor, Select, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
+import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
@@ -14,7 +15,7 @@ import { formatFactor } from "./price-factors.ts";
 import { pricesQuery } from "./queries.ts";
 
 export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
-  const { say } = useWords();
+  const { say, language } = useWords();
   const { data: prices = [] } = useQuery(pricesQuery);
   const { mutate, error, isPending } = useAction((price: string) =>
     callApi("PUT /api/v1/printers/{printer}", {
@@ -31,7 +32,7 @@ export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
         value={printer.price}
         allowDeselect={false}
         disabled={isPending}
-        data={prices.map(({ name }) => name)}
+        data={prices.map(({ name }) => ({ value: name, label: priceTitle(language, name) }))}
         onChange={(chosen) => chosen !== null && chosen !== printer.price && mutate(chosen)}
       />
       <ProblemNotice error={error} />

@@ -3,6 +3,7 @@ import { Alert, Button, Group, Select, Stack, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconCircleCheck, IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { Contract } from "../../../daemon/contract.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
@@ -49,16 +50,16 @@ function PriceProfileSelect({
   readonly value: string | null;
   readonly change: (value: string | null) => void;
 }) {
-  const { say } = useWords();
+  const { say, language } = useWords();
   const { data: prices = [] } = useQuery(pricesQuery);
   return (
     <Select
       label={say("admin.printer.price")}
       description={say("admin.printer.price.hint")}
-      placeholder="default"
+      placeholder={say("admin.price.default")}
       value={value}
       onChange={change}
-      data={prices.map((each) => each.name)}
+      data={prices.map(({ name }) => ({ value: name, label: priceTitle(language, name) }))}
       nothingFoundMessage={say("admin.prices.none")}
     />
   );

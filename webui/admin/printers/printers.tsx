@@ -4,6 +4,7 @@ import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link, Redirect, useLocation, useSearchParams } from "wouter";
+import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
@@ -94,7 +95,7 @@ function buildColumns({
   terminals = [],
   computer,
 }: ColumnContext): Column<PrinterView>[] {
-  const { say, money } = words;
+  const { say, money, language } = words;
   const costOf = ({ price }: PrinterView): PriceView | undefined => prices.find(({ name }) => name === price);
   const namesOf = (items: readonly (QueueView | TerminalView)[], { name }: PrinterView): string =>
     items
@@ -165,7 +166,7 @@ function buildColumns({
               <StatusBadge tone="needs">{say("admin.printer.no-price")}</StatusBadge>
             )}
             <Text size="sm" c="dimmed">
-              {printer.price}
+              {priceTitle(language, printer.price)}
             </Text>
           </div>
         );

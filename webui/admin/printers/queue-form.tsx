@@ -148,7 +148,7 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
             <TitleInput value={naming.title} change={(title) => set("naming")({ ...naming, title })} />
           </>
         ) : (
-          <TitledNameInput value={naming} change={set("naming")} hint={say("place.title.hint")} />
+          <TitledNameInput isInAddress value={naming} change={set("naming")} hint={say("place.title.hint")} />
         )}
         <ModeField
           mode={mode}

@@ -55,6 +55,7 @@ export function Trend({ trend: { period, year, months }, measure, isSchoolYear, 
         <div>
           <h2>{isSchoolYear ? say("costs.since-september", { title }) : title}</h2>
           <p className={classes.figure}>{format(now[measure])}</p>
+          {!change && <p className={classes.change}>{say("costs.no-last-year")}</p>}
           {change && (
             <p className={classes.change}>
               <b>{change.percent}</b> {change.sentence}

@@ -137,7 +137,7 @@ function ServiceNameFields({ naming, setNaming, draft, put, isNew }: ServiceName
     );
   return (
     <>
-      <TitledNameInput value={naming} change={setNaming} hint={say("services.name.hint")} />
+      <TitledNameInput isInAddress value={naming} change={setNaming} hint={say("services.name.hint")} />
       <SegmentedControl
         aria-label={say("services.kind")}
         value={draft.kind}

@@ -30,7 +30,8 @@ export const listReading = {
   "import.login-made": "Proposed login",
   "import.columns.known": "{known} of {all} recognised",
   "import.slips": "Slips to hand out",
-  "import.slips.hint": "One bundle per class, 8 slips a sheet. Everyone then chooses a password.",
+  "import.slips.hint":
+    "One bundle per class or department, 8 slips a sheet. Everyone then chooses a password.",
   "import.slips.previous": "Previous class",
   "import.slips.next": "Next class",
   "import.slips.people": { one: "{n} person", other: "{n} people" },

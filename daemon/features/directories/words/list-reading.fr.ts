@@ -35,7 +35,7 @@ export const listReading: Translation<typeof english> = {
   "import.columns.known": "{known} sur {all} reconnues",
   "import.slips": "Fiches à distribuer",
   "import.slips.hint":
-    "Un paquet par classe, 8 fiches par feuille. Chacun choisira ensuite son mot de passe.",
+    "Un paquet par classe ou département, 8 fiches par feuille. Chacun choisira son mot de passe.",
   "import.slips.previous": "Classe précédente",
   "import.slips.next": "Classe suivante",
   "import.slips.people": { one: "{n} personne", other: "{n} personnes" },

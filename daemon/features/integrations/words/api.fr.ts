@@ -54,7 +54,7 @@ export const api: Translation<typeof english> = {
   "api.subject.books": "Comptes et chiffres",
   "api.subject.printers": "Imprimantes",
   "api.subject.queues": "Files",
-  "api.subject.prices": "Profils de prix",
+  "api.subject.prices": "Tarifs",
   "api.subject.terminals": "Terminaux et leurs écrans",
   "api.subject.box": "Le boîtier : état, journal, sauvegarde",
   "api.subject.cluster": "Plusieurs boîtiers",

@@ -156,6 +156,8 @@ export const certificate = {
   "admin.certificate.step.order": "Ordering",
   "admin.certificate.step.proof": "The server checks the names",
   "admin.certificate.step.certificate": "Getting the certificate",
-  "admin.certificate.no-tls": "Not encrypted. Restart the box with --https.",
+  "admin.certificate.no-tls":
+    "The pages are not encrypted. Once they are, each browser will ask to accept the box's certificate.",
+  "admin.fix.encrypt": "Encrypt the pages",
   "admin.fix.certificate-page": "Certificate and names",
 } as const;

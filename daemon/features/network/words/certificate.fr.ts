@@ -165,6 +165,8 @@ export const certificate: Translation<typeof english> = {
   "admin.certificate.step.order": "Commande",
   "admin.certificate.step.proof": "Le serveur vérifie les noms",
   "admin.certificate.step.certificate": "Réception du certificat",
-  "admin.certificate.no-tls": "Connexion non chiffrée. Redémarrez le boîtier avec --https.",
+  "admin.certificate.no-tls":
+    "Les pages ne sont pas chiffrées. Une fois chiffrées, chaque navigateur demandera d'accepter le certificat du boîtier.",
+  "admin.fix.encrypt": "Chiffrer les pages",
   "admin.fix.certificate-page": "Certificat et noms",
 };

@@ -61,6 +61,7 @@ export const network = {
   "network.authority.replace": "Replace",
   "network.authority.remove": "Remove",
   "network.none": "none",
+  "network.no-address": "None",
   "network.fixed.by-system": "Set the network in this machine's own system.",
   "network.automatic": "Automatic",
   "network.fixed": "Fixed address",

@@ -68,6 +68,7 @@ export const network: Translation<typeof english> = {
   "network.authority.replace": "Remplacer",
   "network.authority.remove": "Retirer",
   "network.none": "aucun",
+  "network.no-address": "Aucune",
   "network.fixed.by-system": "Le réseau se règle dans le système de cette machine.",
   "network.automatic": "Automatique",
   "network.fixed": "Adresse fixe",

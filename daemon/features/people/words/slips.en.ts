@@ -15,7 +15,7 @@ export const slips = {
   "slips.make.paper": { one: "Download {n} slip", other: "Download {n} slips" },
   "slips.make.mail": { one: "Send {n} link", other: "Send {n} links" },
   "slips.made": { one: "{n} slip is downloaded.", other: "{n} slips are downloaded." },
-  "slips.made.hint": "Print the file, then delete it. The box keeps no copy.",
+  "slips.made.hint": "Print the file, then delete it. You can't download it again after leaving this page.",
   "slips.download": "Download again",
   "slips.mailed": { one: "{n} link is on its way by mail.", other: "{n} links are on their way by mail." },
   "slips.would": { one: "{n} person would get one.", other: "{n} people would get one." },

@@ -20,7 +20,8 @@ export const slips: Translation<typeof english> = {
   "slips.make.paper": { one: "Télécharger {n} fiche", other: "Télécharger {n} fiches" },
   "slips.make.mail": { one: "Envoyer {n} lien", other: "Envoyer {n} liens" },
   "slips.made": { one: "{n} fiche est téléchargée.", other: "{n} fiches sont téléchargées." },
-  "slips.made.hint": "Imprimez le fichier, puis supprimez-le. Le boîtier n'en garde pas de copie.",
+  "slips.made.hint":
+    "Imprimez le fichier, puis supprimez-le. Vous ne pourrez plus le télécharger après avoir quitté cette page.",
   "slips.download": "Télécharger à nouveau",
   "slips.mailed": { one: "{n} lien part par e-mail.", other: "{n} liens partent par e-mail." },
   "slips.would": { one: "{n} personne en recevrait.", other: "{n} personnes en recevraient." },

@@ -22,7 +22,8 @@ function formatValue(
   if (value === undefined) return say(language, "audit.empty");
   if (kind === "money") return formatMoney(language, money(Number(value)), currency);
   if (kind === "time") return formatWhen(language, Number(value), zone);
-  if (kind === "permille") return formatPercent(language, Number(value));
+  if (kind === "permille")
+    return say(language, "audit.percent", { percent: formatPercent(language, Number(value)) });
   if (kind === "number") return formatCount(language, Number(value));
   const names = [value].flat().map(String);
   return (kind === "word" ? names.map((word) => translateKeyword(word, language)) : names).join(", ");

@@ -1,4 +1,5 @@
 // Turns a change in the ledger into a sentence in the reader's language.
+import { defaultPriceName } from "../../../words/price-names.ts";
 import type { Core } from "../../../core.ts";
 import { isAuditAct } from "../../../domain/audit-acts.ts";
 import {
@@ -37,6 +38,8 @@ interface Names {
 function nameSubject({ settings }: Sources, row: AuditRow, { language, person }: Names): string {
   const { subject } = splitSubject(row);
   if (findActEntry(row)?.person === "id") return person;
+  if (row.act === "price set")
+    return subject === defaultPriceName ? say(language, "audit.default-price") : subject;
   if (row.act === "right set" && subject === "*") return say(language, "audit.everybody-else");
   if (row.act === "approval asked" || row.act === "act approved" || row.act === "act refused")
     return findText(language, `approval.kind.${subject}`) ?? subject;

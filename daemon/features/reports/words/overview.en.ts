@@ -3,6 +3,7 @@ export const overview = {
   "home.add-person": "Add a person",
   "home.take-payment": "Take payment",
   "home.nothing": "Nothing to do.",
+  "home.quotas": "Who has used up their quota?",
   "home.more": { one: "Show the other one", other: "Show the {n} others" },
   "home.fewer": "Show fewer",
   "home.beyond": "{shown} of {total} shown.",

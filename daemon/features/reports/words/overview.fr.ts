@@ -7,6 +7,7 @@ export const overview: Translation<typeof english> = {
   "home.add-person": "Ajouter une personne",
   "home.take-payment": "Encaisser",
   "home.nothing": "Rien à faire.",
+  "home.quotas": "Qui a épuisé son quota ?",
   "home.more": { one: "Voir l'autre", other: "Voir les {n} autres" },
   "home.fewer": "Voir moins",
   "home.beyond": "{shown} lignes affichées sur {total}.",

@@ -23,6 +23,7 @@ export const reports = {
   "costs.less": "or {difference} less than at this date last year",
   "costs.more": "or {difference} more than at this date last year",
   "costs.same": "the same as at this date last year",
+  "costs.no-last-year": "No figures from last year to compare with.",
   "costs.of-year": "Year {year}",
   "costs.forecast": "Forecast for the year",
   "costs.months": "Month by month",

@@ -26,6 +26,7 @@ export const reports: Translation<typeof english> = {
   "costs.less": "soit {difference} de moins que l'an dernier à la même date",
   "costs.more": "soit {difference} de plus que l'an dernier à la même date",
   "costs.same": "comme l'an dernier à la même date",
+  "costs.no-last-year": "Pas de chiffres l'an dernier pour comparer.",
   "costs.of-year": "Année {year}",
   "costs.forecast": "Prévu en fin d'année",
   "costs.months": "Mois par mois",

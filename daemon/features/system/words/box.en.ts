@@ -41,7 +41,7 @@ export const box = {
   "doctor.printer-copies-unproven": "{name} may have printed one copy where several were charged.",
   "doctor.printer-copies-unproven.remedy":
     "The box now makes its copies. To check the printer: quoin printer calibrate {name}",
-  "doctor.printer-uncalibrated": "{name} isn't calibrated.",
+  "doctor.printer-uncalibrated": "{name} isn't calibrated. That is optional.",
   "doctor.printer-uncalibrated.remedy": "Put paper in, then: quoin printer calibrate {name}",
   "doctor.snmp-anywhere":
     "Your SNMP community or user goes to any printer that someone adds or searches for.",
@@ -120,7 +120,7 @@ export const box = {
   "doctor.sandbox-none.remedy": "apt install util-linux",
   "doctor.sandbox-limits": "Checking documents isn't cut off from the network.",
   "doctor.sandbox-limits.remedy": "Allow user namespaces: sysctl kernel.unprivileged_userns_clone=1",
-  "doctor.no-tls": "Not encrypted: passwords can be intercepted.",
+  "doctor.no-tls": "The box's pages are not encrypted: passwords can be intercepted.",
   "doctor.no-tls.remedy": "Start the box with --https 0.0.0.0:8443.",
 
   "doctor.not-running": "No box is running on the data in {data}.",

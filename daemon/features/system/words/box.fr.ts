@@ -18,7 +18,7 @@ export const box: Translation<typeof english> = {
 
   "doctor.no-price": "Aucun prix : les impressions payantes sont bloquées.",
   "doctor.no-price.remedy": "quoin price set default --mono 0.05 --color 0.20",
-  "doctor.price-missing": "{name} : le profil de prix {price} n'existe pas.",
+  "doctor.price-missing": "{name} : le tarif {price} n'existe pas.",
   "doctor.price-missing.remedy": "quoin price set {price} --mono 0.05 --color 0.20",
   "doctor.no-printer": "Aucune imprimante.",
   "doctor.no-printer.remedy": "Ajoutez une imprimante dans la console.",
@@ -46,7 +46,7 @@ export const box: Translation<typeof english> = {
     "{name} a peut-être imprimé un seul exemplaire quand plusieurs étaient débités.",
   "doctor.printer-copies-unproven.remedy":
     "Le boîtier produit désormais ses exemplaires. Pour la vérifier : quoin printer calibrate {name}",
-  "doctor.printer-uncalibrated": "{name} n'est pas étalonnée.",
+  "doctor.printer-uncalibrated": "{name} n'est pas étalonnée. C'est facultatif.",
   "doctor.printer-uncalibrated.remedy": "Mettez du papier, puis : quoin printer calibrate {name}",
   "doctor.snmp-anywhere":
     "Votre communauté ou votre utilisateur SNMP part vers toute imprimante ajoutée ou cherchée.",
@@ -132,7 +132,7 @@ export const box: Translation<typeof english> = {
   "doctor.sandbox-none.remedy": "apt install util-linux",
   "doctor.sandbox-limits": "L'analyse des documents n'est pas coupée du réseau.",
   "doctor.sandbox-limits.remedy": "Autorisez les espaces de noms : sysctl kernel.unprivileged_userns_clone=1",
-  "doctor.no-tls": "Connexion non chiffrée : on peut intercepter les mots de passe.",
+  "doctor.no-tls": "Les pages du boîtier ne sont pas chiffrées : on peut intercepter les mots de passe.",
   "doctor.no-tls.remedy": "Démarrez le boîtier avec --https 0.0.0.0:8443.",
 
   "doctor.not-running": "Aucun boîtier ne tourne avec les données de {data}.",

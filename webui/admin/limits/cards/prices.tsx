@@ -2,6 +2,7 @@
 import { NativeSelect, NumberInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { ReactNode } from "react";
+import { priceTitle } from "../../../../daemon/words/price-names.ts";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 import { callApi } from "../../../shared/api.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
@@ -10,7 +11,7 @@ import { type CardProps, type Price, useOverview } from "./overview.ts";
 import { Sentence, useAsOpened, Word, WordForm } from "./sentence.tsx";
 
 export function PriceSentences() {
-  const { money } = useWords();
+  const { money, language } = useWords();
   const { prices } = useOverview();
   return prices.map((price) => {
     const word = (side: Side): ReactNode => (
@@ -18,7 +19,7 @@ export function PriceSentences() {
         <PriceWordForm price={price} side={side} />
       </Word>
     );
-    const words = { name: price.name, mono: word("mono"), color: word("color") };
+    const words = { name: priceTitle(language, price.name), mono: word("mono"), color: word("color") };
     return (
       <p key={price.name}>
         <Sentence text={prices.length > 1 ? "may.price.named" : "may.price"} words={words} />
@@ -96,7 +97,7 @@ export function ShareWordForm({ card, price }: CardProps & { readonly price?: st
         <NativeSelect
           label={say("may.price.profile")}
           {...form.getInputProps("name")}
-          data={prices.map((each) => each.name)}
+          data={prices.map((each) => ({ value: each.name, label: priceTitle(language, each.name) }))}
         />
       )}
       <NumberInput

@@ -1,6 +1,9 @@
 // Setup wizard step that connects the box to Microsoft, Google or a mail server, and tries it.
-import { Button, Stack, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Stack, Text } from "@mantine/core";
+import { IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { callApi } from "../../../shared/api.ts";
 import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { MailDrawers, MailOffer } from "../../notifications/mail.tsx";
@@ -11,10 +14,17 @@ import { Section } from "../../parts/section.tsx";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
+/** Alerts go to the administrators who have an address, so the first one needs hers. */
+async function keepAddress(email: string): Promise<void> {
+  if (!(await callApi("GET /api/v1/me")).email) await callApi("PATCH /api/v1/me", { body: { email } });
+}
+
 export function MailStep({ isDone, next, back }: StepProps) {
   const { say, language } = useWords();
   const aside = useAside();
   const { data: mail, error } = useQuery(mailQuery(language));
+  const [server] = mail?.servers ?? [];
+  const [isChanging, setChanging] = useState(false);
   return (
     <WizardStep
       title={say("first-run.mail")}
@@ -25,13 +35,24 @@ export function MailStep({ isDone, next, back }: StepProps) {
     >
       <Stack maw={820}>
         <ProblemNotice error={error} />
-        {mail?.servers.slice(0, 1).map(({ number, server }) => (
-          <Section key={number} isBare title={say("first-run.mail.try")}>
-            <Text>{server}</Text>
-            <MailTrial server={number} />
-          </Section>
-        ))}
-        <MailOffer connect={aside.show} />
+        {server && (
+          <>
+            <Alert color="green" icon={<IconCircleCheck aria-hidden />}>
+              {say("first-run.mail.saved", { server: server.server })}
+            </Alert>
+            <Section isBare title={say("first-run.mail.try")}>
+              <Text c="dimmed">{say("first-run.mail.try.hint")}</Text>
+              <MailTrial server={server.number} onSent={keepAddress} />
+            </Section>
+          </>
+        )}
+        {server && !isChanging ? (
+          <Anchor component="button" type="button" size="sm" ta="left" onClick={() => setChanging(true)}>
+            {say("first-run.mail.change")}
+          </Anchor>
+        ) : (
+          <MailOffer connect={aside.show} />
+        )}
       </Stack>
       <MailDrawers mail={mail} />
     </WizardStep>

@@ -86,7 +86,11 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
           />
           <form id={formId} onSubmit={form.onSubmit((printer) => mutate(printer))}>
             {isChosen && (
-              <TitledNameInput value={form.values} change={form.setValues} hint={say("place.title.hint")} />
+              <TitledNameInput
+                value={form.values}
+                change={form.setValues}
+                hint={say("first-run.printer.name")}
+              />
             )}
           </form>
           {form.errors["name"] && (

@@ -1,7 +1,7 @@
 // Shows a chosen list in the setup wizard, asks whether it holds pupils or staff, and creates accounts and slips.
 import { Button, Stack, Text } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
-import { useRef } from "react";
+import { useEffect, useRef } from "react";
 import type { ImportPreview } from "../../../../daemon/features/directories/routes/imports.ts";
 import type { SlipResult } from "../../../../daemon/features/people/routes/slips.ts";
 import { useAction } from "../../../shared/actions.ts";
@@ -12,6 +12,7 @@ import { type ImportResult, ListReview, useListImport } from "../../directories/
 import { ListedSlips } from "../../directories/listed-slips.tsx";
 import { RefusedRows } from "../../parts/list-preview.tsx";
 import { giveSlips } from "../../parts/slips-form.tsx";
+import { guessListKind } from "./list-kind.ts";
 import { listWithoutBudget, openBudgets, type School, saveNoColorClasses } from "./school.ts";
 import { BudgetInput, defaultBudget, NoColorClasses } from "./school-fields.tsx";
 import classes from "./step.module.css";
@@ -67,6 +68,14 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
   const { kind, budget = 0 } = form.values;
   const importing = useListImport(list, school[kind].group);
   const preview = importing.preview?.needsColumns ? undefined : importing.preview;
+  const heads = preview?.columns.map(({ head }) => head);
+  const guess = heads && guessListKind(list instanceof File ? list.name : "", heads);
+  const hasKind = useRef(false);
+  useEffect(() => {
+    if (guess === undefined || hasKind.current) return;
+    hasKind.current = true;
+    form.setFieldValue("kind", guess);
+  }, [guess, form.setFieldValue]);
   const questions = findQuestions(school, preview, form.values);
   const { departments, asksClasses, noColorClasses, lacking } = questions;
   // If a later request fails, a retry skips the import, so that the list is imported once and one undo

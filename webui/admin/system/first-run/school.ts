@@ -1,12 +1,10 @@
 // Reads and saves who pays at a school. Everything is an ordinary price, quota, payer, right or budget, which the
 // console's other pages show and change. Each request can be repeated after a failure.
 import { queryOptions } from "@tanstack/react-query";
+import { defaultPriceName } from "../../../../daemon/words/price-names.ts";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 import { callApi } from "../../../shared/api.ts";
 import { saveUnit } from "../../parts/unit-kinds.ts";
-
-/** Name of the price profile used by every printer that has no other. */
-const defaultProfile = "default";
 
 const isSameName = (a: string, b: string): boolean => foldForSearch(a) === foldForSearch(b);
 
@@ -22,7 +20,7 @@ async function fetchSchool() {
   const noColor = rights.find(({ group }) => isSameName(group, groups.noColor.group));
   return {
     ...groups,
-    price: prices.find(({ name }) => name === defaultProfile),
+    price: prices.find(({ name }) => name === defaultPriceName),
     quota: quotas.find(({ kind, name }) => kind === "group" && isSameName(name, groups.pupils.group)),
     staffPayer: payers.find(({ kind, name }) => kind === "group" && isSameName(name, groups.staff.group))
       ?.pays,
@@ -61,8 +59,8 @@ export interface PayingPlan {
 export async function savePayingPlan(school: School, plan: PayingPlan): Promise<void> {
   const { pupils, pages, color, span, forbidsColor } = plan;
   await callApi("PUT /api/v1/prices/{price}", {
-    params: { price: defaultProfile },
-    body: { mono: plan.monoPrice, color: plan.colorPrice },
+    params: { price: defaultPriceName },
+    body: { mono: plan.monoPrice, color: plan.colorPrice, ...(school.price ? {} : { sizes: { a3: 2_000 } }) },
   });
   for (const { group } of [school.pupils, school.staff]) await saveUnit("group", group, {});
   const params = { kind: "group", name: school.pupils.group } as const;

@@ -1,5 +1,5 @@
 // Prints a test page as the administrator, through the normal path: the job is submitted, priced, released and
-// charged.
+// charged. The charge is then refunded.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -45,6 +45,13 @@ export function TestPrint({
   useEffect(() => {
     if (price !== undefined && isIdle) mutate(price);
   }, [price, isIdle, mutate]);
+  const refund = useAction((reason: string) =>
+    callApi("PUT /api/v1/jobs/{job}/refund", { params: { job: job ?? "" }, body: { reason } }),
+  );
+  const needsRefund = currentJob?.endedAt !== undefined && (currentJob.charged ?? 0) > 0 && refund.isIdle;
+  useEffect(() => {
+    if (needsRefund) refund.mutate(say("first-run.test.title"));
+  }, [needsRefund, refund.mutate, say]);
   const problem = currentJob?.held === true ? currentJob.sentence : undefined;
   const isOver = currentJob?.endedAt !== undefined || problem !== undefined;
   const isUnderWay = print.isPending || (job !== undefined && !isOver && !release.error);
@@ -58,6 +65,7 @@ export function TestPrint({
           onClick={() => {
             key.current = newIdempotencyKey();
             release.reset();
+            refund.reset();
             setJob(undefined);
             print.mutate();
           }}
@@ -79,6 +87,7 @@ export function TestPrint({
           }
         >
           {currentJob.sentence ?? say("first-run.test.printed", { amount: money(currentJob.charged ?? 0) })}
+          {refund.isSuccess && ` ${say("first-run.test.refunded")}`}
         </Alert>
       )}
       {problem !== undefined && (
@@ -86,7 +95,7 @@ export function TestPrint({
           {say("first-run.test.not", { why: problem })}
         </Alert>
       )}
-      <ProblemNotice error={print.error ?? release.error} />
+      <ProblemNotice error={print.error ?? release.error ?? refund.error} />
     </Stack>
   );
 }
