@@ -106,7 +106,7 @@ test("a language that is chosen stays", { skip, timeout }, async (t) => {
   await other.page.goto(new URL("/admin", box.ready.http).href);
   await submitSignIn(other.page, params.login, "en");
   await other.page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
-  await other.page.getByText("Connexion non chiffrée").waitFor();
+  await other.page.getByText("ne sont pas chiffrées").waitFor();
 });
 
 test("on a phone the heads are in a drawer, and each row is a card", { skip, timeout }, async () => {

@@ -28,8 +28,13 @@ test("any other name stays as the printer gives it", () => {
     "Black Drum",
     "TK-5240K",
     "Toner noir HP 415A",
-    "Waste toner",
+    "Waste toner WX-103",
   ]) {
     assert.equal(supplyName("fr", name), name);
   }
+});
+
+test("a waste box without a model's name is translated", () => {
+  for (const name of ["Waste Toner Box", "waste toner", "Waste Ink Tank", "Toner Collection Unit"])
+    assert.equal(supplyName("fr", name), "bac de récupération");
 });
