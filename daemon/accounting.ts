@@ -23,11 +23,12 @@ import { sendGuarded } from "./request-safeguards.ts";
 import { Fault } from "./runtime/faults.ts";
 import type { Command, CommandName, Outcome } from "./state/commands.ts";
 import { type EndedJob, JobIndex } from "./state/job-index.ts";
+import { KeptRecords } from "./state/kept-records.ts";
 import { keys, type OutboxRow, type Records } from "./state/keys.ts";
 import { People } from "./state/people.ts";
 import { type Answer, answerQuery, type Query, type QueryName } from "./state/queries.ts";
 import type { StateReader } from "./state/reader.ts";
-import { createRecordReader } from "./state/records.ts";
+import { prepareRights } from "./state/rights.ts";
 
 /** A change to the replicated state. Subscribers receive changes in the order of their commits. */
 export type Fact =
@@ -162,6 +163,7 @@ export class BoxAccounting implements Accounting {
   readonly #listeners = new Set<(fact: Fact) => void>();
   readonly #unfollow: () => void;
   readonly #reader: StateReader;
+  readonly #records: KeptRecords;
   readonly #people: People;
   #applied: number;
   #rowsWaiting = 0;
@@ -174,11 +176,13 @@ export class BoxAccounting implements Accounting {
     this.#applied = deps.replica.revision;
     for (const { value } of deps.replica.scan("/q/job/")) this.#index.put(JSON.parse(value));
     for (const _ of deps.replica.scan("/k/row/")) this.#rowsWaiting++;
-    const records = createRecordReader(deps.replica);
+    const records = new KeptRecords(deps.replica);
+    this.#records = records;
     const people = new People(records);
     this.#people = people;
     this.#reader = {
-      ...records,
+      get: records.get,
+      scan: records.scan,
       jobs: this.#index,
       engines: deps.engines ?? [],
       domains: deps.domains ?? "any",
@@ -227,8 +231,10 @@ export class BoxAccounting implements Accounting {
     return [...this.#deps.replica.scan("/k/row/")].map(toWaitingRow).sort(byCommitOrder).slice(0, limit);
   }
 
-  /** Indexes all users so that user lists are fast, yielding to the event loop as it goes. */
-  learnPeople(breathe: () => Promise<void>): Promise<void> {
+  /** Loads the kept records and indexes all users so that lists are fast, yielding to the event loop as it goes. */
+  async learnPeople(breathe: () => Promise<void>): Promise<void> {
+    for (const loading of [this.#records.preload(), prepareRights(this.#reader)])
+      while (!this.#closed && !loading.next().done) await breathe();
     return this.#people.preload(breathe, { aborted: () => this.#closed });
   }
 
@@ -377,6 +383,7 @@ export class BoxAccounting implements Accounting {
   }
 
   #apply({ revision, changes }: RevisionChanges): void {
+    this.#records.apply(revision, changes);
     const rows = changes
       .filter((change) => change.key.startsWith("/k/row/") && change.value !== undefined)
       .map((change) => JSON.parse(change.value as string) as Row);

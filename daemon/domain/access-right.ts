@@ -93,6 +93,28 @@ export function judgeRight(
   return no ? { allowed: false, group: no.group } : { allowed: !deniedByDefault.has(printerFunction) };
 }
 
+const localTicksByRow = new WeakMap<GroupRights, ReadonlyMap<string, ReadonlySet<Tick | undefined>>>();
+
+/** Lists the values that a row sets for particular printers, by function. Its cells are searched only once. */
+function listLocalTicks(row: GroupRights): ReadonlyMap<string, ReadonlySet<Tick | undefined>> {
+  const known = localTicksByRow.get(row);
+  if (known) return known;
+  const found = new Map<string, Set<Tick | undefined>>();
+  for (const cells of [row.printers, row.printerGroups])
+    for (const ticks of Object.values(cells ?? {}))
+      for (const name in ticks) found.set(name, (found.get(name) ?? new Set()).add(ticks[name as PrinterFunction]));
+  localTicksByRow.set(row, found);
+  return found;
+}
+
+/** Whether a row sets a function for particular printers or groups of printers. */
+export const hasLocalTick = (row: GroupRights, printerFunction: PrinterFunction): boolean =>
+  listLocalTicks(row).has(printerFunction);
+
+/** Whether a row has one of these values for a function, anywhere. */
+export const hasTick = (row: GroupRights, printerFunction: PrinterFunction, ...wanted: readonly Tick[]): boolean =>
+  wanted.some((tick) => row.all[printerFunction] === tick || listLocalTicks(row).get(printerFunction)?.has(tick));
+
 /** Lists the values of a group's row, for all printers and functions. */
 export const listTicks = ({ all, printers = {}, printerGroups = {} }: GroupRights): readonly Tick[] =>
   [all, ...Object.values(printers), ...Object.values(printerGroups)].flatMap((ticks) => Object.values(ticks));
@@ -117,7 +139,9 @@ export function listNamedPrinters(
 ): readonly (GroupedPrinter | undefined)[] {
   const listNames = (cells: Readonly<Record<string, Ticks>> = {}): string[] =>
     Object.keys(cells).filter((name) => functions.some((each) => cells[name]?.[each] !== undefined));
-  const rows = Object.values(rights);
+  const rows = Object.values(rights).filter((row) =>
+    functions.some((each) => hasLocalTick(row, each)),
+  );
   const names = new Set(rows.flatMap(({ printers }) => listNames(printers)));
   const groups = new Set(rows.flatMap(({ printerGroups }) => listNames(printerGroups)));
   return [

@@ -19,9 +19,18 @@ const termStarts = ["09-01", "01-01", "04-01"] as const;
 const maxDaysInSpan: Readonly<Record<Span, number>> = { day: 1, week: 7, month: 31, term: 153, year: 366 };
 
 const formats = new Map<string, Intl.DateTimeFormat>();
+/** A list of thousands of quotas asks for today's date at every line. */
+let lastDate: { readonly second: number; readonly zone: string; readonly date: string } | undefined;
 
 /** Returns the date in a time zone, such as `2026-12-22`. */
 export function dateAt(at: number, zone: string): string {
+  const second = Math.floor(at / 1000);
+  if (lastDate?.second !== second || lastDate.zone !== zone)
+    lastDate = { second, zone, date: formatDate(at, zone) };
+  return lastDate.date;
+}
+
+function formatDate(at: number, zone: string): string {
   const format =
     formats.get(zone) ??
     new Intl.DateTimeFormat("en-CA", { timeZone: zone, year: "numeric", month: "2-digit", day: "2-digit" });

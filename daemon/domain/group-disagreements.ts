@@ -2,15 +2,14 @@
 import {
   type GroupedPrinter,
   type GroupRights,
+  hasLocalTick,
   type PrinterFunction,
   printerFunctions,
-  type Rights,
   type Tick,
   tickOf,
 } from "./access-right.ts";
 import { typicalDaysInSpan } from "./calendar.ts";
 import type { LongWork } from "./long-work.ts";
-import { countAlikePrinters } from "./printer-access.ts";
 import { generosityOf, type PayerSetting } from "./purse.ts";
 import { type Quota, type QuotaUnit, quotaUnits } from "./quota.ts";
 
@@ -76,7 +75,7 @@ function toQuotaStance(quota: Quota | undefined, unit: QuotaUnit): Stance | unde
   return { rank, says: `${rank}` };
 }
 
-/** Lists what groups can disagree on. A right is one question for each printer that has settings of its own. */
+/** Lists what groups can disagree on. A right is one question for each printer if it varies by printer. */
 function* listQuestions(settings: AllSettings, printers: readonly GroupedPrinter[]): Generator<Question> {
   const collect = (read: (own: GroupSettings) => Stance | undefined): ReadonlyMap<string, Stance> => {
     const stances = new Map<string, Stance>();
@@ -87,9 +86,8 @@ function* listQuestions(settings: AllSettings, printers: readonly GroupedPrinter
     return stances;
   };
   for (const name of printerFunctions) {
-    const local = listLocalRights(settings, name);
-    const variesByPrinter = Object.keys(local).length > 0;
-    for (const printer of printers.length === 0 ? [undefined] : countAlikePrinters(local, printers).keys()) {
+    const variesByPrinter = settings.values().some(({ rights }) => rights && hasLocalTick(rights, name));
+    for (const printer of variesByPrinter && printers.length > 0 ? printers : [undefined]) {
       const stances = collect(({ rights }) => rights && toRightStance(tickOf(rights, name, printer)));
       yield { about: "right", function: name, stances, variesByPrinter };
     }
@@ -108,15 +106,6 @@ function* listQuestions(settings: AllSettings, printers: readonly GroupedPrinter
     yield { about: "price", stances };
   }
 }
-
-/** Lists the rights of the groups that set this function for particular printers. */
-const listLocalRights = (settings: AllSettings, name: PrinterFunction): Rights =>
-  Object.fromEntries(
-    settings.entries().flatMap(([group, { rights }]) => {
-      const places = [rights?.printers, rights?.printerGroups].flatMap((each) => Object.values(each ?? {}));
-      return rights && places.some((ticks) => ticks[name] !== undefined) ? [[group, rights] as const] : [];
-    }),
-  );
 
 /** For each group, those of its people who are also in another. */
 export type MembersByGroup = ReadonlyMap<string, readonly Members[]>;
@@ -177,9 +166,14 @@ export function* findDisagreements(
   isInside: (group: string, outer: string) => boolean,
 ): LongWork<Iterable<readonly [loser: string, found: readonly Disagreement[]]>> {
   const byLoser = new Map<string, Map<string, Disagreement>>();
+  const asked = new Set<string>();
   for (const question of listQuestions(settings, printers)) {
     yield;
     const { stances, variesByPrinter, ...subject } = question;
+    // Most printers pose the same question as some other printer.
+    const text = JSON.stringify([subject, [...stances].map(([group, { rank, says }]) => `${group} ${rank} ${says}`)]);
+    if (asked.has(text)) continue;
+    asked.add(text);
     for (const [winner, wins] of yield* countWins(question, members)) {
       yield;
       const key = `${subject.about} ${subject.function} ${winner}`;

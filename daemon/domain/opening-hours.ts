@@ -21,9 +21,18 @@ export interface LocalTime {
 
 const weekdays = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 const formats = new Map<string, Intl.DateTimeFormat>();
+/** Pricing a list of jobs asks for the time at every job and printer. */
+let last: { readonly second: number; readonly zone: string; readonly local: LocalTime } | undefined;
 
 /** Weekday (1 is Monday) and time of day, as HH:MM, of a moment in a time zone. */
 export function toLocalTime(at: number, zone: string): LocalTime {
+  const second = Math.floor(at / 1000);
+  if (last?.second !== second || last.zone !== zone)
+    last = { second, zone, local: formatLocalTime(at, zone) };
+  return last.local;
+}
+
+function formatLocalTime(at: number, zone: string): LocalTime {
   const options = {
     timeZone: zone,
     weekday: "short",

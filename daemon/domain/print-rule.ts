@@ -156,8 +156,10 @@ export function runRules(
     if (last?.ticket !== ticket) last = { ticket, quote: price(ticket) };
     return last.quote;
   };
+  let current = job;
   for (const rule of rules) {
-    if (rule.off || !matchesCondition(rule.when, { ...job, ticket: outcome.ticket }, time, priced)) continue;
+    if (current.ticket !== outcome.ticket) current = { ...job, ticket: outcome.ticket };
+    if (rule.off || !matchesCondition(rule.when, current, time, priced)) continue;
     if (!matchesQuotas(rule.when, job, outcome.activity)) continue;
     const after = applyAction(outcome, rule.action, job.printer);
     if (after === outcome || (after.ticket !== outcome.ticket && !can(after.ticket))) continue;
@@ -205,28 +207,11 @@ function matchesCondition(
   time: LocalTime,
   priced: (ticket: Ticket) => Quote,
 ): boolean {
-  const matchesAny = (
-    accepted: readonly string[] | undefined,
-    ...values: readonly (string | undefined)[]
-  ): boolean =>
-    accepted === undefined ||
-    values.some(
-      (each) =>
-        each !== undefined && accepted.some((candidate) => foldForSearch(candidate) === foldForSearch(each)),
-    );
-  if (
-    !matchesAny(when.groups, ...job.groups) ||
-    !matchesAny(when.departments, job.department) ||
-    !matchesAny(when.logins, job.login)
-  )
-    return false;
-  if (
-    !matchesAny(when.queues, job.queue) ||
-    !matchesAny(when.printers, job.printer) ||
-    !matchesAny(when.format === undefined ? undefined : [when.format], job.format)
-  )
-    return false;
-  if (!matchesAny(when.sources, job.source)) return false;
+  if (when.groups && !job.groups.some((group) => accepts(when.groups, group))) return false;
+  if (!accepts(when.departments, job.department) || !accepts(when.logins, job.login)) return false;
+  if (!accepts(when.queues, job.queue) || !accepts(when.printers, job.printer)) return false;
+  if (when.format !== undefined && !accepts([when.format], job.format)) return false;
+  if (!accepts(when.sources, job.source)) return false;
   if (when.label !== undefined && when.label !== labelOf(job)) return false;
   if (when.hours && !isWithinHours(when.hours, time)) return false;
   if (when.twoSided !== undefined && when.twoSided === (job.ticket.sides === "one-sided")) return false;
@@ -245,6 +230,16 @@ function matchesCondition(
     (when.color === undefined || when.color === impressionsColor > 0) &&
     (when.size === undefined || lines.some(({ size, impressions: sides }) => size === when.size && sides > 0))
   );
+}
+
+const foldedLists = new WeakMap<readonly string[], ReadonlySet<string>>();
+
+/** Whether a condition's list has a value, whatever its capitals and accents. Without a list, anything is accepted. */
+function accepts(list: readonly string[] | undefined, value: string | undefined): boolean {
+  if (list === undefined || value === undefined) return list === undefined;
+  if (list.length <= 8) return list.some((each) => foldForSearch(each) === foldForSearch(value));
+  if (!foldedLists.has(list)) foldedLists.set(list, new Set(list.map(foldForSearch)));
+  return foldedLists.get(list)?.has(foldForSearch(value)) === true;
 }
 
 const labelOf = ({ isConfidential, ticket }: RuledJob): RuleCondition["label"] =>

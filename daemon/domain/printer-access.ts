@@ -1,8 +1,8 @@
 // Counts the printers at which the members of a group may print.
-import { defaultRightsGroup, type GroupedPrinter, judgeRight, type Rights } from "./access-right.ts";
+import { defaultRightsGroup, type GroupedPrinter, hasTick, judgeRight, type Rights } from "./access-right.ts";
 
 /** Keeps one printer of those that some rights treat alike, with their number. */
-export function countAlikePrinters(
+function countAlikePrinters(
   rights: Rights,
   printers: readonly GroupedPrinter[],
 ): ReadonlyMap<GroupedPrinter, number> {
@@ -19,6 +19,7 @@ export function countAlikePrinters(
 
 /** `rights` has only the rows of the group, of the groups that it is in, and of everybody else. */
 export function countOpenPrinters(rights: Rights, printers: readonly GroupedPrinter[]): number {
+  if (!Object.values(rights).some((row) => hasTick(row, "print", false, "never"))) return printers.length;
   const groups = Object.keys(rights).filter((name) => name !== defaultRightsGroup);
   let open = 0;
   for (const [printer, count] of countAlikePrinters(rights, printers))

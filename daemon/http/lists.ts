@@ -2,6 +2,7 @@
 
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { foldForSearch, splitSearchWords } from "../domain/search-text.ts";
+import type { LongWork } from "../domain/long-work.ts";
 
 export interface ListQuery<C extends string> {
   readonly sort: C | `-${C}`;
@@ -70,20 +71,52 @@ export interface ListSource<Row, C extends string> {
   readonly columns: Readonly<Record<C, (row: Row) => string | number>>;
 }
 
+interface Page<Row> {
+  readonly rows: readonly Row[];
+  readonly total: number;
+  readonly next?: string;
+}
+
+export type PageQuery = Partial<Omit<ListQuery<string>, "sort">>;
+
+/** Returns all rows as they are, unless the query searches or asks for a page. Pages are sorted by `order`. */
+export function* pageIfAsked<Row>(
+  rows: readonly Row[],
+  query: PageQuery,
+  {
+    order,
+    isDescending,
+    ...source
+  }: Omit<ListSource<Row, never>, "columns"> & {
+    readonly order: (row: Row) => string | number;
+    readonly isDescending?: true;
+  },
+): LongWork<(Pick<Page<Row>, "rows"> & Partial<Page<Row>>) | Refusal> {
+  const { search, after, limit } = query;
+  if (search === undefined && after === undefined && limit === undefined) return { rows };
+  return yield* paginateRows<Row, "order">(
+    rows,
+    { limit: rows.length, ...query, sort: isDescending ? "-order" : "order" },
+    { ...source, columns: { order } },
+  );
+}
+
 /** Searches, sorts and pages rows that are already in memory (up to some ten thousand). */
-export function paginateRows<Row, C extends string>(
+export function* paginateRows<Row, C extends string>(
   rows: readonly Row[],
   query: ListQuery<C>,
   { id, text, columns }: ListSource<Row, C>,
-): { readonly rows: readonly Row[]; readonly total: number; readonly next?: string } | Refusal {
+): LongWork<Page<Row> | Refusal> {
   const order = parseListQuery(query);
   if (isRefusal(order)) return order;
   const { sort, down, words, after, limit } = order;
-  const found = rows.flatMap((row) => {
-    if (words.length > 0 && !containsAllWords(foldForSearch(text(row)), words)) return [];
+  const found: (PageEnd & { readonly row: Row })[] = [];
+  for (const row of rows) {
+    yield;
+    if (words.length > 0 && !containsAllWords(foldForSearch(text(row)), words)) continue;
     const at = columns[sort](row);
-    return [{ row, id: id(row), at: typeof at === "string" ? foldForSearch(at) : at }];
-  });
+    found.push({ row, id: id(row), at: typeof at === "string" ? foldForSearch(at) : at });
+  }
   found.sort((a, b) => (down ? compare(b, a) : compare(a, b)));
   const start = after
     ? found.findIndex((each) => (down ? compare(after, each) : compare(each, after)) > 0)

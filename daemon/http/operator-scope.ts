@@ -7,7 +7,8 @@ import type { Accounting } from "../accounting.ts";
 import type { Core } from "../core.ts";
 import type { AlertDevice } from "../domain/alert.ts";
 import { assert } from "../domain/bug.ts";
-import { type AccountId, type PrinterName, type TillName, type UserId, userAccount } from "../domain/ids.ts";
+import { type AccountId, type PrinterName, type TillName, type UserId } from "../domain/ids.ts";
+import { budgetAccount } from "../domain/purse.ts";
 import { refuse } from "../domain/refusal.ts";
 import {
   isWithinReach,
@@ -21,6 +22,8 @@ import type { Command } from "../state/commands.ts";
 import type { OperatorScope } from "../state/queries/query-table.ts";
 import { withPrintersInScope } from "../state/queries/scope-rules.ts";
 import { answerInScope } from "../state/queries.ts";
+import { mapInTurns } from "../runtime/event-loop.ts";
+import { accountOwnerOf } from "../state/people-index.ts";
 
 /** Returns where a user has a permission, including the departments that name them as manager. */
 export function findReach(
@@ -154,7 +157,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     users: accounting.query({ name: "people-within", reach: { sites: reach.sites, departments: [] } }),
     departments: reach.departments,
   });
-  const isAccountVisible = (account: AccountId): boolean => users().some((id) => userAccount(id) === account);
+  const isAccountVisible = (account: AccountId): boolean => includesUser(accountOwnerOf(account));
   return {
     endedJobs: (query) => books.endedJobs(includesUser(query.user) ? query : { ...query, users: users() }),
     endedJob: (id) => [books.endedJob(id) ?? []].flat().find(isRowVisible),
@@ -165,7 +168,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     formerPerson: async () => undefined,
     statement: (account, options) => (isAccountVisible(account) ? books.statement(account, options) : []),
     budgetUse: async (account, since) =>
-      accounting.query({ name: "budgets" }).some((budget) => budget.account === account)
+      accounting.query({ name: "budgets" }).some(({ owner }) => budgetAccount(owner) === account)
         ? books.budgetUse(account, since)
         : { spenders: [], movements: [] },
     timeline: async (query) => (includesUser(query.user) ? books.timeline(query) : []),
@@ -174,13 +177,16 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     budgetSpending: async (period) => {
       const visible = accounting
         .query({ name: "budgets" })
-        .flatMap(({ budget, account }): string[] => (isBudgetInScope(budget.owner, scope) ? [account] : []));
+        .flatMap(({ owner }): string[] => (isBudgetInScope(owner, scope) ? [budgetAccount(owner)] : []));
       return (await books.budgetSpending(period)).filter(({ key }) => visible.includes(key));
     },
     transactions: (query) => books.transactions({ ...query, ...reportScope() }),
-    changes: (query) => {
-      const people = users().flatMap((id) => accounting.query({ name: "user", id }) ?? []);
-      return books.changes({ ...query, within: people.map(({ id, login }) => ({ id, login })) });
+    changes: async (query) => {
+      const people = await mapInTurns(users(), (id) => {
+        const user = accounting.query({ name: "user", id });
+        return user && { id, login: user.login };
+      });
+      return books.changes({ ...query, within: people.filter((each) => each !== undefined) });
     },
     closedMonth: async (query) => {
       const found = await books.closedMonth(query);

@@ -10,7 +10,7 @@ import { defined } from "../domain/defined.ts";
 import { type CommandId, requestCommandId } from "../domain/ids.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { Permission } from "../domain/role-permissions.ts";
-import { yieldToEventLoop } from "../runtime/event-loop.ts";
+import { finishInTurns, inTurns, yieldToEventLoop } from "../runtime/event-loop.ts";
 import { actorOf, mayUseRoute, type Principal } from "./caller-authentication.ts";
 import { createBrowser, passesCsrfCheck, readBrowserRequest, withSessionToken } from "./cookies-and-csrf.ts";
 import {
@@ -22,6 +22,7 @@ import {
   refusalProblem,
 } from "./error-responses.ts";
 import { type Call, type FileAnswer, toEndpoint } from "./handler.ts";
+import { encodeAnswer } from "./json-answer.ts";
 import { restrictToScope } from "./operator-scope.ts";
 import { handleAndAudit } from "./outside-acts.ts";
 import { setupPath } from "./pages.ts";
@@ -119,6 +120,8 @@ export function buildServer(
       return sendProblem(reply, { ...problem, status: error.statusCode });
     }
     const problem = faultProblem(languageOf(request), error);
+    // Long work ends with this error when its client has gone.
+    if (error.name === "AbortError" && reply.raw.destroyed) return sendProblem(reply, problem);
     if (problem.code === "bug")
       core.log.error("a request met a bug", { error, route: request.routeOptions.url });
     else core.log.warn("a request met a fault", { fault: problem.code, route: request.routeOptions.url });
@@ -230,7 +233,7 @@ function mountRoute(
       if (isRefusal(answer)) return sendProblem(reply, refusalProblem(language, answer, context));
       if (route.file) return sendFile(reply, answer as FileAnswer);
       if (route.lines) return sendLines(reply, answer as Iterable<string>, disconnect.signal);
-      return reply.type("application/json").send(JSON.stringify(route.answer.parse(answer)));
+      return sendJson(reply, await finishInTurns(encodeAnswer(route.answer, answer)));
     },
   });
 }
@@ -335,6 +338,13 @@ function parseCall(
 export function sendProblem(reply: FastifyReply, problem: Problem): FastifyReply {
   noteRequest(reply.request, { problem });
   return reply.code(problem.status).type(problemType).send(JSON.stringify(problem));
+}
+
+function sendJson(reply: FastifyReply, chunks: readonly Buffer[]): FastifyReply {
+  reply.type("application/json; charset=utf-8");
+  if (chunks.length <= 1) return reply.send(chunks[0]);
+  const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
+  return reply.header("content-length", length).send(Readable.from(inTurns(chunks, (chunk) => chunk.length)));
 }
 
 function sendFile(reply: FastifyReply, { name, type, body, isShown, isImmutable }: FileAnswer): FastifyReply {

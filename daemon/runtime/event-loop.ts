@@ -1,5 +1,5 @@
 // Lets other work run during a long task on the main thread.
-import type { LongWork } from "../domain/long-work.ts";
+import { type LongWork, mapInSteps } from "../domain/long-work.ts";
 import { systemClock } from "./clock.ts";
 import { holdHeapGrowth } from "./memory.ts";
 
@@ -42,13 +42,21 @@ export async function* inSlices(bytes: Buffer): AsyncGenerator<Buffer> {
 /** How long a computation goes on before others get a turn. */
 const turnMs = 10;
 
-/** Does long work, and yields to the event loop whenever it has taken one turn. */
-export async function finishInTurns<Result>(work: LongWork<Result>): Promise<Result> {
+/** Does long work, and yields to the event loop whenever it has taken one turn. Throws once `signal` aborts. */
+export async function finishInTurns<Result>(work: LongWork<Result>, signal?: AbortSignal): Promise<Result> {
   for (let since = systemClock.monotonic(); ; ) {
     const step = work.next();
     if (step.done) return step.value;
     if (systemClock.monotonic() - since < turnMs) continue;
     await yieldToEventLoop();
+    signal?.throwIfAborted();
     since = systemClock.monotonic();
   }
 }
+
+/** Converts the items one by one, and yields to the event loop whenever that has taken one turn. */
+export const mapInTurns = <Item, Result>(
+  items: Iterable<Item>,
+  convert: (item: Item) => Result,
+  signal?: AbortSignal,
+): Promise<Result[]> => finishInTurns(mapInSteps(items, convert), signal);

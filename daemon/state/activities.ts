@@ -1,14 +1,11 @@
 // An activity is an organisational unit that prints can be charged to. This module determines which
 // activities a user is allowed to charge (their own, or all of the site's), and searches them.
 
-import {
-  type ActivityChoice,
-  everyActivity,
-  hasActivityChoice,
-  type Unit,
-} from "../domain/organisational-unit.ts";
+import { type ActivityChoice, everyActivity, hasActivityChoice } from "../domain/organisational-unit.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
+import { foldForSearch } from "../domain/search-text.ts";
 import type { User } from "../domain/user.ts";
+import { deriveFrom } from "./kept-records.ts";
 import { keys } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
 import type { View } from "./transaction-view.ts";
@@ -56,22 +53,28 @@ export function checkActivityChosen(
   });
 }
 
-export function listChoices(state: StateReader, own: readonly string[] = []): readonly ActivityChoice[] {
-  if (own.includes(everyActivity))
-    return [...iterateActivities(state)].filter(({ closed }) => !closed).map(toChoice);
-  return own.map((name) => toChoice(state.get(keys.unit("activity", name)) ?? { name }));
+/** An activity with its name, and its name and title, without capitals and accents. */
+export interface SearchableChoice {
+  readonly choice: ActivityChoice;
+  readonly name: string;
+  readonly text: string;
 }
 
-const toChoice = ({ name, title }: ActivityChoice): ActivityChoice =>
-  title === undefined ? { name } : { name, title };
+/** Lists the activities that somebody with these activities may choose, sorted by name and title. */
+export const listChoices = (state: StateReader, own: readonly string[] = []): readonly SearchableChoice[] =>
+  own.includes(everyActivity)
+    ? listOpenActivities(state)
+    : toSortedChoices(own.map((name) => state.get(keys.unit("activity", name)) ?? { name }));
 
-/**
- * Yields all activities. Activities are stored as one kind of organisational unit, and their store keys sort
- * first, so the scan stops at the first unit of another kind.
- */
-function* iterateActivities(state: StateReader): Generator<Unit> {
-  for (const unit of state.scan("/q/unit/")) {
-    if (unit.kind !== "activity") return;
-    yield unit;
-  }
-}
+const listOpenActivities = deriveFrom("/q/unit/", (units) =>
+  toSortedChoices(units.filter(({ kind, closed }) => kind === "activity" && !closed)),
+);
+
+const toSortedChoices = (activities: readonly ActivityChoice[]): readonly SearchableChoice[] =>
+  activities
+    .map(({ name, title }) => ({
+      choice: title === undefined ? { name } : { name, title },
+      name: foldForSearch(name),
+      text: foldForSearch(`${name} ${title ?? ""}`),
+    }))
+    .sort((a, b) => (a.text < b.text ? -1 : 1));

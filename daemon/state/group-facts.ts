@@ -13,13 +13,15 @@ import { keys } from "./keys.ts";
 import { PrintObstacles } from "./print-obstacles.ts";
 import { findPresetPurse } from "./purse-choice.ts";
 import type { StateReader } from "./reader.ts";
-import { readAllRights } from "./rights.ts";
+import { prepareRights, readAllRights } from "./rights.ts";
 import { readRuleBook } from "./rule-books.ts";
 import { readTable } from "./tables.ts";
+import { listStoredUnits } from "./units.ts";
 
 export function* readGroupFacts(state: StateReader, within: Reach): LongWork<GroupFacts> {
+  yield* prepareRights(state);
   const facts = {
-    units: [...state.scan("/q/unit/")].filter(({ kind }) => kind === "group"),
+    units: listStoredUnits(state, "group"),
     rights: readAllRights(state),
     quotas: readTable(state, "group-quotas").values(),
     payers: readTable(state, "group-payers").values(),

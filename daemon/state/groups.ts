@@ -11,10 +11,6 @@ type Records = Pick<View, "get">;
 /** A decision asks for a person's groups several times. */
 const lastGroupsByView = new WeakMap<View, { readonly user: Membership; readonly all: readonly string[] }>();
 
-/** Whether any group is in another, or names a department. */
-export const hasNesting = (view: Records): boolean =>
-  !readTable(view, "group-parents").isEmpty || !readTable(view, "department-groups").isEmpty;
-
 /** Reads links as they are asked for. Do not keep the result beyond a change of the state. */
 export function readNesting(view: Records): Nesting {
   const parents = readTable(view, "group-parents");

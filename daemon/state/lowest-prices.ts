@@ -1,35 +1,26 @@
 // Finds the lowest price of a black A4 page at the printers where the members of some groups may print.
-import { defaultRightsGroup, type GroupRights, judgeRight } from "../domain/access-right.ts";
+import { hasTick, judgeRight } from "../domain/access-right.ts";
 import { type PriceProfile, pricesFor, sidePrices } from "../domain/price.ts";
-import { countAlikePrinters } from "../domain/printer-access.ts";
-import type { Printer } from "../domain/printing.ts";
 import { foldForSearch } from "../domain/search-text.ts";
+import { deriveFrom } from "./kept-records.ts";
 import type { StateReader } from "./reader.ts";
-import { readAllRights } from "./rights.ts";
+import { listGroupsWithRights, readRightsOf } from "./rights.ts";
 
-/** Reads rights, printers and prices once. Make a new one for each query. */
+const groupByPrice = deriveFrom("/q/printer/", (printers) => Map.groupBy(printers, ({ price }) => price));
+
+/** Remembers what it found for each set of groups. Make a new one for each query. */
 export class LowestPrices {
-  readonly #at: number;
+  readonly #state: StateReader;
   readonly #known = new Map<string, number>();
-  /** The rows of the rights, by the group's name without capitals and accents. */
-  readonly #rows: ReadonlyMap<string, readonly [string, GroupRights][]>;
   /** The groups that a right or a price names. No other group makes a difference. */
   readonly #namedGroups: ReadonlySet<string>;
-  /** Each price profile with its printers. Of those that all rights treat alike, one stands for all. */
-  readonly #profiles: readonly { readonly profile: PriceProfile; readonly printers: readonly Printer[] }[];
+  readonly #profiles: readonly PriceProfile[];
 
   constructor(state: StateReader) {
-    this.#at = state.at;
-    const rights = readAllRights(state);
-    const profiles = [...state.scan("/q/price/")];
-    const printers = Map.groupBy(state.scan("/q/printer/"), ({ price }) => price);
-    const priced = profiles.flatMap(({ groups, next }) => Object.keys({ ...groups, ...next?.groups }));
-    this.#rows = Map.groupBy(Object.entries(rights), ([name]) => foldForSearch(name));
-    this.#namedGroups = new Set([...priced.map(foldForSearch), ...this.#rows.keys()]);
-    this.#profiles = profiles.map((profile) => ({
-      profile,
-      printers: [...countAlikePrinters(rights, printers.get(profile.name) ?? []).keys()] as Printer[],
-    }));
+    this.#state = state;
+    this.#profiles = [...state.scan("/q/price/")];
+    const priced = this.#profiles.flatMap(({ groups, next }) => Object.keys({ ...groups, ...next?.groups }));
+    this.#namedGroups = new Set([...priced, ...listGroupsWithRights(state)].map(foldForSearch));
   }
 
   /** Returns Infinity if the groups may print nowhere. */
@@ -42,18 +33,19 @@ export class LowestPrices {
   }
 
   #compute(groups: readonly string[]): number {
-    const rights = Object.fromEntries(
-      [...groups, defaultRightsGroup].flatMap((name) => this.#rows.get(foldForSearch(name)) ?? []),
-    );
+    const rights = readRightsOf(this.#state, groups, "every");
+    const mayBeFree = Object.values(rights).some((row) => hasTick(row, "free", true));
+    const printersByPrice = groupByPrice(this.#state);
     let lowest = Number.POSITIVE_INFINITY;
-    for (const { profile, printers } of this.#profiles) {
-      const open = countAlikePrinters(rights, printers)
-        .keys()
-        .filter((printer) => judgeRight(rights, groups, "print", printer).allowed)
-        .toArray();
-      if (open.length === 0) continue;
-      if (open.some((printer) => judgeRight(rights, groups, "free", printer).allowed)) return 0;
-      const { mono, sheet } = sidePrices(pricesFor(profile, this.#at, groups));
+    for (const profile of this.#profiles) {
+      const printers = printersByPrice.get(profile.name) ?? [];
+      const allowsSomewhere = (...functions: readonly ("print" | "free")[]): boolean =>
+        printers.some((printer) =>
+          functions.every((each) => judgeRight(rights, groups, each, printer).allowed),
+        );
+      if (!allowsSomewhere("print")) continue;
+      if (mayBeFree && allowsSomewhere("free", "print")) return 0;
+      const { mono, sheet } = sidePrices(pricesFor(profile, this.#state.at, groups));
       lowest = Math.min(lowest, mono + sheet);
     }
     return lowest;

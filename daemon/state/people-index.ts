@@ -2,18 +2,24 @@
 // holds only the fields used to sort and search (about 400 bytes a user); full records are read from the
 // state.
 import { type Account, fundsOf, ownBalance, spendableCredit } from "../domain/account.ts";
-import { defined } from "../domain/defined.ts";
-import { expandGroups, includesGroup, type Nesting } from "../domain/group-nesting.ts";
+import type { Nesting } from "../domain/group-nesting.ts";
 import { type UserId, userAccount } from "../domain/ids.ts";
 import { normalizeEmail } from "../domain/login.ts";
 import type { LongWork } from "../domain/long-work.ts";
-import { everyActivity, type UnitKind } from "../domain/organisational-unit.ts";
-import { isWithinReach, type Reach } from "../domain/role-permissions.ts";
+import type { Reach } from "../domain/role-permissions.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { User } from "../domain/user.ts";
 import { Debtors } from "./debtors.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";
 import { SortedIndex, type SortPosition } from "./sorted-index.ts";
+import {
+  isLabelWithin,
+  listUnitNames,
+  noUnits,
+  type UnitLabel,
+  UnitLabels,
+  type UnitName,
+} from "./unit-labels.ts";
 
 export const peopleColumns = [
   "login",
@@ -48,9 +54,6 @@ export interface PeopleQuery {
   readonly closed: boolean;
   /** Only guests. */
   readonly guests?: boolean;
-  /** Only people who cannot print one black page, or who have a quota that is used up. */
-  readonly cannotPrint?: boolean;
-  readonly quotaUsedUp?: boolean;
   /** Only people of this site, group, department or activity. */
   readonly unit?: UnitName;
   /** Restricts the list to the people that an operator may see; unrestricted if absent. */
@@ -59,6 +62,8 @@ export interface PeopleQuery {
   readonly after?: SortPosition;
   readonly limit: number;
 }
+
+export type PeopleSearch = Pick<PeopleQuery, "words" | "guests" | "unit" | "within">;
 
 /** The part of a `PeopleQuery` that selects people, without sorting or paging. */
 type PeopleFilter = Pick<PeopleQuery, "words" | "closed"> & {
@@ -87,53 +92,6 @@ export interface PeopleCohort {
   readonly activities: readonly string[];
 }
 
-export interface UnitName {
-  readonly kind: UnitKind;
-  readonly name: string;
-}
-
-/**
- * The site, groups, department and activities (the "units") that a person belongs to. People with the same
- * units share one object.
- */
-interface UnitLabels {
-  /** The names of the person's units as text, by which the user list is sorted and searched. */
-  readonly department: string;
-  readonly groups: string;
-  readonly units: readonly UnitName[];
-  readonly site: string | undefined;
-  readonly departmentName: string | undefined;
-  /** Number of active users who have exactly this site, department, groups and activities. */
-  members: number;
-}
-
-const unitsOf = ({ site, groups = [], department, activities = [] }: User): readonly UnitName[] => [
-  ...(site === undefined ? [] : [{ kind: "site" as const, name: site }]),
-  ...groups.map((name) => ({ kind: "group" as const, name })),
-  ...(department === undefined ? [] : [{ kind: "department" as const, name: department }]),
-  ...activities.flatMap((name) => (name === everyActivity ? [] : [{ kind: "activity" as const, name }])),
-];
-
-/** Lists the names of a person's units of one kind. With `nesting`, groups include those that they inherit. */
-function listUnitNames(
-  { units, departmentName: department }: UnitLabels,
-  kind: UnitKind,
-  nesting: Nesting | undefined,
-): readonly string[] {
-  const own = units.flatMap((unit) => (unit.kind === kind ? [unit.name] : []));
-  if (kind !== "group" || !nesting) return own;
-  return [...new Set([...own, ...expandGroups(nesting, { groups: own, department })])];
-}
-
-const noUnits: UnitLabels = {
-  department: "",
-  groups: "",
-  units: [],
-  site: undefined,
-  departmentName: undefined,
-  members: 0,
-};
-
 /**
  * One user in the index. A class with explicit fields, because 100,000 objects built by spreading took 10 %
  * more memory.
@@ -142,7 +100,7 @@ class Person implements Record<PeopleColumn, string | number> {
   readonly id: UserId;
   login = "";
   name = "";
-  belonging: UnitLabels = noUnits;
+  belonging: UnitLabel = noUnits;
   credit = 0;
   funds = 0;
   reserved = 0;
@@ -182,6 +140,7 @@ const maxSortedMatches = 2_000;
 /** Indexes users for the user list, by mail address and by unit. A column is sorted on first use. */
 export class PeopleIndex {
   readonly debtors = new Debtors();
+  readonly labels = new UnitLabels();
   readonly #people = new Map<UserId, Person>();
   readonly #closedPeople = new Set<Person>();
   /** Users who are leaving, or who have an expiry date. */
@@ -193,7 +152,6 @@ export class PeopleIndex {
   readonly #byEmail = new Map<string, UserId | readonly UserId[]>();
   /** Sorted indexes of the columns that have been used. */
   readonly #sortedByColumn = new Map<PeopleColumn, SortedIndex<Person>>();
-  readonly #unitLabels = new Map<string, UnitLabels>();
   readonly #texts = new SearchTexts<Person>((person) =>
     searchedColumns.map((column) => person[column]).join("\t"),
   );
@@ -224,6 +182,7 @@ export class PeopleIndex {
       this.#setEmails(person.email, (ids) => ids.filter((id) => id !== user.id));
       this.#setEmails(facts.email, (ids) => [...ids, user.id]);
     }
+    this.labels.release(person.belonging);
     Object.assign(person, facts);
     for (const people of affectedIndexes) people.add(person);
     this.#people.set(user.id, person);
@@ -246,6 +205,7 @@ export class PeopleIndex {
     if (!person?.closed) return;
     for (const people of this.#sortedByColumn.values()) people.delete(person);
     this.#texts.remove(person, person.block);
+    this.labels.release(person.belonging);
     this.#people.delete(id);
     this.#closedPeople.delete(person);
   }
@@ -258,6 +218,14 @@ export class PeopleIndex {
   /** Sorts by this column now instead of on first use, which takes 0.1 s for 100,000 users. */
   prepare(column: PeopleColumn): void {
     this.#sortedBy(column);
+  }
+
+  /** Lists the active people that a query finds, in no order. */
+  listActive(
+    { words, guests = false, unit, within = "everywhere" }: PeopleSearch,
+    nesting: Nesting,
+  ): IndexedPerson[] {
+    return this.#findMatches({ words, closed: false, guests, unit, within, nesting, test: () => true }) ?? [];
   }
 
   findActive(id: UserId): IndexedPerson | undefined {
@@ -285,29 +253,15 @@ export class PeopleIndex {
   }
 
   /**
-   * The sites, groups, departments or activities (as `kind` says) that have members, each with its number of
-   * people.
-   */
-  units(kind: UnitKind, nesting?: Nesting): ReadonlyMap<string, number> {
-    const members = new Map<string, number>();
-    for (const belonging of this.#unitLabels.values())
-      if (belonging.members > 0)
-        for (const name of listUnitNames(belonging, kind, nesting))
-          members.set(name, (members.get(name) ?? 0) + belonging.members);
-    return members;
-  }
-
-  /**
    * Divides the active people that an operator may see into sets with the same site, groups, department and
    * activities. Each person of `apart` makes a set alone.
    */
   *cohorts(within: Reach, apart: ReadonlySet<string>): LongWork<IteratorObject<PeopleCohort>> {
-    const visible = within === "everywhere" ? undefined : this.#unitLabelsIn(undefined, within);
-    const found = new Map<UnitLabels | Person, { richest: Person; people: number }>();
+    const found = new Map<UnitLabel | Person, { richest: Person; people: number }>();
     let seen = 0;
     for (const person of this.#people.values()) {
       if (++seen % 1_000 === 0) yield;
-      if (person.closed || visible?.has(person.belonging) === false) continue;
+      if (person.closed || !isLabelWithin(person.belonging, within)) continue;
       const key = apart.has(person.id) ? person : person.belonging;
       const cohort = found.get(key) ?? { richest: person, people: 0 };
       if (cohort.people++ === 0) found.set(key, cohort);
@@ -316,20 +270,17 @@ export class PeopleIndex {
     return found.values().map(({ richest: { id, belonging, funds }, people }) => ({
       richest: { id, belonging, funds },
       people,
-      groups: listUnitNames(belonging, "group", undefined),
+      groups: listUnitNames(belonging, "group"),
       department: belonging.departmentName,
-      activities: listUnitNames(belonging, "activity", undefined),
+      activities: listUnitNames(belonging, "activity"),
     }));
   }
 
   /** Lists the departments that have an active member of a group. */
-  departmentsOfGroup(group: string, nesting: Nesting | undefined): readonly string[] {
+  departmentsOfGroup(group: string, nesting: Nesting): readonly string[] {
     const departments = new Set<string>();
-    for (const labels of this.#unitLabels.values()) {
-      const { members, departmentName } = labels;
-      if (members > 0 && departmentName && includesGroup(listUnitNames(labels, "group", nesting), group))
-        departments.add(departmentName);
-    }
+    for (const { members, departmentName } of this.labels.findInGroup(group, nesting))
+      if (members > 0 && departmentName) departments.add(departmentName);
     return [...departments];
   }
 
@@ -361,8 +312,7 @@ export class PeopleIndex {
       return undefined;
     this.#searchSerial++;
     const found: Person[] = [];
-    const belongings =
-      unit || within !== "everywhere" ? this.#unitLabelsIn(unit, within, nesting) : undefined;
+    const belongings = unit && this.labels.findInUnit(unit, nesting);
     for (const person of words.length > 0
       ? this.#texts.search(words)
       : closed
@@ -373,6 +323,7 @@ export class PeopleIndex {
         (closed && !person.owed) ||
         (guests && !person.guest) ||
         belongings?.has(person.belonging) === false ||
+        !isLabelWithin(person.belonging, within) ||
         test?.(person) === false
       )
         continue;
@@ -384,31 +335,18 @@ export class PeopleIndex {
 
   /** Lists some active members of a group. Like a rule, it ignores the capitals and accents of the name. */
   listSomeMembers(group: string, nesting: Nesting, limit: number): readonly UserId[] {
-    const labels = new Set(
-      [...this.#unitLabels.values()].filter((each) =>
-        includesGroup(listUnitNames(each, "group", nesting), group),
-      ),
-    );
+    const labels = this.labels.findInGroup(group, nesting);
     const ids: UserId[] = [];
     for (const { id, closed, belonging } of this.#people.values())
       if (!closed && labels.has(belonging) && ids.push(id) === limit) break;
     return ids;
   }
 
-  #unitLabelsIn(unit: UnitName | undefined, within: Reach, nesting?: Nesting): ReadonlySet<UnitLabels> {
-    const isInUnit = (belonging: UnitLabels): boolean =>
-      !unit || listUnitNames(belonging, unit.kind, nesting).includes(unit.name);
-    const isVisible = ({ site, departmentName: department }: UnitLabels): boolean =>
-      isWithinReach(within, { ...defined({ site, department }) });
-    return new Set(
-      this.#unitLabels.values().filter((belonging) => isInUnit(belonging) && isVisible(belonging)),
-    );
-  }
-
   /** Returns the people that an operator may see, closed users included. */
   within(reach: Reach): readonly UserId[] {
-    const belongings = this.#unitLabelsIn(undefined, reach);
-    return [...this.#people.values()].flatMap(({ id, belonging }) => (belongings.has(belonging) ? [id] : []));
+    const ids: UserId[] = [];
+    for (const { id, belonging } of this.#people.values()) if (isLabelWithin(belonging, reach)) ids.push(id);
+    return ids;
   }
 
   #sortedBy(column: PeopleColumn): SortedIndex<Person> {
@@ -434,7 +372,7 @@ export class PeopleIndex {
       email: user.closed ? "" : normalizeEmail(user.email ?? ""),
       login: foldForSearch(user.login),
       name: foldForSearch(user.name),
-      belonging: this.#unitLabelsOf(user),
+      belonging: this.labels.hold(user),
       // Users with unlimited credit sort above all others.
       credit: !user.limited ? Number.MAX_SAFE_INTEGER : account === undefined ? 0 : spendableCredit(account),
       funds: !user.limited ? Number.MAX_SAFE_INTEGER : account === undefined ? 0 : fundsOf(account),
@@ -442,23 +380,6 @@ export class PeopleIndex {
       cards: user.cards.length,
       role: user.roles?.length ?? 0,
     };
-  }
-
-  #unitLabelsOf(user: User): UnitLabels {
-    const units = unitsOf(user);
-    const key = JSON.stringify(units);
-    const known = this.#unitLabels.get(key);
-    if (known) return known;
-    const belonging = {
-      department: foldForSearch(user.department ?? ""),
-      groups: foldForSearch(user.groups?.join(", ") ?? ""),
-      units,
-      site: user.site,
-      departmentName: user.department,
-      members: 0,
-    };
-    this.#unitLabels.set(key, belonging);
-    return belonging;
   }
 }
 

@@ -5,6 +5,7 @@ import { fundsOf } from "../domain/account.ts";
 import { defined } from "../domain/defined.ts";
 import type { Obstacle } from "../domain/group-overview.ts";
 import type { UserId } from "../domain/ids.ts";
+import type { LongWork } from "../domain/long-work.ts";
 import type { Purse } from "../domain/purse.ts";
 import { parseQuotaAccountId, type QuotaAccount, type QuotaUnit, spanAt, termsOf } from "../domain/quota.ts";
 import { measureOf, noUse, usageInPeriod } from "../domain/quota-usage.ts";
@@ -14,6 +15,7 @@ import { budgetOfPurse, currentBudgetAccount } from "./budgets.ts";
 import { computeCurrentCredit } from "./current-credit.ts";
 import { findPlanOfGroups } from "./grant-plans.ts";
 import { groupsOf } from "./groups.ts";
+import { deriveFrom } from "./kept-records.ts";
 import { keys } from "./keys.ts";
 import { LowestPrices } from "./lowest-prices.ts";
 import type { IndexedPerson } from "./people-index.ts";
@@ -64,24 +66,22 @@ export class PrintObstacles {
   readonly exceptions: ReadonlySet<string>;
   /** Set if a rule makes some prints free, so that nobody needs money. */
   readonly #hasFreeRule: boolean;
-  readonly #readsByKey: boolean;
   #quotaAccounts: Map<string, QuotaAccount> | undefined;
 
-  /**
-   * For `many` people all quota accounts are read in one scan. For `few`, each person's accounts are read by
-   * key.
-   */
-  constructor(state: StateReader, horizon: Horizon = "now", people: "few" | "many" = "many") {
-    this.#readsByKey = people === "few";
+  constructor(state: StateReader, horizon: Horizon = "now") {
     this.#state = state;
     this.#horizon = horizon;
-    const settings = [...state.scan("/q/quota/"), ...state.scan("/q/payer/")];
-    this.exceptions = new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
+    this.exceptions = new Set([...listPeopleWithQuota(state), ...listPeopleWithPayer(state)]);
     this.#prices = new LowestPrices(state);
     const rules = horizon !== "now" ? (readRuleBook(state)?.rules ?? []) : [];
     this.#hasFreeRule = rules.some(
       ({ off, action }) => !off && action.do === "price" && action.permille === 0,
     );
+  }
+
+  /** Reads all quota accounts in one scan. For thousands of people that is faster than reading theirs by key. */
+  *prepareForMany(): LongWork<void> {
+    this.#quotaAccounts = yield* readPersonalQuotaAccounts(this.#state);
   }
 
   /** Says what keeps a person from printing one black page, whichever of their purses they choose. */
@@ -173,8 +173,7 @@ export class PrintObstacles {
     if (limit.owner.kind !== "user" || this.#horizon !== "now") return limit.left;
     const { unit, quota, first, next } = limit;
     const owner = { kind: "user", name: id } as const;
-    if (this.#readsByKey) return this.#readLeft({ ...limit, owner });
-    this.#quotaAccounts ??= readPersonalQuotaAccounts(this.#state);
+    if (!this.#quotaAccounts) return this.#readLeft({ ...limit, owner });
     const stored = this.#quotaAccounts.get(accountKeyOf(id, unit));
     const terms = termsOf(limit, next, stored);
     const isCurrent = stored?.next === next && stored.id.endsWith(first);
@@ -186,15 +185,22 @@ export class PrintObstacles {
   }
 }
 
+const toPeople = (
+  settings: readonly { readonly owner: { kind: string; name: string } }[],
+): ReadonlySet<string> => new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
+const listPeopleWithQuota = deriveFrom("/q/quota/", toPeople);
+const listPeopleWithPayer = deriveFrom("/q/payer/", toPeople);
+
 const accountKeyOf = (user: string, unit: QuotaUnit): string => `${unit} ${user}`;
 
 /** Reads the latest quota account of each person and unit. Their keys are adjacent, and sort by period. */
-function readPersonalQuotaAccounts(state: StateReader): Map<string, QuotaAccount> {
+function* readPersonalQuotaAccounts(state: StateReader): LongWork<Map<string, QuotaAccount>> {
   const accounts = new Map<string, QuotaAccount>();
   for (const account of state.scan("/q/account/", { after: "/q/account/quota.user." })) {
     const parts = parseQuotaAccountId(account.id);
     if (!parts) break;
     accounts.set(accountKeyOf(parts.owner.name, parts.unit), account as QuotaAccount);
+    yield;
   }
   return accounts;
 }

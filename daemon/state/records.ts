@@ -3,33 +3,39 @@ import type { Prefix, Records } from "./keys.ts";
 import type { StateReader } from "./reader.ts";
 
 /**
- * Maximum number of records in the cache. Caching pays off because one job reads its queue, printers and
- * prices about six times, while the state changes only a few times a second.
+ * Number of records in each of the cache's two generations. A record that is read again moves to the new one, so a
+ * walk through many accounts does not push out the large records that every decision reads.
  */
 const maxCachedRecords = 1_000;
 
-interface ReadableKeys {
+export interface ReadableKeys {
   get(key: string): { readonly value: string; readonly revision: number } | undefined;
-  scan(prefix: string, options?: { after?: string; limit?: number }): Iterable<{ readonly value: string }>;
+  scan(
+    prefix: string,
+    options?: { after?: string; limit?: number },
+  ): Iterable<{ readonly key: string; readonly value: string }>;
   readonly revision: number;
 }
 
 /** Creates a reader that parses records from this box's copy of the state (the projection). */
 export function createRecordReader(projection: ReadableKeys): Pick<StateReader, "get" | "scan"> {
-  const cache = new Map<string, { asOf: number; readonly revision: number; readonly record: unknown }>();
+  let cache = new Map<string, { asOf: number; readonly revision: number; readonly record: unknown }>();
+  let older: typeof cache = new Map();
   const read = (key: string): unknown => {
     const asOf = projection.revision;
-    const cached = cache.get(key);
-    if (cached?.asOf === asOf) return cached.record;
-    const found = projection.get(key);
-    if (cached && cached.revision === (found?.revision ?? 0)) {
-      cached.asOf = asOf;
-      return cached.record;
+    const recent = cache.get(key);
+    let entry = recent ?? older.get(key);
+    if (entry?.asOf !== asOf) {
+      const found = projection.get(key);
+      const revision = found?.revision ?? 0;
+      if (entry?.revision === revision) entry.asOf = asOf;
+      else entry = { asOf, revision, record: found && JSON.parse(found.value) };
     }
-    if (cache.size >= maxCachedRecords) cache.clear();
-    const record: unknown = found && JSON.parse(found.value);
-    cache.set(key, { asOf, revision: found?.revision ?? 0, record });
-    return record;
+    if (entry !== recent) {
+      if (cache.size >= maxCachedRecords) [older, cache] = [cache, new Map()];
+      cache.set(key, entry);
+    }
+    return entry.record;
   };
   return {
     get: <T>(key: string): T | undefined => read(key) as T | undefined,

@@ -16,6 +16,7 @@ import {
   type WayOut,
 } from "../domain/release-step.ts";
 import type { User } from "../domain/user.ts";
+import { findStandIns, renameRefusal } from "./alike-printers.ts";
 import { titleOfBudget } from "./budgets.ts";
 import { openPurse } from "./decide/purse-holds.ts";
 import { decideRelease, findOpenQuestion, type ReleaseRequest } from "./decide/release-decision.ts";
@@ -56,7 +57,7 @@ export class Rehearsal {
     const user = this.#ownerOf({ job });
     const credit = user && this.#findCredit(user);
     let allowed: View | undefined;
-    const explanations = printers.map((printer): Explanation => {
+    const explainAt = (printer: PrinterName): Explanation => {
       const release = { job, printer, ticket };
       const view = this.#openView();
       const found = this.#decide(view, release);
@@ -71,6 +72,17 @@ export class Rehearsal {
         steps: this.#listSteps(this.#openView(), user, found),
         ways: this.#depth !== "verdict" && refusal ? this.#findWays(release, found) : [],
       };
+    };
+    // Steps and ways out name their printer in too many places to be shared.
+    const standIns = this.#depth === "verdict" ? findStandIns(this.#state, [job], printers) : printers;
+    const decided = new Map<PrinterName, Explanation>();
+    const explanations = printers.map((printer, n): Explanation => {
+      const shared = decided.get(standIns[n] as PrinterName);
+      if (shared?.refusal) return { ...shared, refusal: renameRefusal(this.#state, shared.refusal, printer) };
+      if (shared) return shared;
+      const explanation = explainAt(printer);
+      decided.set(printer, explanation);
+      return explanation;
     });
     for (const [key, value] of allowed?.writes ?? []) this.#held.set(key, value);
     return explanations;

@@ -7,6 +7,7 @@ import {
   defaultRightsGroup,
   type GroupedPrinter,
   type GroupRights,
+  hasLocalTick,
   judgeRight,
   type PrinterFunction,
   type Rights,
@@ -14,6 +15,7 @@ import {
   type Ticks,
 } from "../domain/access-right.ts";
 import { entryOf } from "../domain/group-nesting.ts";
+import type { LongWork } from "../domain/long-work.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { keys } from "./keys.ts";
 import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntry } from "./paged-map.ts";
@@ -107,6 +109,15 @@ export const readAllRights = (view: Records, where: GroupedPrinter | "every" = "
   joinRows(Object.entries(view.get(keys.rights) ?? {}), readTable(view, "rights").values().flat(), (row) =>
     where === "every" ? readWholeRow(view, row) : readRowAt(view, row, where),
   );
+
+/** Puts every row together, a row at a time. Reading all rights is quick afterwards, until rows change. */
+export function* prepareRights(view: Records): LongWork<void> {
+  for (const { group } of readTable(view, "rights").values().flat()) {
+    const row = listSpellings(view, group).find((each) => each.group === group);
+    if (row) hasLocalTick(readWholeRow(view, row), "print");
+    yield;
+  }
+}
 
 /** Lists the groups that have a row. */
 export const listGroupsWithRights = (view: Records): string[] =>

@@ -5,13 +5,15 @@ import { unreachable } from "../domain/bug.ts";
 import { defined } from "../domain/defined.ts";
 import type { JobId, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
+import { finishAtOnce, type LongWork, mapInSteps } from "../domain/long-work.ts";
 import type { Terminal } from "../domain/printing.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
 import { ReservationClosed } from "../printing/jobs/release.ts";
+import { finishInTurns } from "../runtime/event-loop.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
-import type { OtherPrinter, Person, PricedOffer, PriceAnswer, PriceQuery } from "./job-selection.ts";
+import type { OtherPrinter, Person, PricedOffer, PriceAnswer } from "./job-selection.ts";
 import type { Effect, Input, Problem } from "./states-and-timeouts.ts";
 import type { TerminalService } from "./terminal-service-interface.ts";
 
@@ -42,9 +44,12 @@ export interface EffectRunnerParts {
 
 type Release = Exclude<Awaited<ReturnType<TerminalService["release"]>>, { refused: unknown }>;
 
+/** More prices than this, counted for each job at each printer, are worked out in turns. */
+const maxPricesAtOnce = 30;
+
 export class EffectRunner {
   readonly #parts: EffectRunnerParts;
-  readonly #dispatch: (input: Input) => void;
+  readonly #dispatch: (input: Input, place?: "first") => void;
   /**
    * Captures the current sign-in. The returned function can be called later to find out whether that same
    * sign-in is still active.
@@ -57,10 +62,11 @@ export class EffectRunner {
    * or "stop" if that action was requested before the release started.
    */
   readonly #releases = new Map<number, Release | "leave" | "stop">();
+  #pricings = 0;
 
   constructor(
     parts: EffectRunnerParts,
-    dispatch: (input: Input) => void,
+    dispatch: (input: Input, place?: "first") => void,
     captureSession: () => () => boolean,
   ) {
     this.#parts = parts;
@@ -147,11 +153,7 @@ export class EffectRunner {
       case "list":
         return this.#read(effect.id, (id) => listForUser(service, terminal, effect.user, id));
       case "price":
-        return this.#read(effect.id, (id) => ({
-          name: "priced",
-          id,
-          ...quotePrices(service, effect.asks, terminal),
-        }));
+        return this.#price(effect);
       case "activities":
         return this.#read(effect.id, (id) => {
           const { activities: found, total } = service.activities(
@@ -172,6 +174,27 @@ export class EffectRunner {
       default:
         return unreachable(effect);
     }
+  }
+
+  /** Whether a long list is being priced. Its result is the next input that the state machine has to get. */
+  get isPricing(): boolean {
+    return this.#pricings > 0;
+  }
+
+  #price(effect: Extract<Effect, { name: "price" }>): void {
+    const work = quotePrices(this.#parts.service, effect, this.#parts.terminal);
+    if (effect.asks.length <= maxPricesAtOnce) return this.#read(effect.id, () => finishAtOnce(work));
+    this.#pricings += 1;
+    this.#track(
+      finishInTurns(work)
+        .catch(
+          (error: unknown): Input => ({ name: "failed", id: effect.id, problem: this.#toProblem(error) }),
+        )
+        .then((input) => {
+          this.#pricings -= 1;
+          this.#dispatch(input, "first");
+        }),
+    );
   }
 
   #read(id: number, buildInput: (id: number) => Input): void {
@@ -199,6 +222,10 @@ export class EffectRunner {
         this.#dispatch({ name: "failed", id, problem: this.#toProblem(error) });
       }
     })();
+    this.#track(request);
+  }
+
+  #track(request: Promise<void>): void {
     this.#pending.add(request);
     void request.finally(() => this.#pending.delete(request));
   }
@@ -266,13 +293,13 @@ function listForUser(service: TerminalService, terminal: Terminal, user: UserId,
 }
 
 /** Quotes the jobs at this terminal's printers, and finds other printers where each job could go. */
-function quotePrices(
+function* quotePrices(
   service: TerminalService,
-  queries: readonly PriceQuery[],
+  { id, asks: queries }: Extract<Effect, { name: "price" }>,
   { printers }: Terminal,
-): { prices: readonly PricedOffer[]; elsewhere: ReadonlyMap<JobId, OtherPrinter> } {
-  const answers = service.quoteAll(queries);
-  const prices = queries.map((query, n): PricedOffer => {
+): LongWork<Input> {
+  const answers = yield* service.quoteAll(queries);
+  const prices = yield* mapInSteps(queries.entries(), ([n, query]): PricedOffer => {
     const { job, printer, ticket } = query;
     return { ...query, ...service.outlook(job, printer, ticket), ...(answers[n] as PriceAnswer) };
   });
@@ -280,8 +307,9 @@ function quotePrices(
   for (const { job, ticket } of new Map(queries.map((query) => [query.job, query])).values()) {
     const other = service.elsewhere(job, ticket, printers);
     if (other) elsewhere.set(job, other);
+    yield;
   }
-  return { prices, elsewhere };
+  return { name: "priced", id, prices, elsewhere };
 }
 
 const toActor = ({ login }: Person): Actor => ({ kind: "user", name: login });

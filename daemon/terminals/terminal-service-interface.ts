@@ -16,6 +16,7 @@ import type { ListedJob, OtherPrinter, PriceAnswer, PriceQuery, PrinterOutlook }
 import type { ActivityOwner } from "./activity-search.ts";
 import type { JobAnswer } from "./confirmed-job.ts";
 import type { Payers } from "./payer-choice.ts";
+import type { LongWork } from "../domain/long-work.ts";
 
 /** A terminal's coin slot, while one user is signed in. */
 export interface CoinSlot {
@@ -58,7 +59,7 @@ export interface TerminalService {
   /** Queues whose documents a card tap prints automatically, for users who have no setting of their own. */
   automaticQueues(): readonly QueueName[];
   /** Answers each query with a price or a refusal. A job that only lacks its owner's credit keeps its price. */
-  quoteAll(queries: readonly PriceQuery[]): readonly PriceAnswer[];
+  quoteAll(queries: readonly PriceQuery[]): LongWork<readonly PriceAnswer[]>;
   outlook(job: JobId, printer: PrinterName, ticket: Ticket): PrinterOutlook;
   /** Finds a printer of the job's queue, other than those in `here`, that could print it now. */
   elsewhere(job: JobId, ticket: Ticket, here: readonly PrinterName[]): OtherPrinter | undefined;

@@ -114,7 +114,7 @@ class TerminalShell implements TerminalHandle {
     this.#parts = parts;
     this.#effects = new EffectRunner(
       parts,
-      (input) => this.#dispatch(input),
+      (input, place) => this.#dispatch(input, place),
       () => {
         const token = this.#signInToken;
         return () => this.#signInToken === token;
@@ -142,6 +142,8 @@ class TerminalShell implements TerminalHandle {
   }
 
   async key(key: TerminalKey, cards = this.#cards): Promise<void> {
+    // A card that waits in the queue has not been counted yet.
+    if (this.#inbox.some(({ name }) => name === "card")) await this.#effects.settled();
     if (cards !== this.#cards) return;
     const { sellsCards: price } = this.#offers();
     const buys = key === "enter" && this.#session.state.name === "idle" && price !== undefined;
@@ -222,18 +224,20 @@ class TerminalShell implements TerminalHandle {
 
   /**
    * Queues an input and processes the queue. Inputs that arrive while an effect runs are handled afterwards,
-   * in order.
+   * in order. That includes the pricing of a long list, so no key is ever applied to prices that are out of date.
    */
-  #dispatch(input: Input): void {
+  #dispatch(input: Input, place?: "first"): void {
     if (this.#closed) return;
-    this.#inbox.push(input);
+    if (place === "first") this.#inbox.unshift(input);
+    else this.#inbox.push(input);
     if (this.#isDispatching) return;
     this.#isDispatching = true;
     try {
-      for (let next = this.#inbox.shift(); next; next = this.#inbox.shift()) this.#process(next);
+      while (this.#inbox.length > 0 && !this.#effects.isPricing) this.#process(this.#inbox.shift() as Input);
     } finally {
       this.#isDispatching = false;
     }
+    if (this.#effects.isPricing) return;
     this.#endPayment();
     this.#publishScreen();
   }
@@ -275,7 +279,8 @@ class TerminalShell implements TerminalHandle {
         this.#unfollow = this.#parts.service.follow(effect.user, () => {
           this.#cancelChange ??= this.#parts.clock.after(debounceMs, () => {
             this.#cancelChange = undefined;
-            this.#dispatch({ name: "changed", user: effect.user });
+            if (!this.#inbox.some(({ name }) => name === "changed"))
+              this.#dispatch({ name: "changed", user: effect.user });
           });
         });
         return;

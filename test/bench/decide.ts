@@ -30,6 +30,7 @@ import {
 } from "../daemon/state/school.ts";
 import { box, type World } from "../daemon/state/world.ts";
 import type { Figure } from "./figure.ts";
+import { finishAtOnce } from "../../daemon/domain/long-work.ts";
 
 const releases = 60_000;
 
@@ -115,15 +116,8 @@ function measurePeopleFilter(): Figure {
     people: index,
   } as unknown as StateReader;
   const start = process.threadCpuUsage();
-  const query = {
-    sort: "login",
-    down: false,
-    words: [],
-    closed: false,
-    limit: 50,
-    cannotPrint: true,
-  } as const;
-  const { total } = answerQuery({ name: "people", ...query }, reader);
+  const query = { name: "hindered-people", words: [], cannotPrint: true, quotaUsedUp: false } as const;
+  const total = finishAtOnce(answerQuery(query, reader)).size;
   const value = Math.round(process.threadCpuUsage(start).user / 1000);
   if (total !== people / 10) throw new Error(`${total} people cannot print`);
   const note =

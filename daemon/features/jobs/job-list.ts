@@ -13,9 +13,10 @@ import type { Language } from "../../words/index.ts";
 import { buildEndedJobView, buildJobView } from "./job-view.ts";
 import type { jobRoutes } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
+import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 
 /** Lists live jobs, or ended ones where the query asks for them. */
-export function listJobs(context: JobsContext, query: JobsQuery, language: Language) {
+export async function listJobs(context: JobsContext, query: JobsQuery, language: Language) {
   const owner = query.user === undefined ? undefined : withUser(context, query.user, (user) => user);
   if (isRefusal(owner)) return owner;
   const { held, unclaimed, ended, review, state, printer, from = 0, to = Number.MAX_SAFE_INTEGER } = query;
@@ -29,10 +30,10 @@ export function listJobs(context: JobsContext, query: JobsQuery, language: Langu
     })
     .filter((job) => unclaimed || !(isHeld(job) && isUnowned(job)))
     .filter(({ createdAt, printer: at }) => createdAt >= from && createdAt < to && (printer ?? at) === at);
-  const page = paginateRows(found, query, liveColumns(context));
+  const page = await finishInTurns(paginateRows(found, query, liveColumns(context)));
   if (isRefusal(page)) return page;
   const { rows, ...rest } = page;
-  return { jobs: rows.map((job) => buildJobView(context, job, language)), ...rest };
+  return { jobs: await mapInTurns(rows, (job) => buildJobView(context, job, language)), ...rest };
 }
 
 type JobsQuery = Call<(typeof jobRoutes)["GET /api/v1/jobs"]>["query"];
@@ -79,5 +80,9 @@ async function listEndedJobs(
   const last = jobs[limit - 1];
   const next =
     jobs.length > limit && last ? { next: encodeCursor("-ended", { at: last.at, id: last.id }) } : {};
-  return { jobs: jobs.slice(0, limit).map((row) => buildEndedJobView(core, row)), total, ...next };
+  return {
+    jobs: await mapInTurns(jobs.slice(0, limit), (row) => buildEndedJobView(core, row)),
+    total,
+    ...next,
+  };
 }

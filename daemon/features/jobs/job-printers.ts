@@ -43,11 +43,12 @@ export function printersForJob(
     const explanation = explanations[printers.indexOf(printer)];
     return explanation && !certainRefusalOf(explanation) ? explanation.quote : undefined;
   };
+  const states = mapPrinterStates(conditions);
   return printers
     .map((printer, n): JobPlace => {
       const explanation = explanations[n] as Explanation;
       const quote = explanation.quote ?? (explanation.refusal as Refusal);
-      const state = printerStateOf(conditions, printer);
+      const state = states.get(printer) ?? "unknown";
       const named = { printer, ...printerTitleOf(core, printer) };
       return isRefusal(quote)
         ? {
@@ -161,9 +162,9 @@ function describeOmissions(
       };
 }
 
-/** Returns a printer's state from a list of conditions, or `unknown` if it is not listed. */
-export const printerStateOf = (conditions: readonly PrinterCondition[], printer: PrinterName): string =>
-  conditions.find(({ name }) => name === printer)?.state ?? "unknown";
+/** Maps the names of printers to their states. */
+export const mapPrinterStates = (conditions: readonly PrinterCondition[]): ReadonlyMap<string, string> =>
+  new Map(conditions.map(({ name, state }) => [name, state]));
 
 /** Says why a print that has a price would be refused: for a quota, or because its purse has too little. */
 function describeShortage(

@@ -12,27 +12,32 @@ import { certainRefusalOf, computeMissingCredit, missingCreditOf } from "../../d
 import { toEffectField } from "../../domain/rule-effect.ts";
 import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { isPrinterDown, printerStateOf } from "./job-printers.ts";
+import { isPrinterDown, mapPrinterStates } from "./job-printers.ts";
 import { findLiveJob, type JobRef } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
+import { mapInSteps } from "../../domain/long-work.ts";
 
 /** Sorts the printers by how many of the jobs they accept, then running before stopped, then by price. */
-export function quoteJobs(context: JobsContext, user: UserId, refs: readonly JobRef[], language: Language) {
+export function* quoteJobs(context: JobsContext, user: UserId, refs: readonly JobRef[], language: Language) {
   const jobs = refs
     .flatMap((ref) => findLiveJob(context, ref) ?? [])
     .filter((job) => job.sender.user === user && isHeld(job) && !context.locks.of(job))
     // Jobs print in the order in which they were sent.
     .sort((a, b) => (a.id < b.id ? -1 : 1));
-  const conditions = context.printers.conditions();
-  const printers = new Set(
-    jobs.flatMap((job) => context.accounting.query({ name: "queue", queue: job.queue })?.printers ?? []),
-  );
-  return [...printers]
-    .map((printer) => ({
-      printer,
-      state: printerStateOf(conditions, printer),
-      ...quoteAtPrinter(context, jobs, printer, language),
-    }))
+  const { accounting } = context;
+  const states = mapPrinterStates(context.printers.conditions());
+  const queues = [...new Set(jobs.map(({ queue }) => queue))];
+  const printers = [
+    ...new Set(queues.flatMap((queue) => accounting.query({ name: "queue", queue })?.printers ?? [])),
+  ];
+  const standIns = accounting.query({ name: "stand-in-printers", jobs: jobs.map(({ id }) => id), printers });
+  const quotes = new Map<PrinterName, ReturnType<typeof quoteAtPrinter>>();
+  const places = yield* mapInSteps(printers.entries(), ([n, printer]) => {
+    const quote = quotes.get(standIns[n] as PrinterName) ?? quoteAtPrinter(context, jobs, printer, language);
+    quotes.set(printer, quote);
+    return { printer, state: states.get(printer) ?? "unknown", ...quote };
+  });
+  return places
     .filter((place) => place.jobs.length > 0)
     .sort(
       (a, b) =>

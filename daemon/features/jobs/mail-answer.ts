@@ -22,6 +22,7 @@ import { listJobWays } from "./job-ways.ts";
 import { printsAutomatically } from "./my-job-view.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
+import { finishAtOnce } from "../../domain/long-work.ts";
 
 /** How long the answer waits for the pages of all documents to be counted. */
 const pageCountWaitMs = 120_000;
@@ -217,7 +218,7 @@ function describeWaitingJob(writer: Writer, title: string, job: Job, n: number):
 function describePayer({ context, language, user }: Writer, job: OfferedJob, purse?: Purse): Sentence[] {
   const offer = offerSentences({ language, currency: context.currency }, job);
   if (purse === undefined || purse === "credit") return [...offer];
-  const choices = context.accounting.query({ name: "purses", user: user.id })?.choices;
+  const choices = context.accounting.query({ name: "purses", user: user.id, chosen: purse })?.choices;
   const payer = purseLabel(language, purse, choices?.find((choice) => choice.purse === purse)?.title);
   return [...offer, say(language, "purse.paid-by", { payer })];
 }
@@ -226,7 +227,7 @@ function describePayer({ context, language, user }: Writer, job: OfferedJob, pur
 function describeTotal(writer: Writer, jobs: readonly Job[]): Sentence {
   const { context, language, user } = writer;
   const refs = jobs.map(({ id }) => ({ id }));
-  const [quote] = quoteJobs(context, user.id, refs, language);
+  const [quote] = finishAtOnce(quoteJobs(context, user.id, refs, language));
   if (quote?.jobs.length !== jobs.length) return undefined;
   const printer = printerDisplayName(context, quote.printer);
   const { missing } = quote.printable;

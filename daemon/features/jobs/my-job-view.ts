@@ -10,6 +10,7 @@ import { hasActivityChoice } from "../../domain/organisational-unit.ts";
 import { formatPageRanges } from "../../domain/page-ranges.ts";
 import { type ChosenPaper, mediaSize, selectablePapers } from "../../domain/paper-size.ts";
 import { listOfferedFinishings } from "../../domain/printer-capabilities.ts";
+import { toBudgetName } from "../../domain/purse.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 import type { Language } from "../../words/index.ts";
@@ -66,12 +67,15 @@ const maxActivityChoices = 50;
 /** A job that names a budget which its owner may not charge gets the choice too, so that it can be printed. */
 function pursesOf(
   { accounting }: Core,
-  { sender: { user } }: Job,
+  { sender: { user }, purse: chosen, activity }: Job,
   problem: string | undefined,
-): Pick<MyJobView, "purses"> {
-  const purses = (user && accounting.query({ name: "purses", user })?.choices) ?? [];
+): Pick<MyJobView, "purses" | "hasMorePurses"> {
+  const likely =
+    chosen ?? (activity === undefined ? undefined : toBudgetName({ kind: "activity", name: activity }));
+  const found = user && accounting.query({ name: "purses", user, ...defined({ chosen: likely }) });
+  const purses = found?.choices ?? [];
   return problem === "purse-not-allowed" || purses.some(({ purse }) => purse !== "credit")
-    ? { purses: [...purses] }
+    ? { purses: [...purses], ...(found?.hasMore ? { hasMorePurses: true as const } : {}) }
     : {};
 }
 
@@ -144,8 +148,12 @@ function paperChoicesOf({ accounting }: Core, { queue, ticket }: Job): Pick<MyJo
   const paper = size === undefined ? "own" : size in selectablePapers ? (size as ChosenPaper) : "other";
   const printers = accounting.query({ name: "queue", queue })?.printers ?? [];
   const availableSizes = new Set(
-    printers
-      .flatMap((printer) => accounting.query({ name: "printer", printer })?.capabilities?.media ?? [])
+    new Set(
+      printers.flatMap(
+        (printer) => accounting.query({ name: "printer", printer })?.capabilities?.media ?? [],
+      ),
+    )
+      .values()
       .map((media) => mediaSize(media)),
   );
   const supported = (Object.keys(selectablePapers) as ChosenPaper[]).filter(

@@ -7,6 +7,8 @@ import type { User } from "../../domain/user.ts";
 import { findLiveJob, type JobRef, unknownJob } from "./job-refs.ts";
 import { canUndoDeletion, isToBeDeleted } from "./job-stop.ts";
 import type { JobsContext } from "./service.ts";
+import { pageIfAsked, type PageQuery } from "../../http/lists.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
 
 export function listOwnJobs(context: JobsContext, me: User, by: Actor): Job[] {
   // List the jobs newest first, the same order as on a terminal.
@@ -18,6 +20,17 @@ export function listOwnJobs(context: JobsContext, me: User, by: Actor): Job[] {
       .toReversed()
   );
 }
+
+/** Returns the page that a query asks for, newest first, or else all jobs. A search looks at their titles. */
+export const pageOwnJobs = (jobs: readonly Job[], query: PageQuery) =>
+  finishInTurns(
+    pageIfAsked(jobs, query, {
+      id: ({ id }) => id,
+      text: ({ title }) => title,
+      order: ({ id }) => id,
+      isDescending: true,
+    }),
+  );
 
 /** Lists the held jobs without an owner that the user may have sent from this address. */
 export const listUnclaimedJobs = ({ accounting }: Core, me: User, address: string): Job[] =>

@@ -7,6 +7,12 @@ import { toBudgetView } from "./budget-setup.ts";
 import type { budgetRoutes } from "./routes/budgets.ts";
 import { toQuotaLineViews } from "./views.ts";
 import { findReach } from "../../http/operator-scope.ts";
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
+import { type BudgetOwner, toBudgetName } from "../../domain/purse.ts";
+import type { QuotaLine } from "../../domain/quota.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { describeBudgets } from "../../http/budget-standings.ts";
+import { pageIfAsked, type PageQuery } from "../../http/lists.ts";
 
 const maxLines = 20;
 
@@ -23,30 +29,45 @@ function budgetFilterFor(core: Core, me: User | undefined) {
 }
 
 /** Lists the budgets, and the quotas of departments and activities that are closest to being used up. */
-export function listBudgets(
+export function* listBudgets(
   core: Core,
   me: User | undefined,
-): HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> {
+  query: PageQuery,
+): LongWork<HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> | Refusal> {
   const { accounting } = core;
-  const isSeen = budgetFilterFor(core, me);
-  const owners = accounting.query({ name: "quotas" }).flatMap(({ owner }) => (isSeen(owner) ? [owner] : []));
-  const lines = owners.flatMap((owner) => {
-    const kind = owner.kind as "department" | "activity";
-    const title = accounting.query({ name: "unit", kind, unit: owner.name })?.unit.title ?? owner.name;
-    return toQuotaLineViews(core, accounting.query({ name: "quota-lines", owner })).map((line) => ({
-      ...line,
-      title,
-    }));
+  const titleOf = (owner: BudgetOwner): string =>
+    accounting.query({ name: "unit-title", kind: owner.kind, unit: owner.name });
+  const page = yield* pageIfAsked(accounting.query({ name: "budgets" }), query, {
+    id: ({ owner }) => toBudgetName(owner),
+    text: ({ owner, code = "" }) => `${owner.name} ${titleOf(owner)} ${code}`,
+    order: ({ owner }) => titleOf(owner),
   });
-  const part = ({ left, limit }: (typeof lines)[number]): number => (limit === 0 ? 0 : left / limit);
+  if (isRefusal(page)) return page;
+  const { rows, ...rest } = page;
+  const isSeen = budgetFilterFor(core, me);
+  const owners = accounting
+    .query({ name: "quotas" })
+    .flatMap(({ owner }) => (isSeen(owner) ? [owner as BudgetOwner] : []));
+  const lines = yield* mapInSteps(owners, (owner) =>
+    accounting.query({ name: "quota-lines", owner }).map((line) => ({ line, owner })),
+  );
+  const part = ({ left, limit }: QuotaLine): number => (limit === 0 ? 0 : left / limit);
+  const mayConvert = accounting.query({ name: "level" }) >= budgetsFrom;
+  const convertible = yield* mapInSteps(mayConvert ? owners : [], (owner) =>
+    accounting.query({ name: "convertible-quota", owner }),
+  );
   return {
-    lines: lines.toSorted((a, b) => part(a) - part(b)).slice(0, maxLines),
-    budgets: accounting.query({ name: "budgets" }).map((standing) => toBudgetView(core, standing)),
-    convertible:
-      accounting.query({ name: "level" }) < budgetsFrom
-        ? []
-        : accounting
-            .query({ name: "convertible-quotas" })
-            .flatMap(({ owner, ...quota }) => (isSeen(owner) ? [{ ...owner, ...quota }] : [])),
+    lines: lines
+      .flat()
+      .sort((a, b) => part(a.line) - part(b.line))
+      .slice(0, maxLines)
+      .flatMap(({ line, owner }) =>
+        toQuotaLineViews(core, [line]).map((view) => ({ ...view, title: titleOf(owner) })),
+      ),
+    budgets: yield* describeBudgets(core, rows, (standing) => toBudgetView(core, standing)),
+    convertible: convertible
+      .filter((each) => each !== undefined)
+      .map(({ owner, ...quota }) => ({ ...owner, ...quota })),
+    ...rest,
   };
 }

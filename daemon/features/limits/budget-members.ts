@@ -5,10 +5,12 @@ import type { Actor } from "../../domain/actor.ts";
 import type { BudgetStanding } from "../../domain/budget.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
+import type { LongWork } from "../../domain/long-work.ts";
 import { everyActivity, type UnitKind } from "../../domain/organisational-unit.ts";
-import { type BudgetOwner, isSameBudget, namesBudget } from "../../domain/purse.ts";
+import { type BudgetOwner, budgetAccount, isSameBudget, namesBudget } from "../../domain/purse.ts";
 import { spanAt } from "../../domain/quota.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { describeBudgets } from "../../http/budget-standings.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 import { toBudgetView } from "./budget-setup.ts";
 import type { BudgetUseView } from "./routes/budget-members.ts";
@@ -17,10 +19,15 @@ import type { BudgetView } from "./routes/budgets.ts";
 /** How many people of one department, activity or group are listed. */
 const maxListed = 500;
 
-export const listHeadedBudgets = (core: Core, head: UserId): BudgetView[] =>
-  core.accounting
-    .query({ name: "budgets" })
-    .flatMap((standing) => (isLedBy(core, standing, head) ? [toBudgetView(core, standing)] : []));
+export function* listHeadedBudgets(core: Core, head: UserId): LongWork<BudgetView[]> {
+  const led = new Set(core.accounting.query({ name: "units-led-by", user: head }).map(budgetAccount));
+  const budgets = led.size === 0 ? [] : core.accounting.query({ name: "budgets" });
+  const own = budgets.filter(({ owner }) => led.has(budgetAccount(owner)));
+  const views = yield* describeBudgets(core, own, (standing) =>
+    standing.manager === head ? [toBudgetView(core, standing)] : [],
+  );
+  return views.flat();
+}
 
 const isLedBy = ({ accounting }: Core, { manager, budget }: BudgetStanding, user: UserId): boolean =>
   manager === user &&

@@ -51,8 +51,9 @@ export function showBudget(core: Core, owner: BudgetOwner): BudgetView | Refusal
 /** Finds a department or an activity, whatever capitals and accents were typed. */
 function findOwner({ accounting }: Core, typed: BudgetOwner): BudgetOwner | undefined {
   const { kind } = typed;
+  if (accounting.query({ name: "unit", kind, unit: typed.name })) return { kind, name: typed.name };
   const owners = accounting.query({ name: "units", kind }).map(({ unit: { name } }) => ({ kind, name }));
-  return owners.find(({ name }) => name === typed.name) ?? owners.find((owner) => isSameBudget(owner, typed));
+  return owners.find((owner) => isSameBudget(owner, typed));
 }
 
 type BudgetTerms = Call<(typeof budgetRoutes)["PATCH /api/v1/budgets/{kind}/{name}"]>["body"];

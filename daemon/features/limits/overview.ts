@@ -4,18 +4,18 @@ import { defined } from "../../domain/defined.ts";
 import type { GroupCard } from "../../domain/group-overview.ts";
 import { pricesAt } from "../../domain/price.ts";
 import { toBudgetName } from "../../domain/purse.ts";
-import { finishInTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
+import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import { toPayerView } from "./payer-setup.ts";
 import type { ExceptionsQuery, ExceptionsView, OverviewView } from "./routes/overview.ts";
 import { toQuotaView, toRightsRow, toRulesView } from "./views.ts";
+import { describeBudgets } from "../../http/budget-standings.ts";
 
 const maxDisagreements = 10;
 
-export async function showOverview(core: Core): Promise<OverviewView> {
+export async function showOverview(core: Core, signal: AbortSignal): Promise<OverviewView> {
   const { accounting, clock } = core;
-  const overview = await finishInTurns(accounting.query({ name: "group-overview" }));
-  await yieldToEventLoop();
-  const cards = overview.cards.map((card) => toCardView(core, card));
+  const overview = await finishInTurns(accounting.query({ name: "group-overview" }), signal);
+  const cards = await mapInTurns(overview.cards, (card) => toCardView(core, card));
   const printers = accounting.query({ name: "printers" });
   const shownRules = new Set(cards.flatMap(({ rules }) => rules));
   const shownPrices = new Set(
@@ -32,21 +32,30 @@ export async function showOverview(core: Core): Promise<OverviewView> {
         return { name, mono, color, groups: { ...groups }, version };
       }),
     printers: printers.map(({ name, title = name, groups = [] }) => ({ name, title, groups: [...groups] })),
-    budgets: listBudgetChoices(core),
+    budgets: await listBudgetChoices(core),
   };
 }
 
-const listBudgetChoices = ({ accounting }: Core): OverviewView["budgets"] =>
-  accounting.query({ name: "budgets" }).map(({ budget, title, manager, warnBelow }) => ({
-    ...budget.owner,
-    title,
-    purse: toBudgetName(budget.owner),
-    unlimited: budget.unlimited ?? false,
-    warns: manager !== undefined && warnBelow > 0,
-    version: budget.version ?? 0,
-  }));
+const listBudgetChoices = (core: Core): Promise<OverviewView["budgets"]> =>
+  finishInTurns(
+    describeBudgets(
+      core,
+      core.accounting.query({ name: "budgets" }),
+      ({ budget, title, manager, warnBelow }) => ({
+        ...budget.owner,
+        title,
+        purse: toBudgetName(budget.owner),
+        unlimited: budget.unlimited ?? false,
+        warns: manager !== undefined && warnBelow > 0,
+        version: budget.version ?? 0,
+      }),
+    ),
+  );
 
-export function listExceptions(core: Core, { search = "", limit }: ExceptionsQuery): ExceptionsView {
+export async function listExceptions(
+  core: Core,
+  { search = "", limit }: ExceptionsQuery,
+): Promise<ExceptionsView> {
   const { people, total } = core.accounting.query({ name: "limit-exceptions", search, limit });
   return {
     people: people.map(({ user: { login, name }, quota, payer }) => ({
@@ -55,7 +64,7 @@ export function listExceptions(core: Core, { search = "", limit }: ExceptionsQue
       ...defined({ quota: quota && toQuotaView(core, quota), payer: payer && toPayerView(core, payer) }),
     })),
     total,
-    budgets: listBudgetChoices(core),
+    budgets: await listBudgetChoices(core),
   };
 }
 

@@ -47,10 +47,16 @@ export async function savePayer(
 export function showPurses(
   { accounting }: Core,
   user: UserId,
-  query: { readonly activity?: string },
+  query: { readonly activity?: string; readonly search?: string },
 ): PursesView | Refusal {
   const found = accounting.query({ name: "purses", user, ...query });
   if (!found) return refuse("no-such-thing", { kind: "user", name: user });
   const { purse, because, group } = found.preset;
-  return { preset: purse, because, ...defined({ group }), purses: [...found.choices] };
+  return {
+    preset: purse,
+    because,
+    ...defined({ group }),
+    purses: [...found.choices],
+    ...(found.hasMore ? { hasMore: true as const } : {}),
+  };
 }

@@ -23,6 +23,8 @@ import { say } from "../../words/index.ts";
 import { computeCostTrend, minDaysForForecast } from "./cost-trend.ts";
 import { toTimeRange } from "./report-period.ts";
 import { addSums, type ReportTable, type ReportTableRow, type TableParts } from "./table.ts";
+import { describeBudgets } from "../../http/budget-standings.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
 
 /** The report sums any further lines in one row. The volume reports list them all. */
 const maxLines = 1_000;
@@ -156,10 +158,11 @@ async function readBudgets(
   const year: Period = { from: firstDayOfSpan("year", today), to: today };
   const isThisYear = period.from === year.from && period.to >= today && upTo === undefined;
   if (!isThisYear || Object.keys(only).some((key) => key !== by)) return new Map();
-  const standings = core.accounting
+  const budgets = core.accounting
     .query({ name: "budgets" })
-    .filter(({ budget: { owner } }) => owner.kind === by && (only[by] ?? owner.name) === owner.name);
-  if (standings.length === 0) return new Map();
+    .filter(({ owner }) => owner.kind === by && (only[by] ?? owner.name) === owner.name);
+  if (budgets.length === 0) return new Map();
+  const standings = await finishInTurns(describeBudgets(core, budgets, (standing) => standing));
   const spending = await core.books.budgetSpending(toTimeRange(core, year));
   const spentBy = new Map(spending.map(({ key, charged }) => [key, charged]));
   return new Map(

@@ -49,6 +49,7 @@ import {
 import type { FindingView } from "./routes/status.ts";
 import type { SystemContext } from "./service.ts";
 import type { BoxStatus } from "./status.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 
 /**
  * Lists everything about the box that needs an administrator's attention (its findings), in the reader's
@@ -70,50 +71,51 @@ export async function listFindings(
     ],
     language,
   );
-  return [...listUrgentFindings(context, status, language), ...mistakes, ...advice];
+  return [...(await listUrgentFindings(context, status, language)), ...mistakes, ...advice];
 }
 
 /**
  * Lists those problems of the box that can be found without querying the ledger. They include all urgent
  * ones.
  */
-export function listUrgentFindings(
+export async function listUrgentFindings(
   context: SystemContext,
   status: BoxStatus,
   language: Language,
-): FindingView[] {
-  const found = [
-    ...checkBasicSetup(context),
-    ...checkPrinters(context, status, language),
-    ...checkQueues(context),
-    ...checkOverruns(context),
-    ...checkShortCodes(context),
-    ...checkUserSources(context, language),
-    ...checkClaimedCards(context),
-    ...checkMail(context, language),
-    ...checkApprovals(context),
-    ...checkApiKeys(context),
-    ...checkCredentials(context),
-    ...checkSignInServices(context, language),
-    ...checkSnmpSecrets(context),
-    ...checkBackups(context, language),
-    ...checkCoins(context),
-    ...checkPayments(context),
-    ...checkCopiers(context),
-    ...checkDevices(status),
-    ...checkConsistency(status),
-    ...checkStoreSize(context),
-    ...checkClock(status),
-    ...checkSettings(context),
-    ...checkReverseProxies(context),
-    ...checkRestore(context),
-    ...checkHaltedBoxes(context, status),
-    ...checkDamagedFiles(status),
-    ...checkMachine(status),
-    ...checkCertificate(context, language),
-    ...checkConstraints(context, status, language),
+): Promise<FindingView[]> {
+  const checks = [
+    () => checkBasicSetup(context),
+    () => checkPrinters(context, status, language),
+    () => checkQueues(context),
+    () => checkOverruns(context),
+    () => checkShortCodes(context),
+    () => checkUserSources(context, language),
+    () => checkClaimedCards(context),
+    () => checkMail(context, language),
+    () => checkApprovals(context),
+    () => checkApiKeys(context),
+    () => checkCredentials(context),
+    () => checkSignInServices(context, language),
+    () => checkSnmpSecrets(context),
+    () => checkBackups(context, language),
+    () => checkCoins(context),
+    () => checkPayments(context),
+    () => checkCopiers(context),
+    () => checkDevices(status),
+    () => checkConsistency(status),
+    () => checkStoreSize(context),
+    () => checkClock(status),
+    () => checkSettings(context),
+    () => checkReverseProxies(context),
+    () => checkRestore(context),
+    () => checkHaltedBoxes(context, status),
+    () => checkDamagedFiles(status),
+    () => checkMachine(status),
+    () => checkCertificate(context, language),
+    () => checkConstraints(context, status, language),
   ];
-  return toFindingViews(context, found, language);
+  const found = await mapInTurns(checks, (check) => [...check()]);
+  return toFindingViews(context, found.flat(), language);
 }
 
 function toFindingViews(core: Core, found: readonly FindingFacts[], language: Language): FindingView[] {

@@ -80,7 +80,7 @@ async function collectIncidents(context: SystemContext): Promise<ReadonlyMap<str
   const status = await context.status();
   const found = new Map<string, Record<string, { sentence: string; remedy: string }>>();
   for (const language of languages) {
-    for (const { level, code, subject = "", sentence, remedy } of listUrgentFindings(
+    for (const { level, code, subject = "", sentence, remedy } of await listUrgentFindings(
       context,
       status,
       language,

@@ -310,7 +310,11 @@ function findOtherPrinter(
   const suggested = localQuote && !isRefusal(localQuote) ? localQuote.ruled?.suggested : undefined;
   const quotedProfiles = new Set<string>();
   let cheapest: OtherPrinter | undefined;
-  for (const printer of queue?.printers ?? []) {
+  const printers = queue?.printers ?? [];
+  let standIns: readonly PrinterName[] | undefined;
+  const refusing = new Set<PrinterName | undefined>();
+  for (const [n, printer] of printers.entries()) {
+    if (refusing.has(standIns?.[n])) continue;
     const other = accounting.query({ name: "printer", printer });
     const isSuggested = printer === suggested;
     if (
@@ -323,7 +327,11 @@ function findOtherPrinter(
     if (listOmittedOptions(ticket, facts, other.capabilities).length > 0) continue;
     const answer = answerPriceQuery(accounting, { job: id, printer, ticket });
     if (!isRefusal(answer) || isShortage(answer)) quotedProfiles.add(other.price);
-    if (isRefusal(answer)) continue;
+    if (isRefusal(answer)) {
+      standIns ??= accounting.query({ name: "stand-in-printers", jobs: [id], printers });
+      refusing.add(standIns[n]);
+      continue;
+    }
     if (isSuggested) return { printer, price: answer.total };
     if (!cheapest || answer.total < cheapest.price) cheapest = { printer, price: answer.total };
   }

@@ -13,11 +13,16 @@ export const createPayerService = (
     const choices = accounting.query({ name: "purses", user })?.choices ?? [];
     const isShared = choices.some(({ purse }) => purse !== "credit");
     // A job can name a budget that its owner may not charge. "Myself" is then the way to print it.
-    const isNamed = () =>
-      accounting.query({ name: "jobs", user, held: true }).some(({ id, purse, activity }) => {
-        const quote = (purse ?? activity) !== undefined && accounting.query({ name: "quote", job: id });
+    const isNamed = () => {
+      const allowed = new Set<string>();
+      return accounting.query({ name: "jobs", user, held: true }).some(({ id, purse, activity }) => {
+        const choice = JSON.stringify([purse, activity]);
+        if ((purse ?? activity) === undefined || allowed.has(choice)) return false;
+        const quote = accounting.query({ name: "quote", job: id });
+        if (!isRefusal(quote)) allowed.add(choice);
         return isRefusal(quote) && quote.refused === "purse-not-allowed";
       });
+    };
     return isShared || isNamed()
       ? { choices, ...defined({ copies: isShared ? copiers.purseOf(place, user) : undefined }) }
       : undefined;

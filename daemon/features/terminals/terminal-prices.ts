@@ -2,16 +2,17 @@
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId } from "../../domain/ids.ts";
+import type { LongWork } from "../../domain/long-work.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { certainRefusalOf, type Explanation, missingCreditOf } from "../../domain/release-step.ts";
 import type { PriceAnswer, PriceQuery } from "../../terminals/job-selection.ts";
 
 /** `isLocked` says whether a job still needs its PIN. */
-export function answerPriceQueries(
+export function* answerPriceQueries(
   accounting: Accounting,
   queries: readonly PriceQuery[],
   isLocked: (job: JobId) => boolean,
-): readonly PriceAnswer[] {
+): LongWork<readonly PriceAnswer[]> {
   const answers = new Map<PriceQuery, PriceAnswer>();
   const open = queries
     .filter(({ job }) => !isLocked(job))
@@ -22,7 +23,11 @@ export function answerPriceQueries(
       const { job, ticket } = asked[0] as PriceQuery;
       return { job, ticket, printers: asked.map(({ printer }) => printer) };
     });
-    const explanations = accounting.query({ name: "explain-releases", jobs, depth: "ways" }).flat();
+    const explanations = (yield* accounting.query({
+      name: "explain-many-releases",
+      jobs,
+      depth: "ways",
+    })).flat();
     // The credit is that before the first job, because the terminal adds up the prices itself.
     const credits = new Map<string | undefined, Explanation["credit"]>();
     for (const [n, query] of byJob.flat().entries()) {

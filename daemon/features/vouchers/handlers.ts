@@ -13,13 +13,13 @@ import type { routes } from "./routes.ts";
 import type { VouchersContext } from "./service.ts";
 import { buildBatchView, describeSkippedInput, previewView, refuseEmptyList, toBatchView } from "./views.ts";
 import { planVoucherImport, type VoucherPlan } from "./voucher-import.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
 
 export const handlers: Handlers<typeof routes, VouchersContext> = {
-  "GET /api/v1/vouchers": ({ accounting }) => ({
-    batches: accounting
-      .query({ name: "voucher-batches" })
-      .map(({ batch, used, open }) => toBatchView(batch, used, open)),
-  }),
+  "GET /api/v1/vouchers": async ({ accounting }) => {
+    const batches = await finishInTurns(accounting.query({ name: "voucher-batches" }));
+    return { batches: batches.map(({ batch, used, open }) => toBatchView(batch, used, open)) };
+  },
 
   "POST /api/v1/vouchers": {
     measure: (_, { body }) => creditSize(batchValueOf(body)),
@@ -27,7 +27,10 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
       const outcome = await createBatch(context, body, by);
       return isRefusal(outcome)
         ? outcome
-        : { batch: buildBatchView(context, outcome.batch), codes: outcome.codes.map(formatVoucherCode) };
+        : {
+            batch: await buildBatchView(context, outcome.batch),
+            codes: outcome.codes.map(formatVoucherCode),
+          };
     },
   },
 
@@ -54,7 +57,7 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
       );
       if (isRefusal(outcome)) return outcome;
       return {
-        batch: buildBatchView(context, outcome),
+        batch: await buildBatchView(context, outcome),
         refused: plan.refused.map(({ row }) => row),
         ...describeSkippedInput(plan, language),
       };

@@ -9,6 +9,7 @@ import { ignoredColumns } from "../../runtime/sheets/table.ts";
 import type { Language } from "../../words/index.ts";
 import type { routes, VoucherBatchView } from "./routes.ts";
 import type { VoucherPlan } from "./voucher-import.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
 
 /** Limit on the groups of cards (same value and expiry) that an import preview lists. */
 const maxKindsShown = 50;
@@ -27,8 +28,9 @@ export function refuseEmptyList({ refused }: VoucherPlan, language: Language): R
   });
 }
 
-export function buildBatchView({ accounting }: Core, batch: VoucherBatch): VoucherBatchView {
-  const found = accounting.query({ name: "voucher-batches" }).find((each) => each.batch.id === batch.id);
+export async function buildBatchView({ accounting }: Core, batch: VoucherBatch): Promise<VoucherBatchView> {
+  const batches = await finishInTurns(accounting.query({ name: "voucher-batches" }));
+  const found = batches.find((each) => each.batch.id === batch.id);
   return toBatchView(found?.batch ?? batch, found?.used ?? 0, found?.open ?? 0);
 }
 

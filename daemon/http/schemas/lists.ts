@@ -11,6 +11,37 @@ const maxCursorLength = 1_024;
 
 type Sort<C extends string> = C | `-${C}`;
 
+const searchAndCursor = {
+  search: z
+    .string()
+    .max(64)
+    .exactOptional()
+    .meta(
+      note(
+        "words that all stand in a row; accents and capitals count for nothing",
+        "des mots qui sont tous dans une ligne ; accents et majuscules ne comptent pas",
+      ),
+    ),
+  after: z
+    .string()
+    .max(maxCursorLength)
+    .exactOptional()
+    .meta(
+      note(
+        "`next` of the page before, asked with the same sort; nothing else can be read from it",
+        "`next` de la page d'avant, demandée avec le même tri ; rien d'autre ne s'y lit",
+      ),
+    ),
+};
+
+/** The query of a list that comes whole unless the request has one of these parameters. */
+export const pageQuery = {
+  ...searchAndCursor,
+  limit: count(maxPageSize)
+    .exactOptional()
+    .meta(note("without it, every row is listed", "sans ce paramètre, toutes les lignes sont données")),
+};
+
 /** Builds the query schema of a list. `defaultSort` applies when the request names no sort order. */
 export function listQuery<const C extends readonly [string, ...string[]]>(
   columns: C,
@@ -27,26 +58,7 @@ export function listQuery<const C extends readonly [string, ...string[]]>(
           "la colonne selon laquelle trier ; avec un - devant, dans l'autre sens",
         ),
       ),
-    search: z
-      .string()
-      .max(64)
-      .exactOptional()
-      .meta(
-        note(
-          "words that all stand in a row; accents and capitals count for nothing",
-          "des mots qui sont tous dans une ligne ; accents et majuscules ne comptent pas",
-        ),
-      ),
-    after: z
-      .string()
-      .max(maxCursorLength)
-      .exactOptional()
-      .meta(
-        note(
-          "`next` of the page before, asked with the same sort; nothing else can be read from it",
-          "`next` de la page d'avant, demandée avec le même tri ; rien d'autre ne s'y lit",
-        ),
-      ),
+    ...searchAndCursor,
     limit: count(maxPageSize).default(200),
   };
 }
@@ -57,3 +69,6 @@ export const pageView = {
     .meta(note("how many rows there are on all pages", "le nombre de lignes sur toutes les pages")),
   next: z.string().exactOptional().meta(note("absent on the last page", "absent à la dernière page")),
 };
+
+/** What an answer to `pageQuery` adds if the request had one of its parameters. */
+export const optionalPageView = { ...pageView, total: pageView.total.exactOptional() };

@@ -248,10 +248,10 @@ function refuseUnsupportedFeature(
   feature: Feature,
   can: (other: Printer) => boolean,
 ): Refusal {
-  const others = queue.printers
-    .filter((name) => name !== printer.name)
-    .flatMap((name) => view.get(keys.printer(name)) ?? []);
-  const capablePrinter = others.find(can);
+  const capablePrinter = queue.printers
+    .values()
+    .map((name) => (name === printer.name ? undefined : view.get(keys.printer(name))))
+    .find((other) => other !== undefined && can(other));
   const other = capablePrinter ? displayName(capablePrinter) : "";
   if (feature === "document-format")
     return refuse("document-format-not-supported", { name: printer.name, format, other });

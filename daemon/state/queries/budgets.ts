@@ -13,6 +13,7 @@ import {
   toBudgetName,
 } from "../../domain/purse.ts";
 import { spendableCredit } from "../../domain/account.ts";
+import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
 import type { User } from "../../domain/user.ts";
 import {
   budgetOf,
@@ -21,6 +22,7 @@ import {
   describeBudget,
   isPayerRemoved,
   storedBudgetAccount,
+  titleOfBudget,
 } from "../budgets.ts";
 import { findConvertibleQuota } from "../convertible-quota.ts";
 import { computeCurrentCredit } from "../current-credit.ts";
@@ -38,20 +40,30 @@ import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 import { ifUserInScope } from "./scope-rules.ts";
 
 export interface BudgetQueries {
-  budgets: { input: object; answer: readonly BudgetStanding[] };
+  /** The terms of every budget. `budget` tells its money. */
+  budgets: { input: object; answer: readonly Budget[] };
   budget: { input: { owner: BudgetOwner }; answer: BudgetStanding | undefined };
   /** The members of a budget: those `among` these people, and those who were added or have it as their payer. */
   "budget-members": { input: { owner: BudgetOwner; among: readonly UserId[] }; answer: readonly User[] };
-  /** The quotas of money of departments and activities that have no budget. */
-  "convertible-quotas": { input: object; answer: readonly ConvertibleQuota[] };
+  /** The quota of money of a department or activity that has no budget. */
+  "convertible-quota": { input: { owner: BudgetOwner }; answer: ConvertibleQuota | undefined };
   /** The budgets whose refill is due and not booked yet. */
   "due-refills": { input: object; answer: readonly BudgetOwner[] };
   /** Every payer that was set for a group or a person. */
   payers: { input: object; answer: readonly OwnedPayerSetting[] };
-  /** The purse that pays for a user's jobs of this activity unless they choose, and all that they may choose. */
+  /**
+   * The purse that pays for a user's jobs of this activity unless they choose, and those that they may choose. Of
+   * the budgets that access to every activity opens, it lists `chosen` and the first that `search` finds.
+   */
   purses: {
-    input: { user: UserId; activity?: string };
-    answer: { readonly preset: PurseChoice; readonly choices: readonly PurseStanding[] } | undefined;
+    input: { user: UserId; activity?: string; chosen?: Purse; search?: string };
+    answer:
+      | {
+          readonly preset: PurseChoice;
+          readonly choices: readonly PurseStanding[];
+          readonly hasMore: boolean;
+        }
+      | undefined;
   };
   /** What a purse can pay for a user's job. Without `purse`, that is the user's credit. */
   purse: { input: { user: UserId; purse?: Purse | undefined }; answer: PurseStanding | undefined };
@@ -59,8 +71,8 @@ export interface BudgetQueries {
 
 export const budgetQueries: QueryTable<BudgetQueries> = {
   budgets: {
-    answer: (state) => [...state.scan("/q/budget/")].map((budget) => describeBudget(state, budget, state.at)),
-    scope: { filter: (all, scope) => all.filter(({ budget }) => isBudgetInScope(budget.owner, scope)) },
+    answer: (state) => [...state.scan("/q/budget/")],
+    scope: { filter: (all, scope) => all.filter(({ owner }) => isBudgetInScope(owner, scope)) },
   },
   budget: {
     answer: (state, { owner }) => {
@@ -75,14 +87,9 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
     answer: listMembers,
     scope: { filter: (members, scope) => members.filter(({ id }) => scope.includesUser(id)) },
   },
-  "convertible-quotas": {
-    answer: (state) =>
-      [...state.scan("/q/quota/")].flatMap(({ owner: { kind, name } }) =>
-        kind === "department" || kind === "activity"
-          ? (findConvertibleQuota(state, { kind, name }, state.at) ?? [])
-          : [],
-      ),
-    scope: { filter: () => [] },
+  "convertible-quota": {
+    answer: (state, { owner }) => findConvertibleQuota(state, owner, state.at),
+    scope: { filter: () => undefined },
   },
   "due-refills": { answer: listDueRefills, scope: { filter: () => [] } },
   payers: {
@@ -129,22 +136,49 @@ function listDueRefills(state: StateReader): readonly BudgetOwner[] {
 
 function listPurses(
   state: StateReader,
-  { user: id, activity }: QueryOf<BudgetQueries, "purses">,
+  { user: id, activity, chosen, search = "" }: QueryOf<BudgetQueries, "purses">,
 ): BudgetQueries["purses"]["answer"] {
   const user = state.get(keys.user(id));
   if (!user) return undefined;
   const preset = findPresetPurse(state, user, activityOfChoice(state, user, { activity }));
-  const purses = new Set([preset.purse, ...listOwnPurses(state, user), ...listOpenBudgets(state, user)]);
-  return { preset, choices: [...purses].map((purse) => describePurse(state, id, purse)) };
-}
-
-/** Lists the budgets of all open activities, for a user who may print for every activity. */
-const listOpenBudgets = (state: StateReader, user: User): readonly Purse[] =>
-  user.activities?.includes(everyActivity)
-    ? [...state.scan("/q/budget/")].flatMap(({ owner }) =>
-        isBudgetMember(state, user, owner) ? [toBudgetName(owner)] : [],
+  const likely = [activity, user.lastActivity].map(
+    (name) => name && budgetOf(state, { kind: "activity", name }),
+  );
+  const open = user.activities?.includes(everyActivity)
+    ? listOpenBudgets(
+        state,
+        user,
+        [budgetOfPurse(state, chosen), ...likely].flatMap((each) => each || []),
+        search,
       )
     : [];
+  const purses = new Set([preset.purse, ...listOwnPurses(state, user), ...open.slice(0, maxOpenBudgets)]);
+  return {
+    preset,
+    choices: [...purses].map((purse) => describePurse(state, id, purse)),
+    hasMore: open.length > maxOpenBudgets,
+  };
+}
+
+const maxOpenBudgets = 50;
+
+/** Lists budgets of open activities, one more than the limit at most. A long list begins with the `likely` ones. */
+function listOpenBudgets(state: StateReader, user: User, likely: readonly Budget[], search: string): Purse[] {
+  const words = splitSearchWords(search);
+  const isFound = ({ owner }: Budget): boolean =>
+    words.every((word) => foldForSearch(`${owner.name} ${titleOfBudget(state, owner)}`).includes(word));
+  const list = (budgets: readonly Budget[]): Purse[] =>
+    budgets
+      .values()
+      .filter(({ owner }) => isBudgetMember(state, user, owner))
+      .take(maxOpenBudgets + 1)
+      .map(({ owner }) => toBudgetName(owner))
+      .toArray();
+  const found = list([...state.scan("/q/budget/")].filter(isFound));
+  return found.length > maxOpenBudgets || words.length > 0
+    ? [...new Set([...list(likely), ...found])]
+    : found;
+}
 
 export function describePurse(state: StateReader, user: UserId, purse: Purse): PurseStanding {
   const budget = budgetOfPurse(state, purse);

@@ -14,7 +14,7 @@ import type { BudgetOwner } from "../../domain/purse.ts";
 import { hasPermission } from "../../domain/role-permissions.ts";
 import { type CredentialKind, credentialKinds, type User } from "../../domain/user.ts";
 import { budgetOf } from "../budgets.ts";
-import { groupsOf, readNesting } from "../groups.ts";
+import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import { listGroupsWithRights, readRightsOf } from "../rights.ts";
@@ -30,6 +30,8 @@ import {
 import { listOperatorDelegations } from "./operators.ts";
 import type { QueryTable } from "./query-table.ts";
 import { ifUserInScope } from "./scope-rules.ts";
+import { listUnitsManagedBy, readWholeNesting } from "../units.ts";
+import { listTokensOf } from "./credentials.ts";
 
 export interface CredentialTrustQueries {
   /** The kinds of a user's credentials that keep a role, a right, a delegation or a headship on hold. */
@@ -67,7 +69,7 @@ export const credentialTrustQueries: QueryTable<CredentialTrustQueries> = {
   "units-led-by": {
     answer: (state, { user: id }) => {
       const user = state.get(keys.user(id));
-      return listHeadedUnits(state).flatMap((unit) =>
+      return listHeadedUnits(listUnitsManagedBy(state, id)).flatMap((unit) =>
         user && actsAsHead(state, user, unit) ? [{ kind: unit.kind, name: unit.name }] : [],
       );
     },
@@ -85,8 +87,8 @@ export const credentialTrustQueries: QueryTable<CredentialTrustQueries> = {
 
 type HeadedUnit = BudgetOwner & { readonly manager: UserId };
 
-const listHeadedUnits = (state: StateReader): HeadedUnit[] =>
-  [...state.scan("/q/unit/")].flatMap(({ kind, name, manager }: Unit) =>
+const listHeadedUnits = (units: readonly Unit[]): HeadedUnit[] =>
+  units.flatMap(({ kind, name, manager }) =>
     manager !== undefined && (kind === "department" || kind === "activity") ? [{ kind, name, manager }] : [],
   );
 
@@ -99,7 +101,7 @@ function listUntrusted(state: StateReader, id: UserId): CredentialKind[] {
   const credentials = listReleaseCredentials(state, user);
   const owners = credentials.length === 0 ? [] : listOperatorDelegations(state);
   const kinds = [
-    ...listAgainstOwnPowers(state, user, user.setWith ? listHeadedUnits(state) : []),
+    ...listAgainstOwnPowers(state, user),
     ...owners.flatMap(({ owner, delegate }) =>
       delegate.id === id ? listFailing(credentials, releasingFor(owner)) : [],
     ),
@@ -108,11 +110,7 @@ function listUntrusted(state: StateReader, id: UserId): CredentialKind[] {
 }
 
 /** Lists the credentials that do not open the user's roles, their right "Admin", or a unit that they head. */
-function listAgainstOwnPowers(
-  state: StateReader,
-  user: User,
-  units: readonly HeadedUnit[],
-): CredentialKind[] {
+function listAgainstOwnPowers(state: StateReader, user: User): CredentialKind[] {
   const releasing = listReleaseCredentials(state, user);
   return [
     ...(user.roles?.length ? listFailing(listRoleCredentials(state, user), rolesOf(user)) : []),
@@ -120,8 +118,8 @@ function listAgainstOwnPowers(
     ...(releasing.length > 0 && hasOwnAdminRightAnywhere(state, groupsOf(state, user))
       ? listFailing(releasing, releasingAll)
       : []),
-    ...units.flatMap((unit) =>
-      unit.manager === user.id ? listFailing(listHeadCredentials(state, user, unit), heading(unit)) : [],
+    ...listHeadedUnits(listUnitsManagedBy(state, user.id)).flatMap((unit) =>
+      listFailing(listHeadCredentials(state, user, unit), heading(unit)),
     ),
   ];
 }
@@ -133,9 +131,7 @@ function listRoleCredentials(state: StateReader, { id, setWith = {} }: User): Li
     .map(({ finds }) => (finds === "email" ? "email" : "logins"));
   return [
     ...(["password", ...found] as const).flatMap((kind) => toLimited(kind, setWith[kind])),
-    ...[...state.scan("/q/token/")].flatMap((token) =>
-      token.user === id ? toLimited("addresses", token.setWith) : [],
-    ),
+    ...listTokensOf(state, id).flatMap((token) => toLimited("addresses", token.setWith)),
   ];
 }
 
@@ -155,7 +151,7 @@ function listHeadCredentials(state: StateReader, user: User, unit: HeadedUnit): 
 const maxMembersChecked = 1_000;
 
 function listHolders(state: StateReader): User[] {
-  const units = listHeadedUnits(state);
+  const units = listHeadedUnits([...state.scan("/q/unit/")]);
   const adminGroups = listGroupsWithRights(state).filter((group) => {
     const rights = readRightsOf(state, [group], "every");
     return listNamedPrinters(rights, ["admin"]).some(
@@ -166,10 +162,10 @@ function listHolders(state: StateReader): User[] {
     ...state.people.withRole(),
     ...units.map(({ manager }) => manager),
     ...adminGroups.flatMap((group) =>
-      state.people.listSomeMembers(group, readNesting(state), maxMembersChecked),
+      state.people.listSomeMembers(group, readWholeNesting(state), maxMembersChecked),
     ),
   ]);
   return [...candidates]
     .flatMap((id) => state.get(keys.user(id)) ?? [])
-    .filter((user) => !user.closed && listAgainstOwnPowers(state, user, units).length > 0);
+    .filter((user) => !user.closed && listAgainstOwnPowers(state, user).length > 0);
 }

@@ -46,15 +46,15 @@ export const credentialQueries: QueryTable<CredentialQueries> = {
   code: { answer: (state, query) => findPrintCode(state, query.user), scope: ifUserInScope(undefined) },
   "short-codes": { answer: listUsersWithShortCodes, scope: { filter: usersInScope } },
   "queue-tokens": {
-    answer: (state, query) =>
-      [...state.scan("/q/token/")]
-        .filter(({ user }) => user === query.user)
-        .sort((a, b) => a.createdAt - b.createdAt),
+    answer: (state, query) => listTokensOf(state, query.user).sort((a, b) => a.createdAt - b.createdAt),
     scope: ifUserInScope([]),
   },
 };
 
 type Query<N extends keyof CredentialQueries> = QueryOf<CredentialQueries, N>;
+
+export const listTokensOf = (state: StateReader, id: UserId): QueueToken[] =>
+  [...state.scan("/q/token/")].filter(({ user }) => user === id);
 
 /** Finds the holder of the first of these cards that is still valid. */
 function userByCard(state: StateReader, { indexes }: Query<"user-by-card">): User | undefined {

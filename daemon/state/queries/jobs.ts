@@ -11,6 +11,7 @@ import type { Quote } from "../../domain/price.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Reservation, Resolution } from "../../domain/reservation.ts";
 import { hasPermission, isWithinReach, reachOf } from "../../domain/role-permissions.ts";
+import { findStandIns } from "../alike-printers.ts";
 import { hasAdminRightAt } from "../decide/delegations.ts";
 import { priceRelease } from "../decide/payer-and-print-checks.ts";
 import type { EndedJob } from "../job-index.ts";
@@ -146,7 +147,10 @@ function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
   const printers =
     query.printer === undefined ? (state.get(keys.queue(job.queue))?.printers ?? []) : [query.printer];
   let best: Quote | Refusal = { refused: "no-such-thing", with: { kind: "printer", name: "" } };
-  for (const printer of printers) {
+  const standIns = findStandIns(state, [job], printers);
+  for (const [n, printer] of printers.entries()) {
+    // If every printer refuses, the answer is the refusal of the last one.
+    if (standIns[n] !== printer && n < printers.length - 1) continue;
     const priced = priceRelease(state, job, printer, ticket, state.engines);
     if (isRefusal(priced)) {
       if (isRefusal(best)) best = priced;

@@ -13,6 +13,7 @@ import { peopleLookups } from "./people-lookup.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
 import { isDelegationActive } from "../../domain/delegation.ts";
 import { findActingKey, findActingUser } from "../people-behind.ts";
+import { listUnitsManagedBy } from "../units.ts";
 
 export interface OperatorQueries {
   /** Why `by` may not use a permission on a user (without one: anywhere), or undefined if they may. */
@@ -75,9 +76,7 @@ export const listOperatorDelegations = (state: StateReader): { owner: User; dele
   });
 
 const listHeadedDepartments = (state: StateReader, user: UserId): readonly string[] =>
-  [...state.scan("/q/unit/")].flatMap(({ kind, name, manager }) =>
-    kind === "department" && manager === user ? [name] : [],
-  );
+  listUnitsManagedBy(state, user).flatMap(({ kind, name }) => (kind === "department" ? [name] : []));
 
 function findRefusal(
   state: StateReader,

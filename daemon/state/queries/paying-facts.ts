@@ -8,6 +8,7 @@ import type { BudgetOwner, PayerSetting } from "../../domain/purse.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
+import { listUnitsManagedBy } from "../units.ts";
 
 /** A request for approval. It names nobody, since the other party is somebody else. */
 interface ApprovalFact extends Pick<PrintApproval, "at" | "state"> {
@@ -45,9 +46,7 @@ function collectPayingFacts(
     ...defined({ payer: state.get(keys.payer(user)) }),
     joined,
     left,
-    headed: [...state.scan("/q/unit/")].flatMap(({ kind, name, manager }) =>
-      manager === user ? [{ kind, name }] : [],
-    ),
+    headed: listUnitsManagedBy(state, user).map(({ kind, name }) => ({ kind, name })),
     approvals: requests
       .filter((request) => request.terms.owner === user || request.user === user)
       .map(({ at, state: answer, terms: { owner, impressions, price } }) => ({

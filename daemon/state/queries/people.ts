@@ -1,9 +1,9 @@
 // Queries about people, their units and their activities.
-import { groupsOf, hasNesting, readNesting } from "../groups.ts";
+import { groupsOf } from "../groups.ts";
 import { measureNestingGifts, type NestingGifts } from "../nesting-gifts.ts";
 import { ifUserInScope } from "./scope-rules.ts";
 import type { ApprovalRule, LargeAct } from "../../domain/approval.ts";
-import type { Membership, Nesting } from "../../domain/group-nesting.ts";
+import type { Membership } from "../../domain/group-nesting.ts";
 import type { UserId } from "../../domain/ids.ts";
 import {
   findPersonByLogin,
@@ -16,10 +16,9 @@ import type { ActivityChoice, Unit, UnitKind, UnitView } from "../../domain/orga
 import type { Reach } from "../../domain/role-permissions.ts";
 import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
 import { isUserActive, type User } from "../../domain/user.ts";
-import { listChoices } from "../activities.ts";
+import { listChoices, type SearchableChoice } from "../activities.ts";
 import { keys } from "../keys.ts";
-import type { IndexedPerson, PeopleQuery } from "../people-index.ts";
-import { PrintObstacles } from "../print-obstacles.ts";
+import type { PeopleQuery } from "../people-index.ts";
 import type { StateReader } from "../reader.ts";
 import type { SortPosition } from "../sorted-index.ts";
 import {
@@ -32,6 +31,7 @@ import {
   usersInScope,
 } from "./people-lookup.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
+import { findUnit, listUnits, readWholeNesting } from "../units.ts";
 
 export interface PeopleQueries {
   user: { input: { id: UserId }; answer: User | undefined };
@@ -53,9 +53,9 @@ export interface PeopleQueries {
   "nesting-gifts": { input: { group: Pick<Unit, "name" | "parents" | "department"> }; answer: NestingGifts };
   /** The departments that have a member of this group. */
   "departments-of-group": { input: { group: string }; answer: readonly string[] };
-  /** A page of a list of people. */
+  /** A page of a list of people. With `among`, it lists only those. */
   people: {
-    input: PeopleQuery;
+    input: PeopleQuery & { among?: ReadonlySet<UserId> };
     answer: { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition };
   };
   /** Whether an operator may see what belongs to this user or, without `user`, to nobody. */
@@ -73,6 +73,8 @@ export interface PeopleQueries {
   units: { input: { kind: UnitKind }; answer: readonly UnitView[] };
   /** One unit, or undefined if it was never set up and has no members. */
   unit: { input: { kind: UnitKind; unit: string }; answer: UnitView | undefined };
+  /** A unit's title, or else its name. */
+  "unit-title": { input: { kind: UnitKind; unit: string }; answer: string };
   /** Activities that a user may print for, the most recently chosen first, and their total number. */
   "activities-of": {
     input: { user: UserId; search?: string; from?: number; limit: number };
@@ -111,7 +113,7 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
     scope: "unscoped",
   },
   "departments-of-group": {
-    answer: (state, { group }) => state.people.departmentsOfGroup(group, readNesting(state)),
+    answer: (state, { group }) => state.people.departmentsOfGroup(group, readWholeNesting(state)),
     scope: { filter: (all, { reach }) => all.filter((name) => reach.departments.includes(name)) },
   },
   people: { answer: listPeople, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
@@ -143,8 +145,12 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
     },
   },
   unit: {
-    answer: (state, query) => listUnits(state, query.kind).find(({ unit }) => unit.name === query.unit),
+    answer: (state, query) => findUnit(state, query.kind, query.unit),
     scope: { whole: "People in scope can belong to any unit. Its manager is looked up with a scoped query." },
+  },
+  "unit-title": {
+    answer: (state, { kind, unit }) => state.get(keys.unit(kind, unit))?.title ?? unit,
+    scope: "unscoped",
   },
   "activities-of": { answer: searchUserActivities, scope: ifUserInScope({ activities: [], total: 0 }) },
   "approval-rule": { answer: (state) => state.get(keys.approvalRule) ?? {}, scope: "unscoped" },
@@ -190,29 +196,17 @@ function namesakeLookups(state: StateReader): Pick<PeopleByName<User>, "byLogin"
   };
 }
 
-function listPeople(state: StateReader, query: Query<"people">): PeopleQueries["people"]["answer"] {
+function listPeople(
+  state: StateReader,
+  { among, ...query }: Query<"people">,
+): PeopleQueries["people"]["answer"] {
   const { ids, ...page } = state.people.page(
     query,
-    query.unit && findNesting(state),
-    buildLimitTest(state, query),
+    query.unit && readWholeNesting(state),
+    among && (({ id }) => among.has(id)),
   );
   return { ...page, users: ids.flatMap((id) => state.get(keys.user(id)) ?? []) };
 }
-
-function buildLimitTest(
-  state: StateReader,
-  { cannotPrint, quotaUsedUp }: Query<"people">,
-): ((person: IndexedPerson) => boolean) | undefined {
-  if (!cannotPrint && !quotaUsedUp) return undefined;
-  const obstacles = new PrintObstacles(state);
-  return (person) =>
-    (!cannotPrint || obstacles.find(person) !== undefined) &&
-    (!quotaUsedUp || obstacles.hasUsedUpQuota(person));
-}
-
-/** Returns undefined where no group is nested, which spares a walk for every person. */
-const findNesting = (state: StateReader): Nesting | undefined =>
-  hasNesting(state) ? readNesting(state) : undefined;
 
 function countUsers(state: StateReader, { within }: Query<"user-count">): number {
   if (within === undefined) return state.get(keys.userCount) ?? 0;
@@ -236,21 +230,6 @@ function listEndedUsers(state: StateReader): User[] {
     .filter((user) => !user.closed && !isUserActive(user, state.at));
 }
 
-function listUnits(state: StateReader, kind: UnitKind): UnitView[] {
-  const members = new Map(state.people.units(kind, kind === "group" ? findNesting(state) : undefined));
-  const known = [...state.scan("/q/unit/")].filter((unit) => unit.kind === kind);
-  for (const parent of known.flatMap(({ parents = [] }) => parents))
-    members.set(parent, members.get(parent) ?? 0);
-  const configured = known.map((unit) => ({ unit, members: members.get(unit.name) ?? 0 }));
-  for (const { name } of known) members.delete(name);
-  const implicit = members.entries().map(([name, count]) => ({ unit: { kind, name }, members: count }));
-  return [...configured, ...implicit].sort((a, b) => (sortNameOf(a) < sortNameOf(b) ? -1 : 1));
-}
-
-function sortNameOf({ unit }: UnitView): string {
-  return foldForSearch(unit.title ?? unit.name);
-}
-
 /**
  * Searches a user's activities. An exact match comes first, then the one chosen last, then prefix matches.
  */
@@ -261,20 +240,13 @@ function searchUserActivities(
   const user = state.get(keys.user(id));
   const words = splitSearchWords(search);
   const searchText = foldForSearch(search.trim());
-  const found = listChoices(state, user?.activities).flatMap((choice) => {
-    const text = foldForSearch(`${choice.name} ${choice.title ?? ""}`);
-    if (!words.every((word) => text.includes(word))) return [];
-    const isLast = choice.name === user?.lastActivity;
-    const rank =
-      foldForSearch(choice.name) === searchText
-        ? 0
-        : isLast
-          ? 1
-          : searchText !== "" && text.startsWith(searchText)
-            ? 2
-            : 3;
-    return [{ choice, text, place: rank }];
-  });
-  found.sort((a, b) => a.place - b.place || (a.text < b.text ? -1 : 1));
+  const rankOf = ({ choice, name, text }: SearchableChoice): number => {
+    if (name === searchText) return 0;
+    if (choice.name === user?.lastActivity) return 1;
+    return searchText !== "" && text.startsWith(searchText) ? 2 : 3;
+  };
+  const found = listChoices(state, user?.activities)
+    .filter(({ text }) => words.every((word) => text.includes(word)))
+    .sort((a, b) => rankOf(a) - rankOf(b));
   return { activities: found.slice(from, from + limit).map(({ choice }) => choice), total: found.length };
 }

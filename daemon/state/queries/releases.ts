@@ -1,12 +1,19 @@
 // Queries that tell whether a release would be allowed, and why.
 import type { Ticket } from "../../domain/document.ts";
 import type { JobId, PrinterName, QueueName, UserId } from "../../domain/ids.ts";
+import { finishAtOnce, type LongWork, mapInSteps } from "../../domain/long-work.ts";
 import { refuse } from "../../domain/refusal.ts";
 import type { Explanation } from "../../domain/release-step.ts";
+import { findStandIns } from "../alike-printers.ts";
 import type { StateReader } from "../reader.ts";
 import { type Depth, Rehearsal } from "../release-explanation.ts";
 import { buildTrialJob, findUsualQueue, type TrialDocument } from "../trial-job.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
+
+interface PlannedReleases {
+  readonly jobs: readonly { job: JobId; printers: readonly PrinterName[]; ticket?: Ticket }[];
+  readonly depth: Depth;
+}
 
 export interface ReleaseQueries {
   /**
@@ -14,11 +21,15 @@ export interface ReleaseQueries {
    * of their printers that allows it. A job's `ticket` defaults to its own.
    */
   "explain-releases": {
-    input: {
-      jobs: readonly { job: JobId; printers: readonly PrinterName[]; ticket?: Ticket }[];
-      depth: Depth;
-    };
+    input: PlannedReleases;
     answer: readonly (readonly Explanation[])[];
+  };
+  /** The same for more jobs than one turn can decide. */
+  "explain-many-releases": { input: PlannedReleases; answer: LongWork<readonly (readonly Explanation[])[]> };
+  /** For each printer, the first of `printers` at which these jobs of one sender are decided in the same way. */
+  "stand-in-printers": {
+    input: { jobs: readonly JobId[]; printers: readonly PrinterName[] };
+    answer: readonly PrinterName[];
   };
   /** Explains the release of a made-up document, now or at the time `at`. */
   "try-release": {
@@ -29,7 +40,20 @@ export interface ReleaseQueries {
 
 export const releaseQueries: QueryTable<ReleaseQueries> = {
   "explain-releases": {
+    answer: (state, query) => finishAtOnce(explainReleases(state, query)),
+    scope: { whole: "Its jobs are found with a scoped query." },
+  },
+  "explain-many-releases": {
     answer: explainReleases,
+    scope: { whole: "Its jobs are found with a scoped query." },
+  },
+  "stand-in-printers": {
+    answer: (state, { jobs, printers }) =>
+      findStandIns(
+        state,
+        jobs.flatMap((id) => state.jobs.job(id) ?? []),
+        printers,
+      ),
     scope: { whole: "Its jobs are found with a scoped query." },
   },
   "try-release": {
@@ -43,9 +67,9 @@ export const releaseQueries: QueryTable<ReleaseQueries> = {
 
 type Query<N extends keyof ReleaseQueries> = QueryOf<ReleaseQueries, N>;
 
-function explainReleases(state: StateReader, { jobs, depth }: Query<"explain-releases">): Explanation[][] {
+function explainReleases(state: StateReader, { jobs, depth }: PlannedReleases): LongWork<Explanation[][]> {
   const rehearsal = new Rehearsal(state, depth);
-  return jobs.map(({ job: id, printers, ticket }) => {
+  return mapInSteps(jobs, ({ job: id, printers, ticket }) => {
     const job = state.jobs.job(id);
     return job
       ? rehearsal.explain(job, ticket ?? job.ticket, printers)

@@ -1,4 +1,5 @@
 // Queries about vouchers.
+import type { LongWork } from "../../domain/long-work.ts";
 import { type Money, money } from "../../domain/money.ts";
 import type { VoucherBatch } from "../../domain/voucher.ts";
 import { keys } from "../keys.ts";
@@ -7,7 +8,7 @@ import type { QueryTable } from "./query-table.ts";
 
 export interface VoucherQueries {
   /** Newest first. */
-  "voucher-batches": { input: object; answer: readonly VoucherBatchView[] };
+  "voucher-batches": { input: object; answer: LongWork<readonly VoucherBatchView[]> };
   "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
   /** Says whether a voucher exists, redeemed or not. `voucher` is the hash of its code. */
   "has-voucher": { input: { voucher: string }; answer: boolean };
@@ -29,7 +30,7 @@ export const voucherQueries: QueryTable<VoucherQueries> = {
   },
 };
 
-function listVoucherBatches(state: StateReader): VoucherBatchView[] {
+function* listVoucherBatches(state: StateReader): LongWork<VoucherBatchView[]> {
   const sums = new Map<string, { used: number; open: number }>();
   for (const { batch, usedAt, amount } of state.scan("/q/voucher/")) {
     const sum = sums.get(batch) ?? { used: 0, open: 0 };
@@ -37,6 +38,7 @@ function listVoucherBatches(state: StateReader): VoucherBatchView[] {
       batch,
       usedAt === undefined ? { ...sum, open: sum.open + amount } : { ...sum, used: sum.used + 1 },
     );
+    yield;
   }
   return [...state.scan("/q/voucher-batch/")]
     .sort((a, b) => b.madeAt - a.madeAt)

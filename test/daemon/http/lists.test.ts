@@ -2,7 +2,8 @@
 // issued by another.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requestApi, startFurnishedApi } from "./api-fixture.ts";
+import { requestApi, signInBrowser, startFurnishedApi } from "./api-fixture.ts";
+import { must } from "./safeguards-fixture.ts";
 
 test("people by any column, searched without accents, page by page, with how many there are", async () => {
   await using it = await startFurnishedApi();
@@ -45,4 +46,43 @@ test("jobs by title, turned round and searched; what ended is not sorted in anot
   );
   assert.equal((await jobs("search=101")).total, 1);
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/jobs?ended=true&sort=title")).status, 400);
+});
+
+test("a person's jobs and the budgets come whole without parameters, and in pages with them", async () => {
+  await using it = await startFurnishedApi();
+  const ann = await signInBrowser(it, "ann");
+  const { id } = await must(it.socket, "GET /users/ann");
+  for (const title of ["Thèse 1", "Plan", "Thèse 2"]) it.box.hold(title, id);
+  const whole = await must(ann, "GET /me/jobs");
+  const first = await must(ann, "GET /me/jobs?limit=2");
+  const rest = await must(ann, `GET /me/jobs?limit=2&after=${first.next}`);
+  assert.deepEqual({ jobs: [...first.jobs, ...rest.jobs] }, whole);
+  assert.deepEqual([whole.jobs.length, first.total, rest.next], [3, 3, undefined]);
+  assert.equal((await must(ann, "GET /me/jobs?search=these")).total, 2);
+
+  for (let n = 10; n < 70; n++) {
+    await must(it.socket, `PUT /activities/P-${n}`, { title: `Project ${99 - n}` });
+    await must(it.socket, `PATCH /budgets/activity/P-${n}`, {});
+  }
+  const namesOf = (rows: readonly { name: string }[]) => rows.map(({ name }) => name);
+  assert.equal((await must(it.socket, "GET /budgets")).budgets.length, 60);
+  assert.deepEqual(namesOf((await must(it.socket, "GET /budgets?limit=2")).budgets), ["P-69", "P-68"]);
+  assert.deepEqual(namesOf((await must(it.socket, "GET /activities?names=P-12%0AP-1")).units), ["P-12"]);
+
+  await must(it.socket, "PATCH /users/ann", { activities: ["*"] });
+  const listed = await must(ann, "GET /me/purses");
+  assert.deepEqual([listed.purses.length, listed.hasMore], [51, true], "her credit and fifty budgets");
+  const found = await must(ann, "GET /me/purses?search=project+30");
+  assert.partialDeepStrictEqual(found.purses, [{ purse: "credit" }, { purse: "activity:P-69" }]);
+});
+
+test("the rights at one printer leave out the cells of the others, and still know a row of nevers", async () => {
+  await using it = await startFurnishedApi();
+  const [{ name: printer }] = (await must(it.socket, "GET /printers")).printers;
+  await must(it.socket, "PUT /rights/club", { ticks: { fax: "never" } });
+  await must(it.socket, "PUT /rights/club", { ticks: { print: true }, printer });
+  const read = async (name: string) => (await must(it.socket, `GET /rights?printer=${name}`)).rights[0];
+  assert.deepEqual((await read(printer)).printers, { [printer]: { print: true } });
+  const { printers, onlyNever } = await read("");
+  assert.deepEqual([printers, onlyNever], [{}, false]);
 });

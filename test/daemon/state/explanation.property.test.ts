@@ -188,10 +188,12 @@ test("a person cannot print exactly if a trial of one black page fails with ever
       const trial = answerQuery({ name: "try-release", user: amelie, printer: hall, document }, reader);
       const prints = !trial?.refusal || trial.ways.some(({ way }) => way === "other-payer");
       const person = { id: amelie, belonging: {}, funds: fundsOf(accountOf(world)) };
-      const obstacle = new PrintObstacles(reader).find(person);
+      const ofMany = new PrintObstacles(reader);
+      Array.from(ofMany.prepareForMany());
+      const obstacle = ofMany.find(person);
       assert.deepEqual(
-        new PrintObstacles(reader, "now", "few").describe(person),
         new PrintObstacles(reader).describe(person),
+        ofMany.describe(person),
         "a row of the list says the same as the list's filters",
       );
       assert.equal(

@@ -44,6 +44,7 @@ import type { ActivityOwner } from "../../../daemon/terminals/activity-search.ts
 import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
 import { jobOf, type NewJob, type NewUser, type PrintingNow } from "./service-entries.ts";
 import type { PriceAnswer, PriceQuery } from "../../../daemon/terminals/job-selection.ts";
+import { type LongWork, mapInSteps } from "../../../daemon/domain/long-work.ts";
 
 export class MemoryService implements TerminalService {
   readonly users = new Map<UserId, User>();
@@ -181,8 +182,8 @@ export class MemoryService implements TerminalService {
     );
   }
 
-  quoteAll(queries: readonly PriceQuery[]): readonly PriceAnswer[] {
-    return queries.map(({ job, printer, ticket }) => ({ answer: this.quote(job, printer, ticket) }));
+  quoteAll(queries: readonly PriceQuery[]): LongWork<readonly PriceAnswer[]> {
+    return mapInSteps(queries, ({ job, printer, ticket }) => ({ answer: this.quote(job, printer, ticket) }));
   }
 
   quote(id: JobId, printer: PrinterName, ticket: Ticket, opened = false): Quote | Refusal {

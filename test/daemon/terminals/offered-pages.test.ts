@@ -14,6 +14,7 @@ import { offerSentences } from "../../../daemon/words/offered-pages.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
+import { finishAtOnce, mapInSteps } from "../../../daemon/domain/long-work.ts";
 
 const french = { language: "fr", currency: "EUR" } as const;
 const blackPages = (pages: number): Offer["use"] => ({ pages, sheets: pages, color: 0, amount: 500 * pages });
@@ -73,7 +74,7 @@ test("a card that prints by itself names the document that a quota keeps waiting
   const quoteAll = service.quoteAll.bind(service);
   const answer = refuse("quota-reached", { owner: "user", unit: "pages", span: "month", pages: 2 });
   service.quoteAll = (queries) =>
-    quoteAll(queries).map((each, n) =>
+    mapInSteps(finishAtOnce(quoteAll(queries)).entries(), ([n, each]) =>
       queries[n] && service.held.get(queries[n].job)?.title === "roman" ? { answer } : each,
     );
   const { keys, text } = await startSession(

@@ -7,6 +7,10 @@ import { buildDelegationsView, listDelegatedJobs, removeDelegation, setDelegatio
 import { buildMyJobView } from "../my-job-view.ts";
 import type { delegationRoutes } from "../routes/delegations.ts";
 import type { JobsContext } from "../service.ts";
+import type { Job } from "../../../domain/job.ts";
+import { isRefusal } from "../../../domain/refusal.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
+import { pageOwnJobs } from "../own-jobs.ts";
 
 export const delegationHandlers: Handlers<typeof delegationRoutes, JobsContext> = {
   "GET /api/v1/users/{login}/delegations": (context, { params }) =>
@@ -28,16 +32,17 @@ export const delegationHandlers: Handlers<typeof delegationRoutes, JobsContext> 
   "DELETE /api/v1/me/delegations/{to}": (context, { me, params, by }) =>
     removeDelegation(context, me, params.to, by),
 
-  "GET /api/v1/me/shared-jobs": async (context, { me, language }) => {
-    const jobs = listDelegatedJobs(context, me);
-    const conditions = jobs.length === 0 ? [] : context.printers.conditions();
-    return {
-      jobs: jobs.map((job) => {
-        // Only the owner may see the preview of the first page.
-        const { picture: _, ...view } = buildMyJobView(context, job, language, conditions);
-        return { ...view, owner: nameOf(context, job.sender.user) };
-      }),
+  "GET /api/v1/me/shared-jobs": async (context, { me, query, language, signal }) => {
+    const page = await pageOwnJobs(listDelegatedJobs(context, me), query);
+    if (isRefusal(page)) return page;
+    const { rows, ...rest } = page;
+    const conditions = rows.length === 0 ? [] : context.printers.conditions();
+    const toView = (job: Job) => {
+      // Only the owner may see the preview of the first page.
+      const { picture: _, ...view } = buildMyJobView(context, job, language, conditions);
+      return { ...view, owner: nameOf(context, job.sender.user) };
     };
+    return { jobs: await mapInTurns(rows, toView, signal), ...rest };
   },
 };
 

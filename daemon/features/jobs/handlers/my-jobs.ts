@@ -7,17 +7,23 @@ import { quoteJobs } from "../job-quotes.ts";
 import { unknownJob, withOwnJob } from "../job-refs.ts";
 import { deleteSoon, keepJob, stopJob } from "../job-stop.ts";
 import { buildMyJobView } from "../my-job-view.ts";
-import { claimJob, listOwnJobs, listUnclaimedJobs, readJobPicture } from "../own-jobs.ts";
+import { claimJob, listOwnJobs, listUnclaimedJobs, pageOwnJobs, readJobPicture } from "../own-jobs.ts";
 import type { myJobRoutes } from "../routes/my-jobs.ts";
 import type { JobsContext } from "../service.ts";
 import { uploadDocument } from "../upload-rules.ts";
 import { listJobWays } from "../job-ways.ts";
+import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 
 export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
-  "GET /api/v1/me/jobs": async (context, { me, by, language }) => {
+  "GET /api/v1/me/jobs": async (context, { me, by, query, language, signal }) => {
+    const page = await pageOwnJobs(listOwnJobs(context, me, by), query);
+    if (isRefusal(page)) return page;
+    const { rows, ...rest } = page;
     const conditions = context.printers.conditions();
-    const jobs = listOwnJobs(context, me, by);
-    return { jobs: jobs.map((job) => buildMyJobView(context, job, language, conditions)) };
+    return {
+      jobs: await mapInTurns(rows, (job) => buildMyJobView(context, job, language, conditions), signal),
+      ...rest,
+    };
   },
 
   "GET /api/v1/me/unclaimed": (context, { me, browser }) => ({
@@ -35,8 +41,8 @@ export const myJobHandlers: Handlers<typeof myJobRoutes, JobsContext> = {
       : buildMyJobView(context, claimed, language, context.printers.conditions());
   },
 
-  "GET /api/v1/me/quote": (context, { me, query, language }) => ({
-    places: quoteJobs(context, me.id, query.jobs, language),
+  "GET /api/v1/me/quote": async (context, { me, query, language, signal }) => ({
+    places: await finishInTurns(quoteJobs(context, me.id, query.jobs, language), signal),
   }),
 
   "GET /api/v1/me/jobs/{job}/ways": (context, { me, params, query, language }) =>

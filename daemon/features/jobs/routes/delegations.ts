@@ -3,6 +3,7 @@ import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { myJobView } from "./my-jobs.ts";
+import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
 
 const delegationView = z.object({
   login: z.string(),
@@ -122,6 +123,7 @@ export const delegationRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: z.object({ jobs: z.array(myJobView.extend({ owner: z.string() })) }),
+    query: z.object(pageQuery),
+    answer: z.object({ jobs: z.array(myJobView.extend({ owner: z.string() })), ...optionalPageView }),
   },
 });

@@ -25,6 +25,7 @@ import {
 import { optionChoice, optionValues } from "../../printers/routes.ts";
 import { jobField, jobFieldValues } from "./job-fields.ts";
 import { jobPlace, jobView, shownEffect } from "./jobs.ts";
+import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
 
 const layout = z.enum(layouts);
 const finishing = z.enum(finishings);
@@ -62,6 +63,8 @@ export const myJobView = jobView
     activity: z.string().exactOptional(),
     /** Who can pay for a waiting job. Absent if the owner has only their credit, and that pays. */
     purses: z.array(purseStanding).exactOptional(),
+    /** True if `GET /api/v1/me/purses` finds further ones by a search. */
+    hasMorePurses: z.literal(true).exactOptional(),
     /** Custom fields that can be filled in for the job. */
     extras: z.array(jobField).exactOptional(),
     /** True if a preview of the first page is available. */
@@ -121,7 +124,8 @@ export const myJobRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: z.object({ jobs: z.array(myJobView) }),
+    query: z.object(pageQuery),
+    answer: z.object({ jobs: z.array(myJobView), ...optionalPageView }),
   },
   "GET /api/v1/me/unclaimed": {
     summary: {

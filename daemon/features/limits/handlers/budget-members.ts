@@ -3,6 +3,7 @@
 import type { Handlers } from "../../../http/handler.ts";
 import { listHeadedBudgets, setMember, showBudgetUse } from "../budget-members.ts";
 import type { budgetMemberRoutes } from "../routes/budget-members.ts";
+import { finishInTurns } from "../../../runtime/event-loop.ts";
 
 export const budgetMemberHandlers: Handlers<typeof budgetMemberRoutes> = {
   "GET /api/v1/budgets/{kind}/{name}/use": (core, { params }) => showBudgetUse(core, params),
@@ -13,7 +14,9 @@ export const budgetMemberHandlers: Handlers<typeof budgetMemberRoutes> = {
   "DELETE /api/v1/budgets/{kind}/{name}/members/{login}": (core, { params, by }) =>
     setMember(core, params, { by, isMember: false }),
 
-  "GET /api/v1/me/budgets": (core, { me }) => ({ budgets: listHeadedBudgets(core, me.id) }),
+  "GET /api/v1/me/budgets": async (core, { me }) => ({
+    budgets: await finishInTurns(listHeadedBudgets(core, me.id)),
+  }),
 
   "GET /api/v1/me/budgets/{kind}/{name}/use": (core, { params, me }) => showBudgetUse(core, params, me.id),
 

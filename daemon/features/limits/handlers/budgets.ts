@@ -4,9 +4,10 @@ import type { Handlers } from "../../../http/handler.ts";
 import { listBudgets } from "../budget-list.ts";
 import { allocate, convertQuota, saveBudget, showBudget } from "../budget-setup.ts";
 import type { budgetRoutes } from "../routes/budgets.ts";
+import { finishInTurns } from "../../../runtime/event-loop.ts";
 
 export const budgetHandlers: Handlers<typeof budgetRoutes> = {
-  "GET /api/v1/budgets": (core, { me }) => listBudgets(core, me),
+  "GET /api/v1/budgets": (core, { me, query }) => finishInTurns(listBudgets(core, me, query)),
 
   "GET /api/v1/budgets/{kind}/{name}": (core, { params }) => showBudget(core, params),
 

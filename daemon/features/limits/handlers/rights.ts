@@ -1,18 +1,23 @@
 // Access rights: what the people of a group may do at printers.
 
-import { judgeRight, type PrinterFunction, printerFunctions } from "../../../domain/access-right.ts";
+import { judgeRight, type PrinterFunction, printerFunctions, saysOnlyNever } from "../../../domain/access-right.ts";
+import { entryOf } from "../../../domain/group-nesting.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { withUser } from "../../../http/find-user.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import { saveRight } from "../limit-setup.ts";
 import type { rightRoutes } from "../routes/rights.ts";
 import { toRightsRow } from "../views.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 
 export const rightHandlers: Handlers<typeof rightRoutes> = {
-  "GET /api/v1/rights": (core) => ({
-    rights: Object.entries(core.accounting.query({ name: "rights" })).map(([group, row]) =>
-      toRightsRow(group, row),
-    ),
+  "GET /api/v1/rights": async ({ accounting }, { query: { printer } }) => ({
+    rights: await mapInTurns(Object.entries(accounting.query({ name: "rights" })), ([group, row]) => {
+      if (printer === undefined) return toRightsRow(group, row);
+      const cell = entryOf(row.printers, printer);
+      const printers = cell ? { [printer]: cell } : {};
+      return { ...toRightsRow(group, { ...row, printers }), onlyNever: saysOnlyNever(row) };
+    }),
   }),
 
   "GET /api/v1/users/{login}/rights": (core, { params, query }) =>

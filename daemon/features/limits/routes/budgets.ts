@@ -6,6 +6,7 @@ import { budgetKinds } from "../../../domain/purse.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { amount, done, moneyOut, purse, text, version } from "../../../http/schemas/shapes.ts";
 import { quotaLine } from "./quotas.ts";
+import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
 
 const kind = z.enum(budgetKinds);
 export const budgetParams = z.object({ kind, name: text });
@@ -72,7 +73,9 @@ export const budgetRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
+    query: z.object(pageQuery),
     answer: z.object({
+      ...optionalPageView,
       lines: z.array(quotaLine.extend({ title: z.string() })),
       budgets: z.array(budgetView),
       /** The quotas of money that can become budgets. */

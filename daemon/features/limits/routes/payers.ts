@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { done, purse, purseStanding, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
+import { pageQuery } from "../../../http/schemas/lists.ts";
 
 const kind = z.enum(["user", "group"]);
 /** Login of a user, or the name of a group. */
@@ -21,7 +22,7 @@ export const payerView = z
   .meta({ id: "Payer" });
 export type PayerView = z.output<typeof payerView>;
 
-const pursesQuery = z.strictObject({ activity: text.exactOptional() });
+const pursesQuery = z.strictObject({ activity: text.exactOptional(), search: pageQuery.search });
 const pursesView = z
   .object({
     /** Pays unless another purse is chosen. */
@@ -31,6 +32,8 @@ const pursesView = z
     group: z.string().exactOptional(),
     /** Every purse that may be chosen, the preset one first. `spendable` is absent where there is no limit. */
     purses: z.array(purseStanding),
+    /** True if access to every activity opens more budgets than are listed. `search` finds them. */
+    hasMore: z.literal(true).exactOptional(),
   })
   .meta({ id: "Purses" });
 export type PursesView = z.output<typeof pursesView>;

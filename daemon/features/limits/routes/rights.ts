@@ -1,7 +1,7 @@
 // Access rights: what the people of a group may do at printers.
 import { z } from "zod";
 import { maxPrintersPerRightChange, printerFunctions } from "../../../domain/access-right.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
 
 const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
@@ -36,7 +36,26 @@ export const rightRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: z.object({ rights: z.array(rightsRow) }),
+    query: z.object({
+      printer: z
+        .string()
+        .max(64)
+        .exactOptional()
+        .meta(
+          note(
+            "leaves out the cells of all other printers; if it is empty, those of every printer",
+            "omet les cases des autres imprimantes ; vide, celles de toutes les imprimantes",
+          ),
+        ),
+    }),
+    answer: z.object({
+      rights: z.array(
+        rightsRow.extend({
+          /** With `printer`: whether the whole row has nothing but `never`, so that the row `*` still applies. */
+          onlyNever: z.boolean().exactOptional(),
+        }),
+      ),
+    }),
   },
   "GET /api/v1/users/{login}/rights": {
     summary: {

@@ -8,21 +8,29 @@ import { ensureDepartmentGroup, measureLinks } from "../nested-groups.ts";
 import type { UnitChange, unitRoutes } from "../routes/units.ts";
 import { buildUnitDetails, toUnitView } from "../unit-view.ts";
 import { listUnits, removeUnit, setUnit } from "../units.ts";
+import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 
 interface NamedUnit {
   readonly params: { readonly name: string };
 }
 
 const createUnitHandlers = (kind: UnitKind) => ({
-  list: (core: Core, { query }: { readonly query: ListQuery<"name" | "members"> }) => {
-    const page = paginateRows(listUnits(core, kind), query, {
-      id: ({ unit }) => unit.name,
-      text: ({ unit }) => [unit.title, unit.name, unit.comment].join(" "),
-      columns: { name: ({ unit }) => unit.title ?? unit.name, members: ({ members }) => members },
-    });
+  list: async (
+    core: Core,
+    { query }: { readonly query: ListQuery<"name" | "members"> & { readonly names?: string } },
+  ) => {
+    const names = query.names === undefined ? undefined : new Set(query.names.split("\n"));
+    const units = listUnits(core, kind).filter(({ unit }) => names?.has(unit.name) ?? true);
+    const page = await finishInTurns(
+      paginateRows(units, query, {
+        id: ({ unit }) => unit.name,
+        text: ({ unit }) => [unit.title, unit.name, unit.comment].join(" "),
+        columns: { name: ({ unit }) => unit.title ?? unit.name, members: ({ members }) => members },
+      }),
+    );
     if (isRefusal(page)) return page;
     const { rows, ...rest } = page;
-    return { units: rows.map((found) => toUnitView(core, found)), ...rest };
+    return { units: await mapInTurns(rows, (found) => toUnitView(core, found)), ...rest };
   },
 
   one: (core: Core, { params }: NamedUnit) => {

@@ -15,24 +15,32 @@ import type { UserView, userRoutes } from "../routes/users.ts";
 import type { PeopleContext } from "../service.ts";
 import { buildUserView, buildViewsWithStanding } from "../user-view.ts";
 import { confirmCredentials } from "../credential-confirmation.ts";
+import { finishInTurns } from "../../../runtime/event-loop.ts";
 
 export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
   "POST /api/v1/users": async (context, { body, by, me }) =>
     toViewOrRefusal(context, await addUser(context, body, by, me)),
 
-  "GET /api/v1/users": (context, { query }) => {
+  "GET /api/v1/users": async (context, { query, signal }) => {
     const paging = parseListQuery(query);
     if (isRefusal(paging)) return paging;
     const unit = parseUnitFilter(query);
     if (isRefusal(unit)) return unit;
+    const { cannotPrint, quotaUsedUp, guests } = query;
+    const search = { words: paging.words, guests, ...unit };
+    const among =
+      cannotPrint || quotaUsedUp
+        ? await finishInTurns(
+            context.accounting.query({ name: "hindered-people", cannotPrint, quotaUsedUp, ...search }),
+            signal,
+          )
+        : undefined;
     const { users, total, next } = context.accounting.query({
       name: "people",
       ...paging,
-      ...unit,
+      ...search,
       closed: query.closed,
-      guests: query.guests,
-      cannotPrint: query.cannotPrint,
-      quotaUsedUp: query.quotaUsedUp,
+      ...defined({ among }),
     });
     return {
       users: query.standing

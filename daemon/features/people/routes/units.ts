@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { maxParents } from "../../../domain/group-nesting.ts";
 import { unitKinds } from "../../../domain/organisational-unit.ts";
-import { defineRoutes } from "../../../http/route.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { done, groupName, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
 
@@ -81,7 +81,16 @@ const params = z.object({ name: text });
 const groupParams = z.object({ name: groupName });
 
 const list = {
-  query: z.strictObject(listQuery(["name", "members"], "name")),
+  query: z.strictObject({
+    ...listQuery(["name", "members"], "name"),
+    names: z
+      .string()
+      .max(10_000)
+      .exactOptional()
+      .meta(
+        note("only those with these names, one a line", "seulement ceux qui portent ces noms, un par ligne"),
+      ),
+  }),
   answer: z.object({ units: z.array(unitView), ...pageView }),
 };
 const read = { params, answer: unitDetails };

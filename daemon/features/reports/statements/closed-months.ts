@@ -39,10 +39,10 @@ export async function closeMonth(
     zone,
     currency,
     site: await getReportSiteName(context),
-    budgets: accounting.query({ name: "budgets" }).map(({ budget: { owner, code }, title }) => ({
-      ...owner,
-      ...defined({ code, title: title === owner.name ? undefined : title }),
-    })),
+    budgets: accounting.query({ name: "budgets" }).map(({ owner, code }) => {
+      const title = accounting.query({ name: "unit-title", kind: owner.kind, unit: owner.name });
+      return { ...owner, ...defined({ code, title: title === owner.name ? undefined : title }) };
+    }),
     silentBoxes: (await listSilentBoxes(context, to, language)).map(({ name }) => name),
   };
   const outcome = await accounting.execute({ name: "close-month", by, closing });

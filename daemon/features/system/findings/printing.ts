@@ -176,8 +176,9 @@ export function* checkQueues(core: Core): Iterable<FindingFacts> {
         facts: { name: queue.name },
       };
   }
+  const queued = new Set(allQueues.flatMap(({ printers }) => printers));
   for (const name of allQueues.length === 0 ? [] : names) {
-    if (!allQueues.some(({ printers }) => printers.includes(name)))
+    if (!queued.has(name))
       yield { level: "advice", code: "printer-without-queue", subject: name, facts: { name } };
   }
 }

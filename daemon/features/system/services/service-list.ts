@@ -31,7 +31,7 @@ export const listUnusedServices = (context: SystemContext): ServiceName[] =>
 
 /** Leaves out updates where the host system installs them, since nobody can turn them on in the console. */
 export async function listServices(context: SystemContext, language: Language): Promise<ServiceView[]> {
-  const findings = listUrgentFindings(context, await context.status(), language);
+  const findings = await listUrgentFindings(context, await context.status(), language);
   const isAppliance = (await context.updates.running()) !== undefined;
   return Promise.all(
     serviceNames
@@ -56,7 +56,7 @@ export async function testService(
     });
     return { at: context.clock.now(), passed, setup, sentences: { fr: describe("fr"), en: describe("en") } };
   });
-  const findings = listUrgentFindings(context, await context.status(), language);
+  const findings = await listUrgentFindings(context, await context.status(), language);
   return buildServiceView(context, name, findings, language);
 }
 

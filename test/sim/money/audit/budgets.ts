@@ -49,7 +49,8 @@ export class BudgetCheck implements Check {
   }
 
   atRest(ask: RunQuery): void {
-    for (const { budget, balance, reserved } of ask({ name: "budgets" })) {
+    const standings = ask({ name: "budgets" }).flatMap(({ owner }) => ask({ name: "budget", owner }) ?? []);
+    for (const { budget, balance, reserved } of standings) {
       const name = `${budget.owner.kind}:${budget.owner.name}`;
       const booked = this.#balances.get(name) ?? 0;
       if (balance !== booked || reserved !== 0)

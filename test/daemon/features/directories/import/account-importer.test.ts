@@ -98,6 +98,7 @@ async function setUp(t: TestContext) {
     budgets: () =>
       accounting
         .query({ name: "budgets" })
+        .flatMap(({ owner }) => accounting.query({ name: "budget", owner }) ?? [])
         .map(({ budget: { owner, pays, unlimited, refill }, balance }) => [
           owner.name,
           balance,

@@ -1,0 +1,136 @@
+// Finds the printers at which a release is decided in the same way, so that a job is decided once for each kind of
+// printer instead of once for each of hundreds.
+import { type GroupRights, hasTick, judgeRight, type Rights } from "../domain/access-right.ts";
+import type { PrinterName } from "../domain/ids.ts";
+import type { Job } from "../domain/job.ts";
+import type { Rule } from "../domain/print-rule.ts";
+import { displayName, type Printer } from "../domain/printing.ts";
+import type { Refusal, RefusalCode } from "../domain/refusal.ts";
+import { foldForSearch } from "../domain/search-text.ts";
+import { groupsOf } from "./groups.ts";
+import { deriveFrom } from "./kept-records.ts";
+import { keys } from "./keys.ts";
+import type { StateReader } from "./reader.ts";
+import { readRightsOf } from "./rights.ts";
+import { readRuleBook } from "./rule-books.ts";
+
+/** With up to this many printers, deciding at each costs less than comparing them. */
+const maxUncompared = 3;
+
+/** A field that is added to printers counts as a difference until it is left out here. */
+function describeEquipment(printer: Printer): string {
+  const { name, uri, title, comment, version, site, groups, snmp, accounting, evidence, ...rest } = printer;
+  const capabilities = printer.capabilities && { ...printer.capabilities, askedAt: 0 };
+  return JSON.stringify({ ...rest, capabilities, scheme: uri.split(":", 1) });
+}
+
+const descriptions = new WeakMap<Printer, string>();
+
+/** Gives equal texts the same number. */
+function numberTexts(texts: readonly string[]): Uint16Array {
+  const numbers = new Map<string, number>();
+  for (const text of texts) if (!numbers.has(text)) numbers.set(text, numbers.size);
+  return Uint16Array.from(texts, (text) => numbers.get(text) ?? 0);
+}
+
+/** How many combinations of rows of rights are remembered. */
+const maxKnownRights = 1_000;
+
+/** Numbers all printers so that those with the same equipment and the same rights have the same number. */
+class PrinterKinds {
+  /** Where each printer's number stands. */
+  readonly positions: ReadonlyMap<PrinterName, number>;
+  readonly #printers: readonly Printer[];
+  readonly #equipment: Uint16Array;
+  readonly #known = new Map<string, { readonly rows: readonly GroupRights[]; readonly kinds: Uint16Array }>();
+
+  constructor(printers: readonly Printer[]) {
+    this.#printers = printers;
+    this.positions = new Map(printers.map(({ name }, n) => [name, n]));
+    for (const printer of printers)
+      if (!descriptions.has(printer)) descriptions.set(printer, describeEquipment(printer));
+    this.#equipment = numberTexts(printers.map((printer) => descriptions.get(printer) ?? ""));
+  }
+
+  /** `rights` has only the rows that apply to one person. */
+  numberFor(rights: Rights): Uint16Array {
+    const groups = Object.keys(rights);
+    const rows = Object.values(rights);
+    const key = JSON.stringify(groups);
+    const known = this.#known.get(key);
+    if (known?.rows.every((row, n) => row === rows[n])) return known.kinds;
+    const functions = (["print", "print-color", "free"] as const).filter((each) =>
+      rows.some((row) => hasTick(row, each, true, false, "never")),
+    );
+    const describe = (printer: Printer, n: number): string =>
+      JSON.stringify([
+        this.#equipment[n],
+        functions.map((each) => judgeRight(rights, groups, each, printer)),
+      ]);
+    const kinds = functions.length === 0 ? this.#equipment : numberTexts(this.#printers.map(describe));
+    if (this.#known.size >= maxKnownRights) this.#known.clear();
+    this.#known.set(key, { rows, kinds });
+    return kinds;
+  }
+}
+
+const readPrinterKinds = deriveFrom("/q/printer/", (printers) => new PrinterKinds(printers));
+
+/** Lists for each printer, by its name without capitals, the rules that name it, and how. */
+function listNamingRules(rules: readonly Rule[]): ReadonlyMap<string, string> {
+  const named = new Map<string, string>();
+  const add = (name: string, mark: string): void =>
+    void named.set(foldForSearch(name), `${named.get(foldForSearch(name)) ?? ""} ${mark}`);
+  for (const [n, { when, action }] of rules.entries()) {
+    for (const name of when.printers ?? []) add(name, `${n}`);
+    if ("printer" in action) add(action.printer, "target");
+  }
+  return named;
+}
+
+/**
+ * Returns for each printer the first of `printers` at which these jobs of one sender are decided in the same way.
+ * The decisions differ at most in the printer that a refusal names: see `renameRefusal`.
+ */
+export function findStandIns(
+  state: StateReader,
+  jobs: readonly Job[],
+  printers: readonly PrinterName[],
+): readonly PrinterName[] {
+  if (printers.length <= maxUncompared) return printers;
+  const known = readPrinterKinds(state);
+  const owner = jobs[0]?.sender.user;
+  const groups = groupsOf(state, owner && state.get(keys.user(owner)));
+  const kinds = known.numberFor(readRightsOf(state, groups, "every"));
+  const rules = listNamingRules(readRuleBook(state)?.rules ?? []);
+  const queues = [...new Set(jobs.map(({ queue }) => queue))].map((name) => state.get(keys.queue(name)));
+  const members = queues.map((queue) => new Set(queue?.printers));
+  const tied = new Set(
+    queues.flatMap((queue) => (queue?.driver ? queue.driver.printers.map(({ name }) => name) : [])),
+  );
+  const firsts = new Map<string, PrinterName>();
+  return printers.map((name) => {
+    const position = known.positions.get(name);
+    const naming = rules.get(foldForSearch(name)) ?? "";
+    if (position === undefined || tied.has(name) || naming.includes("target")) return name;
+    const kind = `${kinds[position]}/${naming}/${members.map((queue) => queue.has(name))}`;
+    if (!firsts.has(kind)) firsts.set(kind, name);
+    return firsts.get(kind) as PrinterName;
+  });
+}
+
+/** The refusals whose fact `name` is about the printer, and how they call it. */
+const printerNaming: Partial<Record<RefusalCode, (printer: Printer) => string>> = {
+  "printer-not-compatible": ({ name }) => name,
+  "document-format-not-supported": ({ name }) => name,
+  "printer-not-cleared": displayName,
+  "printer-closed": displayName,
+  "right-missing": displayName,
+};
+
+/** Turns the refusal at a stand-in into the refusal at a printer for which it stands. */
+export function renameRefusal(state: StateReader, refusal: Refusal, name: PrinterName): Refusal {
+  const nameOf = printerNaming[refusal.refused];
+  const printer = nameOf && state.get(keys.printer(name));
+  return printer ? { ...refusal, with: { ...refusal.with, name: nameOf(printer) } } : refusal;
+}
