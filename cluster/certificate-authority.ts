@@ -23,17 +23,23 @@ export interface SigningTools {
   readonly random: (bytes: number) => Uint8Array;
   /** Converts ms since 1970 to a Date, which the X.509 library requires. */
   readonly dateOf: (at: number) => NonNullable<X509CertificateCreateParams["notAfter"]>;
+  /** How long new certificates are valid; {@link defaultLifetimes} if absent. */
+  readonly lifetimes?: Lifetimes;
+}
+
+export interface Lifetimes {
+  readonly certificateMs: number;
+  readonly authorityMs: number;
 }
 
 const dayMs = 24 * 60 * 60_000;
-/** Validity of the certificate authority's own certificate: longer than the life of any box. */
-const caValidityMs = 30 * 365 * dayMs;
 /**
- * Validity of a node's certificate. It is long enough that a box can still rejoin if it was switched off for
- * a school's summer holidays just before its renewal was due. If a box is lost, it is removed from the
- * cluster explicitly, instead of waiting for its certificate to expire.
+ * The authority outlives any box. A node's certificate lasts long enough that a box which was switched off for
+ * a school's summer holidays, just before its renewal was due, still has a valid one.
  */
-const nodeValidityMs = 365 * dayMs;
+const defaultLifetimes: Lifetimes = { certificateMs: 365 * dayMs, authorityMs: 30 * 365 * dayMs };
+const lifetimesOf = ({ lifetimes }: Pick<SigningTools, "lifetimes">): Lifetimes =>
+  lifetimes ?? defaultLifetimes;
 /**
  * How far certificates are backdated, for wrong clocks: a box without a clock battery starts in the year of
  * its image, and a box that is a day off must not reject the others.
@@ -72,22 +78,48 @@ const randomSerial = ({ random }: SigningTools): string => `01${Buffer.from(rand
 
 /** Makes the key and the self-signed certificate of a cluster's authority. */
 export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndCertificate> {
-  const x509 = await loadX509();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
+  const subject = [{ O: ["Quoin"] }, { CN: [name.slice(0, 64)] }];
+  const certificate = await signAuthority(subject, keys, signingTime(tools) - backdateMs, tools);
+  return { key: await pemOf(keys.privateKey), certificate };
+}
+
+/**
+ * Gives the authority a new certificate. Its key, name and start date stay, so the old and the new certificate
+ * each vouch for every node, and the boxes need not change over at the same time.
+ */
+export async function renewCa(ca: KeyAndCertificate, tools: SigningTools): Promise<KeyAndCertificate> {
+  const x509 = await loadX509();
+  const { subjectName, notBefore } = new x509.X509Certificate(ca.certificate);
+  const spki = createPublicKey(ca.key).export({ format: "der", type: "spki" });
+  const keys = {
+    privateKey: await signingKeyOf(ca),
+    publicKey: await webcrypto.subtle.importKey("spki", spki, algorithm, true, ["verify"]),
+  };
+  return { ...ca, certificate: await signAuthority(subjectName, keys, notBefore.getTime(), tools) };
+}
+
+async function signAuthority(
+  name: NonNullable<X509CertificateCreateParams["subject"]>,
+  keys: webcrypto.CryptoKeyPair,
+  from: number,
+  tools: SigningTools,
+): Promise<string> {
+  const x509 = await loadX509();
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     serialNumber: randomSerial(tools),
-    name: [{ O: ["Quoin"] }, { CN: [name.slice(0, 64)] }],
+    name,
     keys,
     signingAlgorithm: algorithm,
-    notBefore: tools.dateOf(signingTime(tools) - backdateMs),
-    notAfter: tools.dateOf(signingTime(tools) + caValidityMs),
+    notBefore: tools.dateOf(from),
+    notAfter: tools.dateOf(signingTime(tools, from + backdateMs) + lifetimesOf(tools).authorityMs),
     extensions: [
       new x509.BasicConstraintsExtension(true, 0, true),
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign, true),
       await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
     ],
   });
-  return { key: await pemOf(keys.privateKey), certificate: certificate.toString("pem") };
+  return certificate.toString("pem");
 }
 
 /** Makes a node's key, and a signing request that contains nothing but the public key. */
@@ -135,7 +167,7 @@ export async function signCertificate(
     signingKey: await signingKeyOf(ca),
     signingAlgorithm: algorithm,
     notBefore: tools.dateOf(from),
-    notAfter: tools.dateOf(Math.min(now + nodeValidityMs, authority.notAfter.getTime())),
+    notAfter: tools.dateOf(Math.min(now + lifetimesOf(tools).certificateMs, authority.notAfter.getTime())),
     extensions: [
       new x509.SubjectAlternativeNameExtension([
         { type: "dns", value: nodeDnsName(node) },
@@ -236,9 +268,78 @@ export function isValidIdentity({ node, key, certificate, ca }: NodeIdentity): b
 export const fingerprintOf = (certificate: string): string =>
   new X509Certificate(certificate).fingerprint256.replaceAll(":", "").toLowerCase();
 
-/** Says whether a certificate is due for renewal: only a third of its validity is left. */
-export const isDueForRenewal = (certificate: string, now: number): boolean =>
-  now >= new X509Certificate(certificate).validToDate.getTime() - nodeValidityMs / 3;
+/** When a certificate expires, in ms since 1970. */
+export const expiryOf = (certificate: string): number =>
+  new X509Certificate(certificate).validToDate.getTime();
+
+/** Says whether a clock that shows `now` accepts the certificate's dates. */
+export function isValidAt(certificate: string, now: number): boolean {
+  const { validFromDate, validToDate } = new X509Certificate(certificate);
+  return validFromDate.getTime() <= now && now < validToDate.getTime();
+}
+
+/** Says whether a node's certificate is due for renewal: only a third of its validity is left. */
+export const isDueForRenewal = (
+  certificate: string,
+  now: number,
+  tools: Pick<SigningTools, "lifetimes"> = {},
+): boolean => now >= expiryOf(certificate) - lifetimesOf(tools).certificateMs / 3;
+
+/**
+ * Says whether the authority's certificate is due for renewal: about a third of its validity is left. Each
+ * voter passes another `turn`, counted from 0, because a renewal restarts its etcd.
+ */
+export const isCaDueForRenewal = (certificate: string, tools: SigningTools, turn = 0): boolean =>
+  tools.now() >= expiryOf(certificate) - lifetimesOf(tools).authorityMs * (1 / 3 + turn / 24);
+
+/**
+ * Chooses between the authority's certificate that a box has and one that it is offered. The offered one
+ * wins only if it has the same key and lasts longer.
+ */
+export function chooseNewerCa(own: string, offered: string | undefined): string {
+  try {
+    const { publicKey } = new X509Certificate(own);
+    const isSameAuthority = offered !== undefined && new X509Certificate(offered).verify(publicKey);
+    return isSameAuthority && new X509Certificate(offered).ca && expiryOf(offered) > expiryOf(own)
+      ? offered
+      : own;
+  } catch {
+    return own;
+  }
+}
+
+/** What a certificate of the cluster's authority says about the node that presented it. */
+export interface Credential {
+  readonly node: string;
+  readonly fingerprint: string;
+  /** ms since 1970. */
+  readonly until: number;
+  readonly isVoter: boolean;
+}
+
+/** Reads a node's certificate, whatever its dates. Returns undefined unless the authority `ca` signed it. */
+export function readCredential(leaf: X509Certificate | undefined, ca: string): Credential | undefined {
+  if (!leaf || leaf.ca || !leaf.verify(new X509Certificate(ca).publicKey)) return undefined;
+  return {
+    node: /^CN=(.*)$/m.exec(leaf.subject)?.[1] ?? "",
+    fingerprint: leaf.fingerprint256.replaceAll(":", "").toLowerCase(),
+    until: leaf.validToDate.getTime(),
+    isVoter: leaf.checkHost(votersDnsName) !== undefined,
+  };
+}
+
+/** Says whether a certificate lets its node take part in etcd. */
+export const isVoterCertificate = (certificate: string): boolean =>
+  new X509Certificate(certificate).checkHost(votersDnsName) !== undefined;
+
+/** Lists the host names and IPv4 addresses that a certificate is valid for. */
+export const addressesOf = (certificate: string): string[] =>
+  (new X509Certificate(certificate).subjectAltName ?? "")
+    .split(", ")
+    .flatMap((entry) => /^(?:DNS|IP Address):([^:]+)$/.exec(entry)?.[1] ?? []);
+
+/** The port of `host:port` or `[v6]:port`; 443 if the address has none. */
+export const portOf = (address: string): number => Number(/:(\d+)$/.exec(address)?.[1] ?? 443);
 
 /** The host of `host`, `host:port`, `[v6]` or `[v6]:port`. */
 export function hostOf(address: string): string {

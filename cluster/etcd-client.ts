@@ -14,6 +14,7 @@ import {
   type ServiceError,
 } from "@grpc/grpc-js";
 import { loadSync } from "@grpc/proto-loader";
+import type { EtcdCredentials } from "./etcd-credentials.ts";
 import {
   type Calls,
   type RangeAnswer,
@@ -32,13 +33,11 @@ export interface EtcdAddress {
   /** `host:port`, or `unix:PATH`. */
   readonly address: string;
   /**
-   * TLS credentials in PEM. If absent the connection is unencrypted, for a local server that only we can
+   * TLS credentials. If absent the connection is unencrypted, for a local server that only we can
    * reach.
    */
   readonly tls?: {
-    readonly ca: Buffer;
-    readonly certificate: Buffer;
-    readonly key: Buffer;
+    readonly credentials: EtcdCredentials;
     /**
      * The DNS name that the server's certificate must contain. Checking the IP address would not identify the
      * server, because the certificate of every box that runs etcd is also valid for 127.0.0.1.
@@ -132,9 +131,7 @@ export class EtcdClient {
   #closed = false;
 
   constructor({ address, tls, clock, timeoutMs = defaultTimeoutMs, reign }: EtcdClientOptions) {
-    const channelCredentials: ChannelCredentials = tls
-      ? credentials.createSsl(tls.ca, tls.key, tls.certificate)
-      : credentials.createInsecure();
+    const channelCredentials: ChannelCredentials = tls?.credentials.channel ?? credentials.createInsecure();
     const options = tls
       ? { ...channelOptions, "grpc.ssl_target_name_override": tls.serverName }
       : channelOptions;

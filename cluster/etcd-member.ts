@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isVersionAtLeast } from "./etcd-binary.ts";
 
-/** Paths of PEM files. etcd reloads them whenever they change. */
+/** Paths of PEM files. etcd reads `ca` when it starts, and the others for every connection. */
 export interface EtcdTls {
   readonly ca: string;
   readonly certificate: string;

@@ -31,6 +31,8 @@ export interface EtcdProcessOptions {
 export interface EtcdProcess {
   /** Whether etcd is running, how often it was started, and why it last exited. */
   state(): { readonly running: boolean; readonly starts: number; readonly ended?: EtcdExit };
+  /** Ends etcd and starts it again at once. */
+  restart(): void;
   /** Sends SIGTERM, then SIGKILL; resolves once etcd has exited. */
   stop(): Promise<void>;
 }
@@ -80,6 +82,7 @@ class SupervisedEtcd implements EtcdProcess {
   #pauseMs = firstPauseMs;
   #ended: EtcdExit | undefined;
   #stopping = false;
+  #restarting = false;
   #cancelPause: () => void = () => undefined;
   #lastWarning = "";
 
@@ -98,9 +101,19 @@ class SupervisedEtcd implements EtcdProcess {
     };
   }
 
-  async stop(): Promise<void> {
+  restart(): void {
+    if (!this.#child) return;
+    this.#restarting = true;
+    void this.#endChild();
+  }
+
+  stop(): Promise<void> {
     this.#stopping = true;
     this.#cancelPause();
+    return this.#endChild();
+  }
+
+  async #endChild(): Promise<void> {
     const child = this.#child;
     if (!child) return;
     const exited = new Promise<void>((resolve) => child.once("close", () => resolve()));
@@ -120,6 +133,7 @@ class SupervisedEtcd implements EtcdProcess {
       env: { GOGC: `${heapGrowthOf(member.directory)}`, GOMEMLIMIT: `${memoryBytes}` },
     });
     this.#child = child;
+    this.#restarting = false;
     this.#starts++;
     if (child.pid !== undefined) writeFileSync(this.#pidFile, `${child.pid}\n`, { mode: 0o600 });
     createInterface({ input: child.stderr }).on("line", (line) =>
@@ -129,7 +143,9 @@ class SupervisedEtcd implements EtcdProcess {
     child.once("close", (code, signal) => {
       this.#child = undefined;
       rmSync(this.#pidFile, { force: true });
-      if (!this.#stopping)
+      if (this.#stopping) return;
+      if (this.#restarting) this.#start();
+      else
         this.#handleExit(
           diagnoseEtcdExit(recentLines, `exit ${code ?? signal}`),
           clock.monotonic() - startedAt,

@@ -2,14 +2,22 @@
 // nothing about printing.
 
 export {
+  addressesOf,
   buildRevocationList,
+  type Credential,
+  chooseNewerCa,
+  expiryOf,
   fingerprintOf,
+  isCaDueForRenewal,
   isDueForRenewal,
+  isValidAt,
   isValidIdentity,
+  isVoterCertificate,
   type KeyAndCertificate,
   makeCa,
   makeCertificateRequest,
   type NodeIdentity,
+  renewCa,
   type SigningTools,
   serialOf,
   signCertificate,
@@ -38,7 +46,8 @@ export {
   serveJoin,
 } from "./join.ts";
 export { decodeJoinToken, encodeJoinToken, hashJoinSecret, secretBytes, type Token } from "./join-token.ts";
-export { openProjection, type Replica } from "./local-replica.ts";
+export { openProjection, openProjectionFile, type Replica } from "./local-replica.ts";
+export type { Position, ProjectionFile } from "./local-replica-file.ts";
 export { peerFeed } from "./peer-feed.ts";
 export { RequestRejected } from "./peer-reply.ts";
 export {
@@ -49,6 +58,7 @@ export {
   type Peers,
   readJson,
 } from "./peer-server.ts";
+export { callRenewalRoute, renewalPath } from "./renewal-call.ts";
 export {
   AmbiguousOutcome,
   type CommitResult,

@@ -9,6 +9,7 @@ import {
   isValidIdentity,
   makeCertificateRequest,
   type NodeIdentity,
+  portOf,
 } from "./certificate-authority.ts";
 import { errorMessage } from "./error-message.ts";
 import { hashJoinSecret, type Token } from "./join-token.ts";
@@ -164,8 +165,6 @@ function sendJoinRequest<Welcome>(
     outgoing.end(JSON.stringify(body));
   });
 }
-
-const portOf = (address: string): number => Number(/:(\d+)$/.exec(address)?.[1] ?? 443);
 
 /**
  * The request that a box sends to join the cluster or to renew its certificate. The receiving box validates

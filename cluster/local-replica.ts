@@ -49,6 +49,8 @@ export interface ReplicaState {
 
 export interface ProjectionOptions {
   readonly directory: string;
+  /** The copy in `directory`, if the caller has already opened it. The replica closes it. */
+  readonly file?: ProjectionFile;
   /** The feeds in order of preference; they are tried again each time the link is lost. */
   readonly feeds: readonly Feed[];
   readonly clock: ProjectionClock;
@@ -67,13 +69,19 @@ const preferredFeedRetryMs = 2_000;
 /** Limit of revisions that are received but not yet written to disk. */
 const maxQueuedRevisions = 2_000;
 
-/** Opens the copy on disk and returns at once. Never throws StoreDamaged: a damaged copy is discarded. */
-export function openProjection(options: ProjectionOptions): Replica {
-  const file = new ProjectionFile(options.directory, options.clock, (reason) =>
-    options.log.warn("the copy of the ledger was thrown away and is read anew", { why: reason }),
+/** Opens the copy on disk without following any feed. A damaged copy is discarded. */
+export const openProjectionFile = ({
+  directory,
+  clock,
+  log,
+}: Omit<ProjectionOptions, "feeds">): ProjectionFile =>
+  new ProjectionFile(directory, clock, (reason) =>
+    log.warn("the copy of the ledger was thrown away and is read anew", { why: reason }),
   );
-  return new LocalReplica(file, options);
-}
+
+/** Opens the copy on disk and returns at once. Never throws StoreDamaged: a damaged copy is discarded. */
+export const openProjection = (options: ProjectionOptions): Replica =>
+  new LocalReplica(options.file ?? openProjectionFile(options), options);
 
 class LocalReplica implements Replica {
   readonly #file: ProjectionFile;

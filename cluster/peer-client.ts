@@ -3,7 +3,7 @@
 import { Agent, request } from "node:https";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { fingerprintOf, hostOf, type NodeIdentity, nodeDnsName } from "./certificate-authority.ts";
+import { fingerprintOf, hostOf, type NodeIdentity, nodeDnsName, portOf } from "./certificate-authority.ts";
 import { awaitReply, type PeerReply, RequestRejected } from "./peer-reply.ts";
 import { StoreUnavailable } from "./store.ts";
 
@@ -83,7 +83,7 @@ export class PeerClient {
     const outgoing = request({
       agent: this.#agentFor(node),
       host: hostOf(address),
-      port: Number(/:(\d+)$/.exec(address)?.[1] ?? 443),
+      port: portOf(address),
       method: body === undefined ? "GET" : "POST",
       path: `/${path}${search === "" ? "" : `?${search}`}`,
       headers: {

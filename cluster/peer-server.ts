@@ -1,7 +1,7 @@
 // Serves requests between boxes over HTTPS with mutual TLS, using the cluster's own certificate authority. A
-// client counts as a node only if it presents the certificate recorded for that node. Other clients reach
-// only the routes that need no authentication. TLS session tickets are off and every request is checked, so a
-// removed box loses access at once.
+// client counts as a node only if it presents the unexpired certificate recorded for that node. Any other
+// certificate of the authority opens the renewal route alone. TLS session tickets are off and every request is
+// checked, so a removed box loses access at once.
 import { constants } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
@@ -9,13 +9,15 @@ import type { AddressInfo, Socket } from "node:net";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { TLSSocket } from "node:tls";
-import type { NodeIdentity } from "./certificate-authority.ts";
+import { type Credential, type NodeIdentity, readCredential } from "./certificate-authority.ts";
 import { PeerClient, type PeerRequest } from "./peer-client.ts";
 import type { PeerReply } from "./peer-reply.ts";
 
 export interface PeerCall {
   /** The calling node; empty if the caller has no valid certificate, which only open routes allow. */
   readonly node: string;
+  /** The certificate that the caller proved to hold, if the authority signed it. It may have expired. */
+  readonly credential?: Credential;
   /** Source address, without port. */
   readonly from: string;
   readonly query: URLSearchParams;
@@ -32,11 +34,17 @@ export interface PeerAnswer {
 
 export type PeerHandler = (call: PeerCall) => Promise<PeerAnswer>;
 
+/**
+ * Who may call a route. `member`: a node with a valid certificate that is on record. `renewal`: the holder of
+ * any certificate of the authority, expired or not. `open`: anybody.
+ */
+export type RouteAccess = "member" | "renewal" | "open";
+
 export interface Peers {
   /** The `host:port` that the server listens on. */
   readonly address: string;
-  /** Registers a handler for a path. With "open", callers need no certificate of this cluster. */
-  serve(path: string, handler: PeerHandler, open?: "open"): void;
+  /** Registers a handler for a path. Only members may call it, unless `access` says otherwise. */
+  serve(path: string, handler: PeerHandler, access?: RouteAccess): void;
   /**
    * Throws {@link StoreUnavailable} if the request certainly did not arrive or was refused, and
    * AmbiguousOutcome if the outcome is unknown.
@@ -60,13 +68,8 @@ export interface PeersOptions {
   readonly listen: { readonly host: string; readonly port: number };
   /** Looks up a node; undefined if it is not, or no longer, a member of this cluster. */
   readonly known: (node: string) => KnownNode | undefined;
-  readonly clock: { monotonic(): number; after(ms: number, act: () => void): () => void };
+  readonly clock: { now(): number; monotonic(): number; after(ms: number, act: () => void): () => void };
   readonly log: { info(event: string, facts?: object): void; warn(event: string, facts?: object): void };
-}
-
-interface PeerCertificate {
-  readonly node: string;
-  readonly fingerprint: string;
 }
 
 /** Timeout for receiving a request's headers. */
@@ -95,14 +98,14 @@ class HttpsPeers implements Peers {
   readonly #options: PeersOptions;
   #identity: NodeIdentity;
   readonly #server: Server;
-  readonly #routes = new Map<string, { readonly handler: PeerHandler; readonly open: boolean }>();
+  readonly #routes = new Map<string, { readonly handler: PeerHandler; readonly access: RouteAccess }>();
   /** Connections that nodes made to this one. */
   readonly #sockets = new Map<string, Set<TLSSocket>>();
   /** Every accepted connection. The HTTPS server itself knows one only after its TLS handshake. */
   readonly #connections = new Set<Socket>();
   readonly #client: PeerClient;
   /** Caches the certificate presented on each connection; it cannot change while the connection is open. */
-  readonly #certificates = new WeakMap<TLSSocket, PeerCertificate>();
+  readonly #credentials = new WeakMap<TLSSocket, Credential | undefined>();
   readonly #anonymousConnections = new Map<string, number>();
   readonly #lastWarningAt = new Map<string, number>();
 
@@ -154,8 +157,8 @@ class HttpsPeers implements Peers {
     });
   }
 
-  serve(path: string, handler: PeerHandler, open?: "open"): void {
-    this.#routes.set(path, { handler, open: open !== undefined });
+  serve(path: string, handler: PeerHandler, access: RouteAccess = "member"): void {
+    this.#routes.set(path, { handler, access });
   }
 
   call(node: string, path: string, request: PeerRequest = {}): Promise<PeerReply> {
@@ -211,22 +214,39 @@ class HttpsPeers implements Peers {
   }
 
   /**
-   * Returns the node that a connection belongs to: its certificate must be signed by the authority and be on
-   * record for that node.
+   * Returns the node that a connection belongs to: its certificate must be signed by the authority, be on
+   * record for that node, and not have expired, which can happen while the connection is open.
    */
   #nodeOf(socket: TLSSocket): string | undefined {
-    if (!socket.authorized) return undefined;
-    const { node, fingerprint } = this.#certificates.get(socket) ?? this.#readCertificate(socket);
+    const credential = socket.authorized ? this.#credentialOf(socket) : undefined;
+    if (!credential || this.#hasExpired(credential)) return undefined;
+    const { node, fingerprint } = credential;
     return this.#options.known(node)?.fingerprints.includes(fingerprint) ? node : undefined;
   }
 
+  #hasExpired({ until }: Credential): boolean {
+    return this.#options.clock.now() >= until;
+  }
+
   /** Reads and caches a connection's certificate, because reading it costs more than a small request. */
-  #readCertificate(socket: TLSSocket): PeerCertificate {
-    const { subject, fingerprint256 = "" } = socket.getPeerCertificate();
-    const node = typeof subject?.CN === "string" ? subject.CN : "";
-    const certificate = { node, fingerprint: fingerprint256.replaceAll(":", "").toLowerCase() };
-    this.#certificates.set(socket, certificate);
-    return certificate;
+  #credentialOf(socket: TLSSocket): Credential | undefined {
+    if (!this.#credentials.has(socket))
+      this.#credentials.set(socket, readCredential(socket.getPeerX509Certificate(), this.#identity.ca));
+    return this.#credentials.get(socket);
+  }
+
+  /** Says why a caller is refused. If its certificate has expired, its streams that are still open end too. */
+  #refuse(socket: TLSSocket): { code: string; problem: string } {
+    const credential = this.#credentialOf(socket);
+    if (!credential || !this.#hasExpired(credential))
+      return {
+        code: "no-member",
+        problem: `this box is no member of the cluster (${describeRejection(socket)})`,
+      };
+    for (const other of this.#sockets.get(credential.node) ?? [])
+      if (other !== socket && this.#credentialOf(other)?.fingerprint === credential.fingerprint)
+        other.destroy();
+    return { code: "expired", problem: "the certificate of this box has expired" };
   }
 
   async #handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -236,23 +256,24 @@ class HttpsPeers implements Peers {
     const route = this.#routes.get(path);
     // Checked with every request: a box may be removed while its connection is open.
     const node = this.#nodeOf(socket);
-    if (node === undefined && route?.open !== true) {
-      this.#warnThrottled(from, "a stranger was turned away", describeRejection(socket));
-      return sendError(request, response, 403, {
-        code: "no-member",
-        problem: `this box is no member of the cluster (${describeRejection(socket)})`,
-      });
+    const credential = this.#credentialOf(socket);
+    const access = route?.access ?? "member";
+    if (node === undefined && access !== "open" && !(access === "renewal" && credential)) {
+      const refusal = this.#refuse(socket);
+      this.#warnThrottled(from, "a stranger was turned away", refusal.problem);
+      return sendError(request, response, 403, refusal);
     }
     if (!route)
       return sendError(request, response, 404, {
         code: "no-route",
-        problem: `this box does not answer /${path}`,
+        problem: `this box does not answer /${path}, only ${[...this.#routes.keys()].join(", ")}`,
       });
     const disconnected = new AbortController();
     response.once("close", () => disconnected.abort());
     try {
       const call: PeerCall = {
         node: node ?? "",
+        ...(credential ? { credential } : {}),
         from,
         query: new URLSearchParams(search),
         body: limitBody(request, node === undefined),

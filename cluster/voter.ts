@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { nodeDnsName } from "./certificate-authority.ts";
 import { EtcdClient } from "./etcd-client.ts";
+import { type ClientCertificates, EtcdCredentials } from "./etcd-credentials.ts";
 import { createStoreFile, type StoreFile } from "./etcd-database-file.ts";
 import { defaultStoreBytes, type EtcdMember, type EtcdTls } from "./etcd-member.ts";
 import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "./etcd-process.ts";
@@ -26,6 +27,11 @@ export interface RunningVoter {
   oldestRead(): Revision | undefined;
   /** The node whose etcd is the leader, as of the last poll. */
   leader(): string | undefined;
+  /**
+   * Uses the certificates that are now in the member's files. etcd reads its own certificate for every
+   * connection, but the authority's only when it starts, so it is restarted if that one has changed.
+   */
+  reloadCertificates(): void;
   close(): Promise<void>;
 }
 
@@ -38,14 +44,15 @@ export function startVoter(options: VoterOptions): RunningVoter {
   const { member, clock } = options;
   const process = runEtcd(options);
   const { ca, certificate, key } = member.tls;
+  const readCertificates = (): ClientCertificates => ({
+    ca: readFileSync(ca),
+    certificate: readFileSync(certificate),
+    key: readFileSync(key),
+  });
+  const credentials = new EtcdCredentials(readCertificates());
   const address = {
     address: new URL(member.client).host,
-    tls: {
-      ca: readFileSync(ca),
-      certificate: readFileSync(certificate),
-      key: readFileSync(key),
-      serverName: nodeDnsName(member.name),
-    },
+    tls: { credentials, serverName: nodeDnsName(member.name) },
     clock,
   };
   let leaderTerm = new AbortController();
@@ -84,6 +91,11 @@ export function startVoter(options: VoterOptions): RunningVoter {
     file,
     oldestRead: () => reads.oldest(),
     leader: () => leader,
+    reloadCertificates: () => {
+      const next = readCertificates();
+      if (!next.ca.equals(credentials.ca)) process.restart();
+      credentials.replace(next);
+    },
     close: async () => {
       closed = true;
       cancel();

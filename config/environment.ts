@@ -12,12 +12,19 @@ export const environmentSettings = [
     standard: "",
     what: "The etcd that a box which decides in a cluster runs; empty: the one beside the project (`npm run etcd`), or the machine's.",
   },
+  {
+    variable: "QUOIN_CERTIFICATE_SECONDS",
+    standard: "",
+    what: "For trials only: the certificates that the box signs last this many seconds, from 10 to 86400, and its authorities three times as long; empty: a year and decades.",
+  },
 ] as const;
 
 export interface Environment {
   readonly dataDirectory: string;
   /** Path of the etcd binary. */
   readonly etcd?: string;
+  /** Shortened lifetimes of the certificates that the box signs, and of its authorities, in ms. */
+  readonly lifetimes?: { readonly certificateMs: number; readonly authorityMs: number };
   /** The value of PATH. */
   readonly path: string;
   /** Path of pcscd's socket, from libpcsclite's own variable. */
@@ -30,10 +37,13 @@ export interface Environment {
 export function readEnvironment(
   variables: Readonly<Record<string, string | undefined>> = process.env,
 ): Environment {
-  const [data, etcd] = environmentSettings;
+  const [data, etcd, lifetime] = environmentSettings;
   const etcdPath = variables[etcd.variable];
   const pcscSocket = variables["PCSCLITE_CSOCK_NAME"];
+  const seconds = Number(variables[lifetime.variable]);
+  const isShortened = Number.isInteger(seconds) && seconds >= 10 && seconds <= 86_400;
   return {
+    ...(isShortened ? { lifetimes: { certificateMs: seconds * 1_000, authorityMs: seconds * 3_000 } } : {}),
     ...(pcscSocket ? { pcscSocket } : {}),
     ...(etcdPath ? { etcd: etcdPath } : {}),
     path: variables["PATH"] ?? "",

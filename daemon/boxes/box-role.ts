@@ -3,6 +3,8 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { BoxRecord } from "../domain/box.ts";
+import { defined } from "../domain/defined.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
 
@@ -12,6 +14,12 @@ export interface KnownBox {
   readonly addresses: readonly string[];
   readonly fingerprints: readonly string[];
 }
+
+export const toKnownBox = ({ id, addresses = [], fingerprint, nextFingerprint }: BoxRecord): KnownBox => ({
+  node: id,
+  addresses,
+  fingerprints: [fingerprint, nextFingerprint].filter((each) => each !== undefined),
+});
 
 export interface EtcdRole {
   /** Member names and their peer URLs, with which etcd is bootstrapped on its first start. */
@@ -45,17 +53,36 @@ export interface StoredRole {
   readonly boxes: readonly KnownBox[];
 }
 
+/**
+ * Returns the role in which a voter starts again as an observer. `endedIncarnation` is the id of its store, if
+ * a recovery has replaced that store.
+ */
+export const toObserverRole = (
+  { etcd: _etcd, ...place }: StoredRole,
+  endedIncarnation?: string,
+): StoredRole => ({
+  ...place,
+  role: "observer",
+  step: "observe",
+  ...defined({ incarnation: endedIncarnation }),
+});
+
 const getClusterDirectory = (data: string): string => join(data, "cluster");
 const getRoleFile = (data: string): string => join(getClusterDirectory(data), "place.json");
 
-/** Paths of the cluster's CA certificate and key, this box's certificate, and the revocation list. */
+/**
+ * Paths of the cluster's CA certificate and key, this box's certificate, the one that it had before, the
+ * revocation list, and the note that the cluster has shut this box out.
+ */
 export const clusterFiles = (data: string) => {
   const toPath = (name: string): string => join(getClusterDirectory(data), name);
   return {
     ca: toPath("ca.pem"),
     caKey: toPath("ca.key"),
     own: toPath("node.pem"),
+    former: toPath("former.pem"),
     crl: toPath("revoked.pem"),
+    shutOut: toPath("shut-out.txt"),
   };
 };
 

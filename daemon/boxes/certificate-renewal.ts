@@ -1,6 +1,7 @@
 // Renews a box's certificate well before it expires. The old one stays valid until the box confirms the new
 // one, so that a lost response cannot lock the box out.
 import {
+  chooseNewerCa,
   fingerprintOf,
   isValidIdentity,
   makeCertificateRequest,
@@ -8,7 +9,6 @@ import {
   type SigningTools,
   StoreUnavailable,
   serialOf,
-  signCertificate,
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
@@ -19,7 +19,8 @@ import { offlinePolicy } from "../offline/index.ts";
 import type { Log } from "../runtime/log.ts";
 import { ownFeatureLevel } from "../state/feature-levels.ts";
 import type { ClusterAccess } from "./engine.ts";
-import { readCa, writeIdentity } from "./identity-files.ts";
+import { readFormerIdentity, removeFormerIdentity, replaceIdentity } from "./identity-files.ts";
+import { issueCertificate } from "./voter-service.ts";
 
 export interface RenewalParts {
   readonly data: string;
@@ -40,15 +41,19 @@ type CertificateFacts = Pick<ClusterAccess, "place" | "identity" | "address">;
  * are unchanged. Throws {@link StoreUnavailable} if no voter accepts the report.
  */
 export async function reportBoxDetails(
-  { box, config, version, keys, accounting }: RenewalParts,
+  { data, box, config, version, keys, accounting }: RenewalParts,
   { place, address, identity }: CertificateFacts,
 ): Promise<void> {
   const by: Actor = { kind: "box", name: box };
   const { certificate } = identity();
   const fingerprint = fingerprintOf(certificate);
-  // True only on the box that founded the cluster: no other starts with a certificate that the cluster has
-  // not recorded.
-  const isFirst = accounting.query({ name: "box", id: box })?.fingerprint === undefined;
+  const record = accounting.query({ name: "box", id: box });
+  const isListed = record?.fingerprint === fingerprint || record?.nextFingerprint === fingerprint;
+  // The cluster has not recorded the certificate of the box that founds it, nor one that a voter signed for
+  // itself after its own had expired.
+  const isSelfSigned =
+    !isListed && place.role === "voter" && (await readFormerIdentity(data, box)) !== undefined;
+  const isUnrecorded = record?.fingerprint === undefined || isSelfSigned;
   const outcome = await accounting.execute({
     name: "report-box",
     by,
@@ -62,10 +67,13 @@ export async function reportBoxDetails(
     issuer: config.receipts.issuer ?? "",
     role: place.role,
     shows: fingerprint,
-    ...(isFirst ? { renewed: { fingerprint, serial: serialOf(certificate) } } : {}),
+    ...(isUnrecorded ? { renewed: { fingerprint, serial: serialOf(certificate) } } : {}),
+    ...(isSelfSigned ? { returns: true } : {}),
   });
   if (isRefusal(outcome))
     throw new StoreUnavailable(`its cluster does not take this box as it is: ${outcome.refused}`);
+  if (accounting.query({ name: "box", id: box })?.fingerprint === fingerprint)
+    await removeFormerIdentity(data);
 }
 
 /**
@@ -78,50 +86,40 @@ export async function renewBoxCertificate(
 ): Promise<void> {
   const { data, log } = parts;
   const { key, csr } = await makeCertificateRequest();
-  const localCertificate = await signLocally(parts, clustered.place.role === "voter", csr);
-  const certificate = localCertificate ?? (await requestSignature(parts, clustered, csr));
-  const renewed: NodeIdentity = { ...clustered.identity(), key, certificate };
+  const own = clustered.identity();
+  const { certificate, ca } =
+    clustered.place.role === "voter"
+      ? await signLocally(parts, csr)
+      : await requestSignature(parts, clustered, csr);
+  const renewed: NodeIdentity = { ...own, key, certificate, ca: chooseNewerCa(own.ca, ca) };
   if (!isValidIdentity(renewed))
     throw new StoreUnavailable("the certificate that came back is not for this box");
-  await writeIdentity(data, renewed);
+  await replaceIdentity(data, own, renewed);
   clustered.shows(renewed);
   log.info("the certificate of this box was renewed");
 }
 
-/**
- * On a voter, signs its own certificate: it has the CA key and may be the only voter. Returns undefined on an
- * observer.
- */
-async function signLocally(
-  { data, box, accounting, tools }: RenewalParts,
-  voter: boolean,
-  csr: string,
-): Promise<string | undefined> {
-  const ca = voter ? await readCa(data) : undefined;
-  if (!ca) return undefined;
-  const { addresses = [] } = accounting.query({ name: "box", id: box }) ?? {};
-  const certificate = await signCertificate(ca, csr, { node: box, addresses, voter }, tools);
-  const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
-  const outcome = await accounting.execute({
-    name: "report-box",
-    by: { kind: "box", name: box },
-    box,
-    renewed,
-  });
-  if (isRefusal(outcome))
-    throw new StoreUnavailable(`this box is not known to its cluster: ${outcome.refused}`);
-  return certificate;
+/** The authority's certificate is absent from the answers of earlier releases. */
+type Issued = { readonly certificate: string; readonly ca?: string };
+
+/** A voter signs its own certificate: it has the authority's key and may be the only voter. */
+async function signLocally(parts: RenewalParts, csr: string): Promise<Issued> {
+  const { box, accounting } = parts;
+  const record = accounting.query({ name: "box", id: box }) ?? { id: box };
+  const issued = await issueCertificate(parts, { csr, box: record, voter: true });
+  if (isRefusal(issued))
+    throw new StoreUnavailable(`this box is not known to its cluster: ${issued.refused}`);
+  return issued;
 }
 
 async function requestSignature(
   { box, log }: RenewalParts,
   { peers, voters }: Pick<ClusterAccess, "peers" | "voters">,
   csr: string,
-): Promise<string> {
+): Promise<Issued> {
   for (const voter of voters().filter((name) => name !== box)) {
     try {
-      return (await (await peers.call(voter, "renew", { body: { csr } })).json<{ certificate: string }>())
-        .certificate;
+      return await (await peers.call(voter, "renew", { body: { csr } })).json<Issued>();
     } catch (error) {
       log.warn("a voter did not renew the certificate", { voter, error });
     }

@@ -6,6 +6,7 @@ import {
   openPeers,
   openProjection,
   type Peers,
+  type ProjectionFile,
   peerFeed,
   Relay,
   type Replica,
@@ -22,11 +23,13 @@ import type { Log } from "../runtime/log.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import { keys, type Meta } from "../state/keys.ts";
 import { findOwnPeerAddress } from "./addresses.ts";
-import type { KnownBox, StoredRole } from "./box-role.ts";
+import { type KnownBox, type StoredRole, toKnownBox } from "./box-role.ts";
 import { startCommandRouting } from "./command-routing.ts";
 import type { ClusterAccess, Engine, Link } from "./engine.ts";
 import { buildEtcdMember } from "./etcd-member.ts";
 import { type Health, Neighbours } from "./health-polling.ts";
+import { RefusedBoxes } from "./refused-boxes.ts";
+import type { Standing } from "./standing.ts";
 
 export interface ClusteredParts {
   readonly data: string;
@@ -34,6 +37,10 @@ export interface ClusteredParts {
   readonly version: string;
   readonly place: StoredRole;
   readonly identity: NodeIdentity;
+  /** The box's copy of the state, already open. */
+  readonly file: ProjectionFile;
+  readonly standing: Standing;
+  readonly erasuresWait: boolean;
   /** Path of the etcd binary; needed only on a voter. */
   readonly etcd?: string;
   readonly clock: Clock;
@@ -48,12 +55,11 @@ const pollIntervalMs = 250;
 
 /** Opens the state of a box in a cluster: its copy, its connections to other boxes and, on a voter, etcd. */
 export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> {
-  const { data, config, place, identity, clock, shutdown } = parts;
+  const { data, config, place, identity, file, standing, clock, shutdown } = parts;
   const log = parts.log.child("cluster");
   const voter = place.role === "voter" ? await startEtcd(parts, log) : undefined;
-  const lateBound: { peers?: Peers } = {};
-  const records = { boxes: (): readonly BoxRecord[] => [] as readonly BoxRecord[] };
-  const voters = (): readonly string[] => listVoters(records.boxes(), place.boxes);
+  const lateBound: { peers?: Peers; replica?: Replica } = {};
+  const { known, voters } = createDirectory(() => lateBound.replica ?? file, standing, place.boxes);
   const follow = peerFeed(
     { call: (...args) => (lateBound.peers as Peers).call(...args) },
     createRoundRobin(voters, place.node),
@@ -61,13 +67,13 @@ export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> 
   );
   const replica = openProjection({
     directory: join(data, "projection"),
+    file,
     feeds: voter ? [storeFeed(voter.store), follow] : [follow],
     clock,
     log,
   });
+  lateBound.replica = replica;
   shutdown.add("replica", () => replica.close());
-  const known = createBoxLookup(replica, place.boxes);
-  records.boxes = () => listMemberBoxes(replica);
   const peers = await openPeers({ identity, listen: config.cluster.listen, known, clock, log });
   lateBound.peers = peers;
   shutdown.add("peers", () => peers.close());
@@ -104,7 +110,10 @@ export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> 
       place,
       peers,
       replica,
-      ...createIdentityHolder(identity, peers),
+      ...createIdentityHolder(identity, peers, voter),
+      standing,
+      refusedBoxes: new RefusedBoxes(clock, log),
+      erasuresWait: parts.erasuresWait,
       neighbours,
       voters,
       address,
@@ -157,38 +166,47 @@ function* scanBoxRecords(replica: Pick<Replica, "scan">): Generator<BoxRecord> {
 const listMemberBoxes = (replica: Pick<Replica, "scan">): readonly BoxRecord[] =>
   [...scanBoxRecords(replica)].filter(({ removed }) => !removed);
 
-function createIdentityHolder(first: NodeIdentity, peers: Peers): Pick<ClusterAccess, "identity" | "shows"> {
+function createIdentityHolder(
+  first: NodeIdentity,
+  peers: Peers,
+  voter: RunningVoter | undefined,
+): Pick<ClusterAccess, "identity" | "shows"> {
   let identity = first;
   return {
     identity: () => identity,
     shows: (next) => {
       identity = next;
       peers.renew(next);
+      voter?.reloadCertificates();
     },
   };
 }
 
 /**
- * Looks up a box's addresses and certificate fingerprints in the state. If the state has no record of that
- * box, falls back to the details saved when this box joined the cluster.
+ * Looks up the other boxes in this box's copy of the state. While the copy is older than the voters' last
+ * answer, that answer comes first. The details saved when this box joined the cluster come last.
  */
-const createBoxLookup =
-  (replica: Pick<Replica, "get">, boxesFromJoin: readonly KnownBox[]) =>
-  (node: string): KnownBox | undefined => {
-    const value = replica.get(`/q/box/${node}`)?.value;
-    if (value === undefined) return boxesFromJoin.find((candidate) => candidate.node === node);
-    const { removed, addresses = [], fingerprint, nextFingerprint } = JSON.parse(value) as BoxRecord;
-    if (removed) return undefined;
-    return {
-      node,
-      addresses,
-      fingerprints: [fingerprint, nextFingerprint].filter((candidate) => candidate !== undefined),
-    };
+function createDirectory(
+  copy: () => Pick<Replica, "get" | "scan" | "position">,
+  standing: Standing,
+  boxesFromJoin: readonly KnownBox[],
+) {
+  return {
+    known: (node: string): KnownBox | undefined => {
+      const named = standing.votersAheadOf(copy().position)?.find((voter) => voter.node === node);
+      if (named) return named;
+      const value = copy().get(`/q/box/${node}`)?.value;
+      if (value === undefined) return boxesFromJoin.find((candidate) => candidate.node === node);
+      const record = JSON.parse(value) as BoxRecord;
+      return record.removed ? undefined : toKnownBox(record);
+    },
+    voters: (): readonly string[] => {
+      const voters =
+        standing.votersAheadOf(copy().position) ??
+        listMemberBoxes(copy()).flatMap((box) => (box.role === "voter" ? [toKnownBox(box)] : []));
+      return (voters.length > 0 ? voters : boxesFromJoin).map(({ node }) => node);
+    },
   };
-
-function listVoters(boxes: readonly BoxRecord[], boxesFromJoin: readonly KnownBox[]): readonly string[] {
-  const voters = boxes.filter(({ role }) => role === "voter").map(({ id }) => id as string);
-  return voters.length > 0 ? voters : boxesFromJoin.map(({ node }) => node);
 }
 
 /**

@@ -1,34 +1,30 @@
 // Opens this box's state, standalone or clustered, and then the services for other boxes and administrators.
 import { join } from "node:path";
-import {
-  findEtcd,
-  isDueForRenewal,
-  restoreEngine,
-  type SigningTools,
-  StoreUnavailable,
-} from "../../cluster/index.ts";
+import { findEtcd, openProjectionFile, restoreEngine, type SigningTools } from "../../cluster/index.ts";
 import { type Config, readEnvironment } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
 import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { type Clock, dateOf } from "../runtime/clock.ts";
-import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import { runEvery } from "../runtime/periodic-tasks.ts";
 import type { Random } from "../runtime/random.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import { type StoredRole, writeRole } from "./box-role.ts";
 import { createBoxesService } from "./boxes-service.ts";
-import { renewBoxCertificate, reportBoxDetails } from "./certificate-renewal.ts";
 import type { Cluster } from "./cluster.ts";
 import { openClusterEngine } from "./cluster-engine.ts";
-import { type ClusterAccess, type Decide, type Engine, openStandaloneEngine } from "./engine.ts";
+import { type Decide, type Engine, openStandaloneEngine } from "./engine.ts";
 import { createFeatureLevelCheck, shutDownWhenOutdated } from "./feature-upgrade.ts";
 import { startLocalVoter } from "./first-voter.ts";
 import { readCa, readIdentity } from "./identity-files.ts";
-import { createJoinTokenExpiry, type JoinTokens } from "./join-token-timers.ts";
+import { createJoinTokenExpiry } from "./join-token-timers.ts";
 import { createMembershipChanges, type MembershipChangesParts } from "./membership-changes.ts";
+import { startMembershipUpkeep } from "./membership-upkeep.ts";
+import { signOwnCertificate } from "./own-signing.ts";
+import { serveReturns } from "./return-service.ts";
 import { completeTransition, type VoterStore } from "./role-transition.ts";
+import { Standing } from "./standing.ts";
 import { startVoterDuties } from "./voter-duties.ts";
 import { serveRoleChange, serveVoterRoutes } from "./voter-service.ts";
 
@@ -76,18 +72,36 @@ function tryFindEtcdBinary(log: Log): string | undefined {
 export async function openEngine(parts: EngineParts): Promise<Engine> {
   const { data, shutdown, failed, log } = parts;
   let etcd: string | undefined;
-  const serve = (place: StoredRole): Promise<VoterStore> =>
-    startLocalVoter({ ...parts, log: log.child("cluster"), etcd: (etcd ??= findEtcdBinary()) }, place);
-  const place = await completeTransition({ ...parts, serve, log: log.child("cluster") });
-  if (!place) return openStandaloneEngine(data, shutdown, failed);
+  const signing = { ...parts, tools: createSigningTools(parts), log: log.child("cluster") };
+  const serve = async (place: StoredRole): Promise<VoterStore> => {
+    await signOwnCertificate(signing, place.node);
+    return startLocalVoter({ ...signing, etcd: (etcd ??= findEtcdBinary()) }, place);
+  };
+  const stored = await completeTransition({ ...signing, serve });
+  if (!stored) return openStandaloneEngine(data, shutdown, failed);
   const directoryLock = restoreEngine.lock(join(data, "cluster"));
   shutdown.add("cluster directory", () => directoryLock.release());
+  const file = openProjectionFile({ ...signing, directory: join(data, "projection") });
+  shutdown.add("copy", () => file.close());
+  // The box asks before it starts etcd, because a voter that has been away may have lost its vote.
+  const standing = new Standing(signing);
+  const { demoted, erasuresWait = false } = await standing.check(stored, file);
+  if (demoted) await writeRole(data, demoted);
+  const place = (demoted && (await completeTransition({ ...signing, serve }))) ?? stored;
   const identity = await readIdentity(data, place.node);
   if (place.role === "voter") etcd ??= findEtcdBinary();
-  const engine = await openClusterEngine({ ...parts, place, identity, ...defined({ etcd }) });
+  const member = { place, identity, file, standing, erasuresWait };
+  const engine = await openClusterEngine({ ...parts, ...member, ...defined({ etcd }) });
   shutDownWhenOutdated(engine.replica, failed);
   return engine;
 }
+
+const createSigningTools = ({ clock, random }: Parts): SigningTools => ({
+  now: () => clock.now(),
+  random: (length) => random.bytes(length),
+  dateOf,
+  ...defined({ lifetimes: readEnvironment().lifetimes }),
+});
 
 interface ClusterServiceParts extends Parts {
   readonly box: BoxId;
@@ -105,10 +119,10 @@ interface ClusterServiceParts extends Parts {
 
 /** Opens cluster administration and, on a cluster member, the services for the other boxes. */
 export async function openCluster(parts: ClusterServiceParts): Promise<Cluster> {
-  const { data, engine, accounting, clock, random, shutdown, box, config } = parts;
+  const { data, engine, accounting, clock, shutdown, box, config } = parts;
   const { clustered } = engine;
   const log = parts.log.child("cluster");
-  const tools: SigningTools = { now: () => clock.now(), random: (length) => random.bytes(length), dateOf };
+  const tools = createSigningTools(parts);
   const moves = createMembershipChanges({
     ...parts,
     ...(clustered ? { clustered } : {}),
@@ -121,13 +135,12 @@ export async function openCluster(parts: ClusterServiceParts): Promise<Cluster> 
   const tokens = createJoinTokenExpiry({ ...parts, log });
   if (clustered) {
     const ca = await readCa(data);
-    if (ca) serveVoterRoutes({ data, box, currency: config.currency, clustered, ca, tools, accounting, log });
+    const serving = { data, box, currency: config.currency, clustered, tools, accounting, log };
+    if (ca) serveVoterRoutes(serving, ca);
+    serveReturns(serving);
     serveRoleChange(clustered, accounting, moves.become);
     clustered.own.mayStandIn = config.cluster.standIn && tryFindEtcdBinary(log) !== undefined;
-    const runUpkeep = (): Promise<void> => maintainMembership({ ...parts, log, tools }, clustered, tokens);
-    const upkeep = runEvery(upkeepIntervalMs, "keep its place among the boxes", runUpkeep, { clock, log });
-    void upkeep.runNow();
-    shutdown.add("place", () => void upkeep.stop());
+    startMembershipUpkeep({ ...parts, log, tools, clustered, tokens });
   }
   const isExecutor = (): boolean => !clustered || engine.link().executor === box;
   if (clustered) startVoterDuties({ ...parts, clustered, decides: isExecutor, moves, log });
@@ -142,62 +155,3 @@ export async function openCluster(parts: ClusterServiceParts): Promise<Cluster> 
 }
 
 const upkeepIntervalMs = 60_000;
-const retryDelayMs = 1_000;
-
-interface EngineStartParts extends ClusterServiceParts {
-  readonly tools: SigningTools;
-}
-
-/**
- * Periodic upkeep of this box's cluster membership: completes a pending promotion to voter, reports the box's
- * details, renews its certificate and revokes stale join tokens. Retries until the cluster answers.
- */
-async function maintainMembership(
-  parts: EngineStartParts,
-  clustered: ClusterAccess,
-  tokens: JoinTokens,
-): Promise<void> {
-  const { clock, shutdown, log } = parts;
-  for (let lastLoggedError = ""; !shutdown.begun; ) {
-    try {
-      if (clustered.place.step === "vote") await completePromotion(parts, clustered);
-      await reportBoxDetails(parts, clustered);
-      if (isDueForRenewal(clustered.identity().certificate, clock.now())) {
-        await renewBoxCertificate(parts, clustered);
-        await reportBoxDetails(parts, clustered);
-      }
-      return await tokens.endStaleTokens();
-    } catch (error) {
-      if (!(error instanceof StoreUnavailable) && !isFault(error)) throw error;
-      if (lastLoggedError !== error.message) log.info("its place is not told yet", { error: error.message });
-      lastLoggedError = error.message;
-      await clock.sleep(retryDelayMs);
-    }
-  }
-}
-
-/** Asks another voter to promote this box's etcd from learner to voter. */
-async function completePromotion({ data, log }: EngineStartParts, clustered: ClusterAccess): Promise<void> {
-  const { place, peers, voters, voter } = clustered;
-  let lastError: unknown = new StoreUnavailable("no other voter is known");
-  for (const other of voters().filter((name) => name !== place.node)) {
-    try {
-      await peers.call(other, "promoted", { body: {}, timeoutMs: promoteTimeoutMs });
-      await voter?.store.ready;
-      const { step: _step, ...finalRole } = place;
-      await writeRole(data, finalRole);
-      delete (clustered as { place: { step?: string } }).place.step;
-      log.info("this box decides from now on");
-      return;
-    } catch (error) {
-      lastError = error;
-    }
-  }
-  throw lastError;
-}
-
-/**
- * Timeout for promoting this box's etcd from learner to voter. Long, because it must first catch up, which
- * takes longer the larger the store is.
- */
-const promoteTimeoutMs = 200_000;

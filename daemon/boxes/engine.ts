@@ -26,6 +26,8 @@ import type { Command, Outcome } from "../state/commands.ts";
 import type { Stamp } from "../state/transaction-view.ts";
 import type { StoredRole } from "./box-role.ts";
 import type { Neighbours } from "./health-polling.ts";
+import type { RefusedBoxes } from "./refused-boxes.ts";
+import type { Standing } from "./standing.ts";
 
 export type { RaftProgress };
 
@@ -67,6 +69,12 @@ export interface ClusterAccess {
   /** Switches to a new certificate, which the caller has already saved to disk. */
   shows(identity: NodeIdentity): void;
   readonly neighbours: Neighbours;
+  /** Where this box stands in its cluster, according to the voters' last answer. */
+  readonly standing: Standing;
+  /** The other boxes that this one has refused to let back in. */
+  readonly refusedBoxes: RefusedBoxes;
+  /** True if the voters said at this start that users were erased while this box was away. */
+  readonly erasuresWait: boolean;
   /** The `host:port` at which other boxes reach this one. */
   readonly address: string;
   readonly voters: () => readonly string[];

@@ -4,14 +4,17 @@ import { rm } from "node:fs/promises";
 import { join as joinPath } from "node:path";
 import {
   buildRevocationList,
+  chooseNewerCa,
   decodeJoinToken,
   encodeJoinToken,
   fingerprintOf,
   hashJoinSecret,
+  isCaDueForRenewal,
   joinCluster,
   type KeyAndCertificate,
   makeCa,
   makeCertificateRequest,
+  renewCa,
   type SigningTools,
   secretBytes,
   signCertificate,
@@ -20,7 +23,6 @@ import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxRecord, BoxRole } from "../domain/box.ts";
 import { joinTokenMs } from "../domain/join-token.ts";
-import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
@@ -29,7 +31,7 @@ import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import { ownFeatureLevel } from "../state/feature-levels.ts";
 import { findOwnHost, findOwnPeerAddress } from "./addresses.ts";
-import { type StoredRole, writeRole } from "./box-role.ts";
+import { type StoredRole, toObserverRole, writeRole } from "./box-role.ts";
 import type { ClusterAccess } from "./engine.ts";
 import { peerUrlOf } from "./etcd-member.ts";
 import { readCa, writeCaKey, writeCrl, writeIdentity } from "./identity-files.ts";
@@ -95,9 +97,7 @@ export function createMembershipChanges(parts: MembershipChangesParts): Membersh
   return {
     found: async () => {
       if (parts.etcd === undefined) return refuse("etcd-missing");
-      // Reuse a CA restored from a backup, so that boxes and browsers that trust it also trust the new
-      // cluster.
-      const ca = (await readCa(data)) ?? (await makeCa(`${parts.config.box.name} cluster`, tools));
+      const ca = await openCa(parts);
       await issueOwnCertificate(parts, ca, true);
       await writeCaKey(data, ca.key);
       await writeCrl(data, await buildRevocationList(ca, [], tools));
@@ -181,6 +181,16 @@ export function createMembershipChanges(parts: MembershipChangesParts): Membersh
   };
 }
 
+/**
+ * Returns the authority for a new cluster. One that was restored from a backup is reused, so that the boxes
+ * that trust it also trust the new cluster.
+ */
+async function openCa({ data, config, tools }: MembershipChangesParts): Promise<KeyAndCertificate> {
+  const restored = await readCa(data);
+  if (!restored) return makeCa(`${config.box.name} cluster`, tools);
+  return isCaDueForRenewal(restored.certificate, tools) ? renewCa(restored, tools) : restored;
+}
+
 async function removeSelfFromCluster(parts: MembershipChangesParts, by: Actor): Promise<Refusal | undefined> {
   const { clustered, accounting, box } = parts;
   const refusal =
@@ -259,7 +269,7 @@ async function becomeVoter(
   const granted = await requestVote(parts, clustered, { peer: peerUrlOf(config), csr });
   if (!granted) return refuse("cluster-silent");
   const { certificate, caKey, members, token } = granted;
-  const { ca } = clustered.identity();
+  const ca = chooseNewerCa(clustered.identity().ca, granted.ca);
   await rm(joinPath(data, "etcd"), { recursive: true, force: true });
   await writeIdentity(data, { node: box, key, certificate, ca });
   await writeCaKey(data, caKey);
@@ -314,13 +324,6 @@ async function becomeObserver(
   if (refusal) return refusal;
   return restartAs(toObserverRole(clustered.place));
 }
-
-const toObserverRole = ({ etcd: _etcd, ...place }: StoredRole, endedIncarnation?: string): StoredRole => ({
-  ...place,
-  role: "observer",
-  step: "observe",
-  ...defined({ incarnation: endedIncarnation }),
-});
 
 /** Sends the request to another voter, because a departing box cannot remove itself. */
 async function callOtherVoter(

@@ -1,6 +1,6 @@
 // When a box is removed or declared dead, frees the credit set aside for its offline use and the amounts
 // reserved for its unfinished prints.
-import type { FollowedProjection } from "../../cluster/index.ts";
+import type { FollowedProjection, RunningVoter } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isHeld } from "../domain/job.ts";
@@ -67,4 +67,17 @@ export async function freeCreditOfRemovedBoxes({ replica, accounting, by }: Part
       if (job.spoolBox === box && isHeld(job))
         await accounting.execute({ name: "cancel-job", by, job: job.id, reason });
   }
+}
+
+/**
+ * Takes removed boxes out of etcd. Revoking their certificates is not enough, because a voter has the
+ * authority's key and signs itself a new certificate when its whole cluster seems to have been off.
+ */
+export async function expelRemovedVoters(
+  membership: Pick<RunningVoter["membership"], "members" | "remove">,
+  accounting: Pick<Accounting, "query">,
+): Promise<void> {
+  for (const { name } of await membership.members())
+    if (name !== "" && accounting.query({ name: "box", id: name as BoxId })?.removed)
+      await membership.remove(name);
 }

@@ -8,7 +8,8 @@ import { runEvery } from "../runtime/periodic-tasks.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { ClusterAccess } from "./engine.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
-import { freeCreditOfRemovedBoxes } from "./removed-boxes.ts";
+import { expelRemovedVoters, freeCreditOfRemovedBoxes } from "./removed-boxes.ts";
+import { inviteSilentBoxes } from "./return-service.ts";
 import { createStoreUpkeep } from "./store-upkeep.ts";
 import { createVoterReplacement } from "./voter-replacement.ts";
 
@@ -54,10 +55,11 @@ export function startVoterDuties({
   const freeCreditTask = runEvery(
     cleanupIntervalMs,
     "free what removed boxes held",
-    async () =>
-      void (
-        decides() && (await freeCreditOfRemovedBoxes({ replica, accounting, by: { kind: "box", name: box } }))
-      ),
+    async () => {
+      if (!decides()) return;
+      await freeCreditOfRemovedBoxes({ replica, accounting, by: { kind: "box", name: box } });
+      await expelRemovedVoters(voter.membership, accounting);
+    },
     tools,
   );
   const standIn = createVoterReplacement({
@@ -78,10 +80,21 @@ export function startVoterDuties({
     async () => void (decides() && (await upkeep.look())),
     tools,
   );
+  const invitationTask = runEvery(
+    upkeepIntervalMs,
+    "tell silent boxes where the voters are",
+    async () => void (decides() && (await inviteSilentBoxes({ accounting, clustered }, clock))),
+    tools,
+  );
   const unfollow = accounting.follow((fact) => void (fact.kind === "boxes" && freeCreditTask.runNow()));
   shutdown.add("duties", async () => {
     unfollow();
-    await Promise.all([freeCreditTask.stop(), replacementTask.stop(), upkeepTask.stop()]);
+    await Promise.all([
+      freeCreditTask.stop(),
+      replacementTask.stop(),
+      upkeepTask.stop(),
+      invitationTask.stop(),
+    ]);
   });
 }
 

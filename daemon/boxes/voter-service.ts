@@ -6,18 +6,21 @@ import {
   type KeyAndCertificate,
   readJson,
   type SigningTools,
+  StoreUnavailable,
   serialOf,
   serveJoin,
   signCertificate,
 } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxRecord, BoxRole } from "../domain/box.ts";
+import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Log } from "../runtime/log.ts";
-import type { KnownBox } from "./box-role.ts";
+import { type KnownBox, toKnownBox } from "./box-role.ts";
 import type { ClusterAccess } from "./engine.ts";
+import { readCa } from "./identity-files.ts";
 import { maintainRevocationList } from "./revocation-list.ts";
 import { readUserSecretKeys } from "./shared-keys.ts";
 
@@ -34,6 +37,8 @@ export interface JoinAnswer {
 /** The response to a box that is becoming a voter. */
 export interface PromotionResponse {
   readonly certificate: string;
+  /** The authority's current certificate. Earlier releases do not send it. */
+  readonly ca?: string;
   readonly caKey: string;
   readonly members: Readonly<Record<string, string>>;
   readonly token: string;
@@ -44,26 +49,63 @@ export interface ServingParts {
   readonly box: BoxId;
   readonly currency: string;
   readonly clustered: ClusterAccess;
-  readonly ca: KeyAndCertificate;
   readonly tools: SigningTools;
   readonly accounting: Pick<Accounting, "query" | "execute" | "follow">;
   readonly log: Log;
 }
 
-type Rest = Pick<ServingParts, "accounting" | "clustered">;
-const listKnownBoxes = ({ accounting }: Rest, predicate: (box: BoxRecord) => boolean): readonly KnownBox[] =>
+/** Lists the voters' addresses and certificates, for a box whose own copy of the state lacks them. */
+export const listKnownVoters = (accounting: Pick<Accounting, "query">): readonly KnownBox[] =>
   accounting
     .query({ name: "boxes" })
-    .filter((box) => !box.removed && predicate(box))
-    .map(({ id, addresses = [], fingerprint }) => ({
-      node: id,
-      addresses,
-      fingerprints: fingerprint === undefined ? [] : [fingerprint],
-    }));
+    .filter(({ removed, role }) => !removed && role === "voter")
+    .map(toKnownBox);
+
+interface CertificateOrder {
+  readonly csr: string;
+  readonly box: Pick<BoxRecord, "id" | "addresses">;
+  readonly voter: boolean;
+  /** What the cluster records about the box together with its new certificate. */
+  readonly report?: { readonly shows?: string; readonly returns?: boolean; readonly role?: BoxRole };
+}
+
+/** Reads the authority for each signature, because its certificate is renewed while the box runs. */
+async function requireCa(data: string): Promise<KeyAndCertificate> {
+  const ca = await readCa(data);
+  if (!ca) throw new StoreUnavailable("this box does not have the key of the cluster's authority");
+  return ca;
+}
+
+/** Signs a member's new certificate and records it. Returns it with the authority's current certificate. */
+export async function issueCertificate(
+  {
+    data,
+    box: signer,
+    tools,
+    accounting,
+  }: Pick<ServingParts, "data" | "box" | "tools"> & {
+    readonly accounting: Pick<Accounting, "execute">;
+  },
+  { csr, box, voter, report }: CertificateOrder,
+): Promise<{ readonly certificate: string; readonly ca: string } | Refusal> {
+  const ca = await requireCa(data);
+  const subject = { node: box.id, addresses: box.addresses ?? [], voter };
+  const certificate = await signCertificate(ca, csr, subject, tools);
+  const done = await accounting.execute({
+    name: "report-box",
+    by: { kind: "box", name: signer },
+    box: box.id,
+    renewed: { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) },
+    ...report,
+  });
+  return isRefusal(done) ? done : { certificate, ca: ca.certificate };
+}
+
+const notKnown = { status: 403, body: { code: "no-member", problem: "this box is not known" } };
 
 /** Registers the peer routes that only a voter serves. */
-export function serveVoterRoutes(parts: ServingParts): void {
-  const { clustered, ca, tools, accounting, box, log } = parts;
+export function serveVoterRoutes(parts: ServingParts, ca: KeyAndCertificate): void {
+  const { clustered, accounting, box, log } = parts;
   const { peers, voter } = clustered;
   const by: Actor = { kind: "box", name: box };
   if (!voter) return;
@@ -78,17 +120,18 @@ export function serveVoterRoutes(parts: ServingParts): void {
     else log.info("a box joined", { box: request.node, name: request.name });
     return admitted;
   });
-  peers.serve("renew", async ({ node, body }) => {
+  peers.serve("renew", async ({ node, credential, body }) => {
     const { csr } = await readJson<{ csr: string }>(body);
     const record = accounting.query({ name: "box", id: node as BoxId });
-    if (!record) return { status: 403, body: { code: "no-member", problem: "this box is not known" } };
-    const subject = { node, addresses: record.addresses ?? [], voter: record.role === "voter" };
-    const certificate = await signCertificate(ca, csr, subject, tools);
-    const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
-    const done = await accounting.execute({ name: "report-box", by, box: record.id, renewed });
-    if (isRefusal(done))
-      return { status: 403, body: { code: done.refused, problem: "this box is not known" } };
-    return { body: { certificate } };
+    if (!record) return notKnown;
+    const report = defined({ shows: credential?.fingerprint });
+    const issued = await issueCertificate(parts, {
+      csr,
+      box: record,
+      voter: record.role === "voter",
+      report,
+    });
+    return isRefusal(issued) ? notKnown : { body: issued };
   });
   peers.serve("vote", async ({ node, body }) => {
     const record = accounting.query({ name: "box", id: node as BoxId });
@@ -98,17 +141,12 @@ export function serveVoterRoutes(parts: ServingParts): void {
         body: { code: "not-promoted", problem: "nobody has said that this box is to decide" },
       };
     const { peer, csr } = await readJson<{ peer: string; csr: string }>(body);
-    const certificate = await signCertificate(
-      ca,
-      csr,
-      { node, addresses: [...(record.addresses ?? []), peer.replace(/^https:\/\//, "")], voter: true },
-      tools,
-    );
-    const renewed = { fingerprint: fingerprintOf(certificate), serial: serialOf(certificate) };
-    await accounting.execute({ name: "report-box", by, box: record.id, renewed });
+    const addresses = [...(record.addresses ?? []), peer.replace(/^https:\/\//, "")];
+    const issued = await issueCertificate(parts, { csr, box: { ...record, addresses }, voter: true });
+    if (isRefusal(issued)) return notKnown;
     const members = await voter.membership.add(node, peer, "anew");
     const response: PromotionResponse = {
-      certificate,
+      ...issued,
       caKey: ca.key,
       members,
       token: clustered.place.etcd?.token ?? clustered.place.node,
@@ -129,7 +167,7 @@ export function serveVoterRoutes(parts: ServingParts): void {
       ? { body: await voter.file.defragment() }
       : { status: 403, body: { code: "no-voter", problem: "only a box that votes may ask for this" } },
   );
-  maintainRevocationList(parts);
+  maintainRevocationList({ ...parts, ca });
 }
 
 /**
@@ -141,11 +179,16 @@ async function admitBox(
   by: Actor,
   request: JoinRequest,
 ): Promise<{ certificate: string; welcome: JoinAnswer } | Refusal> {
-  const { accounting, ca, tools, data, currency } = parts;
+  const { accounting, tools, data, currency } = parts;
   const { node, name, version, level, addresses, secretHash, csr, returns } = request;
   if (!accounting.query({ name: "join-tokens" }).some(({ hash }) => hash === secretHash))
     return refuse("join-token-unknown");
-  const certificate = await signCertificate(ca, csr, { node, addresses, voter: false }, tools);
+  const certificate = await signCertificate(
+    await requireCa(data),
+    csr,
+    { node, addresses, voter: false },
+    tools,
+  );
   const admitted = await accounting.execute({
     name: "join-box",
     by,
@@ -161,7 +204,7 @@ async function admitBox(
   });
   if (isRefusal(admitted)) return admitted;
   const assignedName = admitted.name === name ? {} : { name: admitted.name };
-  const boxes = listKnownBoxes(parts, ({ role }) => role === "voter");
+  const boxes = listKnownVoters(accounting);
   return { certificate, welcome: { currency, boxes, keys: await readUserSecretKeys(data), ...assignedName } };
 }
 

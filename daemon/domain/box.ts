@@ -66,8 +66,16 @@ export interface BoxRecord {
    * box can rejoin and keep its old identity and its journal of offline work.
    */
   readonly awaited?: true;
+  /** Set from the time that an administrator declared the box dead until the box reports again. */
+  readonly declaredDead?: { readonly at: number };
   /**
-   * Set once the box is permanently removed. It is then refused everything, even if it still has its data.
+   * The box's last return with an expired certificate or a token. `since` is the day of its last report before
+   * that, and `wasVoter` says that the return cost it its vote.
+   */
+  readonly returned?: { readonly at: number; readonly since?: number; readonly wasVoter?: true };
+  /**
+   * Set once the box is removed. It is then refused everything, even if it still has its data, until an
+   * administrator lets it in again with a token.
    */
   readonly removed?: { readonly at: number; readonly reason: string };
 }

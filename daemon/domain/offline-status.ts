@@ -8,6 +8,18 @@ import type { Refusal } from "./refusal.ts";
  */
 export type Halt = "copy" | "damaged";
 
+/**
+ * Why the cluster does not let a box back in.
+ * - `expired`: its certificate has expired, and no voter has renewed it yet.
+ * - `removed`: it was removed or replaced.
+ * - `dead`: it was declared dead, and its certificate has expired since.
+ * - `unlisted`: the cluster does not list its key, as after a restore.
+ * - `outdated`: its certificate has expired, and its software is too old for the cluster.
+ * - `clock`: its clock and the voters' differ so much that they reject each other's certificates.
+ */
+export const shutOutReasons = ["expired", "removed", "dead", "unlisted", "outdated", "clock"] as const;
+export type ShutOutReason = (typeof shutOutReasons)[number];
+
 export interface CutOff {
   /** Since when the box has been cut off, in ms since 1970; undefined if it is connected or standalone. */
   since(): number | undefined;

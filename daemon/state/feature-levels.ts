@@ -190,3 +190,9 @@ export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number =>
 
 /** From this level on, the cost report can be mailed. An older box could not build it. */
 export const costMailsFrom = 3;
+
+/**
+ * From this feature level on, a box's record says that it was declared dead and when it returned, and a token
+ * brings back a box that was removed.
+ */
+export const boxReturnsFrom = 3;

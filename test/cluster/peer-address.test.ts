@@ -17,6 +17,7 @@ import {
   signCertificate,
   votersDnsName,
 } from "../../cluster/index.ts";
+import { EtcdCredentials } from "../../cluster/etcd-credentials.ts";
 import { openMembership } from "../../cluster/membership.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { runMember } from "../fakes/etcd.ts";
@@ -97,9 +98,11 @@ test("a voter is let in by its certificate, wherever its connections come from",
   const first = runMember(home);
   t.after(() => first.stop());
   const tls = {
-    ca: Buffer.from(ca.certificate),
-    certificate: Buffer.from(certificate),
-    key: Buffer.from(key),
+    credentials: new EtcdCredentials({
+      ca: Buffer.from(ca.certificate),
+      certificate: Buffer.from(certificate),
+      key: Buffer.from(key),
+    }),
     serverName: nodeDnsName("home"),
   };
   const membership = openMembership({ address: new URL(home.client).host, tls, clock });

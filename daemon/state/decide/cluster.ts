@@ -7,7 +7,7 @@ import { type BoxId, isName } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { dayMs } from "../../domain/time-units.ts";
-import { featureLevelOf, invitedBoxesFrom } from "../feature-levels.ts";
+import { boxReturnsFrom, featureLevelOf, invitedBoxesFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { endAlerts } from "./alerts.ts";
@@ -67,6 +67,8 @@ export interface ClusterCommands {
       renewed?: { fingerprint: string; serial: string };
       /** Fingerprint of the certificate that the box now presents. */
       shows?: string;
+      /** True if `renewed` replaces a certificate that had expired. Refused for a box that was declared dead. */
+      returns?: boolean;
     };
     answer: { done: true };
   };
@@ -307,6 +309,8 @@ function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { 
   )
     return refuse("box-observes");
   const { boxName, addresses, version, level, overdraft, role, renewed, shows } = command;
+  const isReturn = renewed !== undefined && command.returns === true;
+  if (isReturn && before.declaredDead) return refuse("box-removed");
   const refused =
     validateBoxDetails(command) ?? (level === undefined ? undefined : checkNotOutdated(view, level));
   if (refused) return refused;
@@ -316,6 +320,7 @@ function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { 
     ...defined({ name: boxName, addresses, version, level, overdraft, erasedUpTo: command.erasedUpTo }),
     ...(command.keys === undefined ? {} : { keys: { ...command.keys, ...before.keys } }),
     ...(renewed === undefined ? {} : toRenewedCertificateFields(before, renewed)),
+    ...(isReturn && role !== "voter" && stamp.box !== command.box ? describeReturn(view, before) : {}),
   };
   const after = role === undefined ? reported : withRole(reported, role);
   if (JSON.stringify(after) === JSON.stringify(before)) return done;
@@ -323,6 +328,13 @@ function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { 
   if (role !== undefined && role !== before.role)
     appendAuditRow(view, command, "box role", before.name, role);
   return done;
+}
+
+/** Returns the field that records a box's return as an observer, which administrators are shown. */
+function describeReturn(view: View, { saidAt, role }: BoxRecord): Pick<BoxRecord, "returned"> {
+  if (featureLevelOf(view.get(keys.meta)) < boxReturnsFrom) return {};
+  const lostVote = role === "voter" ? { wasVoter: true as const } : {};
+  return { returned: { at: view.at, ...defined({ since: saidAt }), ...lostVote } };
 }
 
 /**
@@ -341,7 +353,7 @@ function recordIssuer(view: View, box: BoxId, name: string): void {
  * wait for it again. The time of the report is updated only once a day, which is enough to find unused boxes.
  */
 function withReportTime(
-  { passedOver: _back, standIn: _standIn, ...before }: BoxRecord,
+  { passedOver: _back, standIn: _standIn, declaredDead: _alive, ...before }: BoxRecord,
   at: number,
 ): BoxRecord {
   return Math.abs(at - (before.saidAt ?? 0)) < dayMs ? before : { ...before, saidAt: at };

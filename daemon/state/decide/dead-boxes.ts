@@ -3,12 +3,14 @@
 // the suspense account.
 import type { AccountId, BoxId, ReservationId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { boxReturnsFrom, featureLevelOf } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
-import type { View } from "../transaction-view.ts";
+import type { Stamp, View } from "../transaction-view.ts";
 import { releaseAllowance } from "./allowances.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { cancelReservation } from "./settle.ts";
+import { putBox } from "./upgrades.ts";
 
 export interface DeadBoxCommands {
   /**
@@ -51,7 +53,7 @@ export const maxDeclareDeadEntries = 60;
  * Declares a box dead by increasing its epoch number. Frees the listed reservations and allowances (credit
  * set aside for offline use) that the box got under an earlier number. Can be repeated to free more of them.
  */
-function declareDead(command: Command<"declare-dead">, view: View): { done: true } | Refusal {
+function declareDead(command: Command<"declare-dead">, view: View, stamp: Stamp): { done: true } | Refusal {
   const { box, epoch, reason } = command;
   const record = view.get(keys.epoch(box));
   if (!record) return refuse("no-such-thing", { kind: "box", name: box });
@@ -61,6 +63,8 @@ function declareDead(command: Command<"declare-dead">, view: View): { done: true
     return refuse("changed-meanwhile", { kind: "box", name: view.get(keys.box(box))?.name ?? box });
   if (record.epoch === epoch) {
     view.put(keys.epoch(box), { ...record, epoch: epoch + 1 });
+    // A halted box ends its own epoch when it resumes, and is anything but dead.
+    if (stamp.box !== box) markDead(view, box);
     appendAuditRow(
       view,
       command,
@@ -80,4 +84,11 @@ function declareDead(command: Command<"declare-dead">, view: View): { done: true
     if (allowance && allowance.epoch <= epoch) releaseAllowance(view, allowance);
   }
   return { done: true };
+}
+
+/** Marks the box's record, so that the box's certificate is not renewed once it has expired. */
+function markDead(view: View, id: BoxId): void {
+  const box = view.get(keys.box(id));
+  if (box && !box.removed && featureLevelOf(view.get(keys.meta)) >= boxReturnsFrom)
+    putBox(view, { ...box, declaredDead: { at: view.at } });
 }

@@ -3,6 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nodeDnsName } from "../../../cluster/certificate-authority.ts";
+import { EtcdCredentials } from "../../../cluster/etcd-credentials.ts";
 import { openEtcdStore } from "../../../cluster/etcd-store.ts";
 import { openEmbeddedStore, type StateStore } from "../../../cluster/index.ts";
 import { readIdentity } from "../../../daemon/boxes/identity-files.ts";
@@ -97,14 +98,14 @@ const readProcessStatus = (pid: number): Promise<string> => readFile(`/proc/${pi
 export async function openStoreOf(boxes: Boxes, i: number): Promise<StateStore> {
   const { data, box, config } = boxPlanAt(boxes, i);
   const { ca, key, certificate } = await readIdentity(data, box.ready.box);
-  const [ca_, key_, certificate_] = [ca, key, certificate].map((text) => Buffer.from(text)) as [
-    Buffer,
-    Buffer,
-    Buffer,
-  ];
+  const credentials = new EtcdCredentials({
+    ca: Buffer.from(ca),
+    key: Buffer.from(key),
+    certificate: Buffer.from(certificate),
+  });
   return openEtcdStore({
     address: `127.0.0.1:${/etcdClient: (\d+)/.exec(config)?.[1]}`,
-    tls: { ca: ca_, key: key_, certificate: certificate_, serverName: nodeDnsName(box.ready.box) },
+    tls: { credentials, serverName: nodeDnsName(box.ready.box) },
     clock: systemClock,
   });
 }

@@ -1,0 +1,121 @@
+// Keeps this box a member of its cluster: completes a promotion, reports the box's details, renews its
+// certificates, and asks for the way back when no voter accepts it.
+import { isDueForRenewal, StoreUnavailable } from "../../cluster/index.ts";
+import type { Clock } from "../runtime/clock.ts";
+import { isFault } from "../runtime/faults.ts";
+import { runEvery } from "../runtime/periodic-tasks.ts";
+import type { Shutdown } from "../runtime/shutdown.ts";
+import { writeRole } from "./box-role.ts";
+import { type RenewalParts, renewBoxCertificate, reportBoxDetails } from "./certificate-renewal.ts";
+import type { ClusterAccess } from "./engine.ts";
+import type { JoinTokens } from "./join-token-timers.ts";
+import { renewAuthorityIfDue } from "./own-signing.ts";
+
+interface Parts extends RenewalParts {
+  readonly clustered: ClusterAccess;
+  readonly tokens: JoinTokens;
+  readonly clock: Clock;
+  readonly shutdown: Shutdown;
+  readonly restart: () => void;
+}
+
+const upkeepIntervalMs = 60_000;
+const retryDelayMs = 1_000;
+/** The pause between two questions to the other boxes grows by `step` up to `most`. */
+const questionPauseMs = { step: 1_000, most: 30_000 } as const;
+
+export function startMembershipUpkeep(parts: Parts): void {
+  const { clustered, tools, clock, log, shutdown } = parts;
+  // A certificate is due in the last third of its life, in which the box should look several times.
+  const intervalMs = Math.min(
+    upkeepIntervalMs,
+    (tools.lifetimes?.certificateMs ?? Number.POSITIVE_INFINITY) / 15,
+  );
+  const upkeep = runEvery(intervalMs, "keep its place among the boxes", () => maintainMembership(parts), {
+    clock,
+    log,
+  });
+  void upkeep.runNow();
+  // A box that the voters have shut out first notices it when they stop answering.
+  const unfollow = clustered.neighbours.follow(() => void upkeep.runNow());
+  shutdown.add("place", () => {
+    unfollow();
+    void upkeep.stop();
+  });
+}
+
+/** Does one round of upkeep, and retries it until the cluster answers. */
+async function maintainMembership(parts: Parts): Promise<void> {
+  const { clustered, clock, shutdown, log } = parts;
+  let lastLoggedError = "";
+  for (let questions = 0, nextQuestionAt = 0; !shutdown.begun; ) {
+    try {
+      return await reportAndRenew(parts);
+    } catch (error) {
+      if (!(error instanceof StoreUnavailable) && !isFault(error)) throw error;
+      if (lastLoggedError !== error.message) log.info("its place is not told yet", { error: error.message });
+      lastLoggedError = error.message;
+    }
+    await clock.sleep(retryDelayMs);
+    if (shutdown.begun || (clock.monotonic() < nextQuestionAt && !clustered.standing.isInvited)) continue;
+    if ((await askForWayBack(parts)) === "restarts") return;
+    nextQuestionAt = clock.monotonic() + Math.min(++questions * questionPauseMs.step, questionPauseMs.most);
+  }
+}
+
+async function reportAndRenew(parts: Parts): Promise<void> {
+  const { clustered, tokens, tools, box } = parts;
+  if (clustered.place.step === "vote") await completePromotion(parts);
+  await reportBoxDetails(parts, clustered);
+  await clustered.standing.setRefusal(undefined);
+  const turn = Math.max(0, clustered.voters().indexOf(box));
+  const withNewAuthority = clustered.voter && (await renewAuthorityIfDue(parts, clustered.identity(), turn));
+  if (withNewAuthority) clustered.shows(withNewAuthority);
+  if (isDueForRenewal(clustered.identity().certificate, tools.now(), tools)) {
+    await renewBoxCertificate(parts, clustered);
+    await reportBoxDetails(parts, clustered);
+  }
+  await tokens.endStaleTokens();
+}
+
+/**
+ * Asks the other boxes where this one stands. It restarts if it has lost its vote, or if it returns to find
+ * erasures waiting, because a box applies those before it serves.
+ */
+async function askForWayBack({ data, clustered, restart }: Parts): Promise<"restarts" | undefined> {
+  const { standing, place, replica } = clustered;
+  const { renewed, demoted, erasuresWait } = await standing.check(place, replica);
+  if (demoted) await writeRole(data, demoted);
+  if (demoted || (renewed && erasuresWait)) {
+    restart();
+    return "restarts";
+  }
+  if (renewed) clustered.shows(renewed);
+  return undefined;
+}
+
+/** Asks another voter to promote this box's etcd from learner to voter. */
+async function completePromotion({ data, log, clustered }: Parts): Promise<void> {
+  const { place, peers, voters, voter } = clustered;
+  let lastError: unknown = new StoreUnavailable("no other voter is known");
+  for (const other of voters().filter((name) => name !== place.node)) {
+    try {
+      await peers.call(other, "promoted", { body: {}, timeoutMs: promoteTimeoutMs });
+      await voter?.store.ready;
+      const { step: _step, ...finalRole } = place;
+      await writeRole(data, finalRole);
+      delete (clustered as { place: { step?: string } }).place.step;
+      log.info("this box decides from now on");
+      return;
+    } catch (error) {
+      lastError = error;
+    }
+  }
+  throw lastError;
+}
+
+/**
+ * Timeout for promoting this box's etcd from learner to voter. Long, because it must first catch up, which
+ * takes longer the larger the store is.
+ */
+const promoteTimeoutMs = 200_000;

@@ -1,0 +1,52 @@
+// The messages of the renewal route, by which a box that has been away finds out where it stands in its
+// cluster and gets a new certificate.
+import { z } from "zod";
+import type { Position } from "../../cluster/index.ts";
+import type { ShutOutReason } from "../domain/offline-status.ts";
+import type { KnownBox } from "./box-role.ts";
+
+const question = z.object({
+  /** The feature level of the caller's software. */
+  level: z.int(),
+  /** The caller's epoch in its own copy of the state. It is absent if the caller has lost that copy. */
+  epoch: z.int().exactOptional(),
+  /** The caller's clock, in ms since 1970. */
+  now: z.number(),
+  /** Whether the caller is set up as a voter. */
+  votes: z.boolean(),
+  /** A certificate request. Without one the caller only asks, and nothing changes. */
+  csr: z.string().exactOptional(),
+});
+export type ReturnQuestion = z.infer<typeof question>;
+
+/** A voter tells a silent box where to find it, in case the addresses that the box knows are out of date. */
+const invitation = z.object({ voterAt: z.string().max(300) });
+
+export const returnRequest = z.union([invitation, question]);
+
+/** The cluster lists the caller's key. */
+export interface Welcome {
+  readonly is: "member";
+  /** Whether the caller needs a new certificate before any other route opens. */
+  readonly expired: boolean;
+  /** Whether the caller is a voter, or is becoming one. */
+  readonly votes: boolean;
+  /** The voters as of `position`. */
+  readonly voters: readonly KnownBox[];
+  readonly position: Position;
+  /** Whether users were erased that the caller's ledger and files may still name. */
+  readonly erasuresWait: boolean;
+  /** The certificate that the caller requested, and the authority's current one. */
+  readonly issued?: { readonly certificate: string; readonly ca: string };
+}
+
+/** The box that answers is an observer, or a voter without a majority, and so cannot speak for the cluster. */
+interface Undecided {
+  readonly is: "undecided";
+  /** The voters' addresses in its own copy of the state. */
+  readonly addresses: readonly string[];
+  /** True if it is a voter, and needs the caller to have a majority again. */
+  readonly needsCaller: boolean;
+}
+
+export type ReturnAnswer = Welcome | Undecided | { readonly is: "refused"; readonly why: ShutOutReason };
