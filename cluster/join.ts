@@ -28,11 +28,10 @@ export interface Applicant {
   readonly level: number;
   /** `host:port` where the others reach it. */
   readonly addresses: readonly string[];
-  /**
-   * Set if the box was a member before the cluster was restored from a backup, and now rejoins under its old
-   * identity.
-   */
+  /** Set if the box was a member before, and now rejoins under its old identity. */
   readonly returns?: boolean;
+  /** The number of the last entry in the journal of a box that returns. */
+  readonly journalEnd?: number;
 }
 
 export interface Admission<Welcome> {
@@ -189,7 +188,7 @@ export function serveJoin<Welcome>(
       const input = await readJson<Partial<Applicant & { secret: string; csr: string }>>(body).catch(
         () => ({}) as Record<string, never>,
       );
-      const { node, name, version, level = 1, addresses, secret, csr, returns } = input;
+      const { node, name, version, level = 1, addresses, secret, csr, returns, journalEnd } = input;
       const hasValidTexts = [node, name, version, secret, csr].every(
         (value): value is string => typeof value === "string" && value.length < 8_192,
       );
@@ -200,6 +199,7 @@ export function serveJoin<Welcome>(
         !hasValidTexts ||
         !hasValidAddresses ||
         !Number.isSafeInteger(level) ||
+        !Number.isSafeInteger(journalEnd ?? 0) ||
         !/^[0-9a-z-]{8,64}$/i.test(node as string)
       )
         return { status: 400, body: { code: "bad-input", problem: "this is no request to join" } };
@@ -211,6 +211,7 @@ export function serveJoin<Welcome>(
         addresses,
         csr,
         returns: returns === true,
+        ...(typeof journalEnd === "number" ? { journalEnd } : {}),
       } as Applicant & { csr: string };
       return { body: await admit({ ...request, secretHash: hashJoinSecret(secret as string) }) };
     },

@@ -4,6 +4,7 @@
 import { restoreEngine, StoreDamaged, StoreInUse, StoreUnavailable } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
 import type { MoneyMovement } from "./box-id.ts";
+import { waitForMissedErasures } from "./boxes/catching-up.ts";
 import type { Engine } from "./boxes/engine.ts";
 import { openCluster } from "./boxes/engine-start.ts";
 import { prefetchAllowances } from "./boxes/offline-adapter.ts";
@@ -215,6 +216,7 @@ async function build(
   } = await openCore({ data, hashCost, settings, money, decideOnKeys, newId, log, securityLog, shutdown });
   const { box, config, accounting, secrets } = base;
   const keys = secrets.fingerprints;
+  await waitForMissedErasures(engine, clock);
   await repeatErasuresAfterRestore(base);
   recordSettingChanges(engine, settings, { ...base, keys });
   await sealSettingsAfterUpgrade(base);

@@ -248,7 +248,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
   };
   return {
     ...services,
-    privacy: privacy.start(core, {
+    privacy: await privacy.start(core, {
       certificates,
       addresses,
       ledger,

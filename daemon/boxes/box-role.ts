@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { NodeIdentity } from "../../cluster/index.ts";
 import type { BoxRecord } from "../domain/box.ts";
 import { defined } from "../domain/defined.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -43,10 +44,12 @@ export interface StoredRole {
   readonly step?: Step;
   /**
    * A store gets a new id (its incarnation) when it is recreated or recovered. This is the id that the
-   * pending `step` will give the store. For the step "observe", it is instead the old id, which has been
+   * pending `step` will give the store. For the steps "observe" and "return", it is instead the old id, which has been
    * replaced.
    */
   readonly incarnation?: string;
+  /** For the step "return": the box's new key and certificate, which take effect together with that step. */
+  readonly identity?: NodeIdentity;
   /** Who requested the pending change of this box's role. */
   readonly by?: Actor;
   readonly etcd?: EtcdRole;

@@ -1,6 +1,5 @@
 // Cluster administration: list the boxes, found a cluster, admit, promote, leave, remove. Each operation is
 // validated before anything changes; a change of this box's own role takes effect at its next start.
-import type { StoreSize } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 
 import type { BoxRecord, BoxRole } from "../domain/box.ts";
@@ -11,7 +10,7 @@ import { declareDead } from "../offline/index.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Cluster } from "./cluster.ts";
-import { buildClusterView } from "./cluster-status-view.ts";
+import { createClusterReports } from "./cluster-reports.ts";
 import type { Engine } from "./engine.ts";
 import { createInvitations } from "./invitations.ts";
 import type { JoinTokens } from "./join-token-timers.ts";
@@ -53,41 +52,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
   };
 
   return {
-    storage: () => listStoreSizes(engine, boxes()),
-
-    view: async (language) => {
-      const { revision, cutOffSince, executor } = engine.link();
-      const { since, undrained, halt } = engine.clustered?.own.status() ?? { undrained: 0 };
-      const lostSince = since ?? cutOffSince;
-      return buildClusterView({
-        ...parts,
-        here: box,
-        role: engine.role,
-        boxes: boxes(),
-        level: accounting.query({ name: "level" }),
-        // State of the connection to the cluster. A box counts as connected even while it is still uploading
-        // what it recorded when it was offline.
-        link: {
-          revision,
-          undrained,
-          halt,
-          ...(lostSince === undefined || (undrained > 0 && cutOffSince === undefined)
-            ? {}
-            : { cutOffSince: lostSince }),
-        },
-        executor,
-        seen: (boxId) => engine.clustered?.neighbours.of(boxId),
-        held: (boxId) => sumHeldCredit(engine.replica, boxId),
-        storage: engine.clustered?.voter?.file.size(),
-        language,
-      });
-    },
-
-    halted: () =>
-      boxes().flatMap(({ id, name, removed }) => {
-        const { health, silent } = engine.clustered?.neighbours.of(id) ?? {};
-        return removed || silent || health?.halt === undefined ? [] : [{ name, halt: health.halt }];
-      }),
+    ...createClusterReports(parts),
 
     found: async (by) => {
       if (engine.role !== "alone") return refuse("cluster-already");
@@ -116,7 +81,7 @@ export function createBoxesService(parts: BoxesServiceParts): Cluster {
     ...createInvitations({ accounting, moves, clock, log, mayAct: checkClustered }),
 
     join: async (token, by) => {
-      // A standalone box may join only while unused. A former cluster member may rejoin after a restore.
+      // A standalone box may join only while unused. A former member keeps its data when it rejoins.
       if (engine.role === "alone" && parts.isInUse()) return refuse("box-not-new");
       log.warn("this box joins a cluster", { by: by.name });
       return moves.join(token);
@@ -208,15 +173,6 @@ async function waitForRole(
   const deadline = clock.monotonic() + maxRoleWaitMs;
   while (accounting.query({ name: "box", id })?.role !== role && clock.monotonic() < deadline)
     await clock.sleep(rolePollMs);
-}
-
-function listStoreSizes({ clustered }: Engine, boxes: readonly BoxRecord[]): ReturnType<Cluster["storage"]> {
-  const sizeOf = (id: BoxId): StoreSize | undefined =>
-    id === clustered?.place.node ? clustered.voter?.file.size() : clustered?.neighbours.of(id)?.health?.store;
-  return boxes.flatMap(({ id, name, removed }) => {
-    const size = removed ? undefined : sizeOf(id);
-    return size === undefined ? [] : [{ name, ...size }];
-  });
 }
 
 /** Refuses to erase this box while it holds waiting documents or journal entries that no other box has. */

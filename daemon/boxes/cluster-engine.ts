@@ -98,7 +98,11 @@ export async function openClusterEngine(parts: ClusteredParts): Promise<Engine> 
     shutdown.add("relay", () => relay.close());
   }
   await waitForFirstRead(replica, clock);
-  const own: ClusterAccess["own"] = { status: () => ({ cutOff: false, undrained: 0 }), mayStandIn: false };
+  const own: ClusterAccess["own"] = {
+    status: () => ({ cutOff: false, undrained: 0 }),
+    journalEnd: () => 0,
+    mayStandIn: false,
+  };
   const neighbours = createNeighbours({ parts, peers, replica, executor, own, ...(voter ? { voter } : {}) });
   shutdown.add("neighbours", () => neighbours.close());
   const link = watchLink(replica, executor, clock, shutdown);

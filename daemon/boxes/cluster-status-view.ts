@@ -3,7 +3,7 @@
 import { type BoxRecord, type BoxRole, getUpgradeStatus } from "../domain/box.ts";
 import type { ClusterBoxView, ClusterView } from "../domain/cluster-view.ts";
 import { defined } from "../domain/defined.ts";
-import type { Halt } from "../domain/offline-status.ts";
+import type { Halt, ShutOutReason } from "../domain/offline-status.ts";
 import { formatDate, formatDuration } from "../words/format.ts";
 import { fill, type Language, say } from "../words/index.ts";
 import { isClockOff, type NeighbourStatus } from "./health-polling.ts";
@@ -29,6 +29,8 @@ export interface ClusterViewParts {
   };
   readonly executor: string | undefined;
   readonly seen: (box: string) => NeighbourStatus | undefined;
+  /** Says why a box, this one included, is shut out of the cluster. */
+  readonly shutOut: (box: string) => ShutOutReason | undefined;
   /**
    * Returns the credit set aside for a box to spend while it is cut off, and the amounts reserved for its
    * unfinished prints.
@@ -63,21 +65,23 @@ export function buildClusterView(parts: ClusterViewParts): ClusterView {
 }
 
 function describeCluster(
-  { role, here, boxes, seen, link, language, zone }: ClusterViewParts,
+  { role, here, boxes, seen, shutOut, link, language, zone }: ClusterViewParts,
   members: readonly BoxRecord[],
   voters: number,
 ): string {
   if (role === "alone") return say(language, "cluster.now.alone");
-  if (link.halt !== undefined)
-    return describeHalt(language, link.halt, boxes.find(({ id }) => id === here)?.name ?? "");
-  if (link.cutOffSince !== undefined && boxes.some(({ id }) => seen(id)?.disowns)) {
-    const name = boxes.find(({ id }) => id === here)?.name ?? "";
-    return fill(language, "cluster.now.removed", { name });
-  }
+  const stop = shutOut(here) ?? link.halt;
+  if (stop !== undefined)
+    return describeStop(language, stop, boxes.find(({ id }) => id === here)?.name ?? "");
   if (link.cutOffSince !== undefined)
     return fill(language, "cluster.now.cut-off", { since: formatDate(language, link.cutOffSince, zone) });
   if (link.undrained > 0) return fill(language, "cluster.now.waiting", { undrained: String(link.undrained) });
   const silent = members.filter(({ id }) => id !== here && seen(id)?.silent === true).map(({ name }) => name);
+  const refused = boxes.flatMap(({ id, name }) => {
+    const why = shutOut(id);
+    return why === undefined ? [] : [fill(language, `doctor.box-${why}`, { name })];
+  });
+  if (refused[0] !== undefined) return `${say(language, "cluster.now.here")} ${refused[0]}`;
   if (silent.length > 0)
     return fill(language, "cluster.now.silent", { n: silent.length, names: silent.join(", ") });
   const n = members.length;
@@ -88,8 +92,9 @@ function describeCluster(
     : fill(language, "cluster.now.linked", { n });
 }
 
-const describeHalt = (language: Language, halt: Halt, name: string): string =>
-  `${fill(language, `doctor.box-${halt}`, { name })} ${fill(language, `doctor.box-${halt}.remedy`, { name })}`;
+/** Says why a box has halted or is shut out, and what to do about it. */
+const describeStop = (language: Language, why: Halt | ShutOutReason, name: string): string =>
+  `${fill(language, `doctor.box-${why}`, { name })} ${fill(language, `doctor.box-${why}.remedy`, { name })}`;
 
 function describeUpgrade(
   { level, language }: ClusterViewParts,
@@ -135,7 +140,7 @@ function buildBoxView(parts: ClusterViewParts, box: BoxRecord, late: boolean): C
     ...(box.passedOver ? { passedOver: box.passedOver.at } : {}),
     ...(box.overdraft ? { overdraft: box.overdraft } : {}),
     ...held(box.id),
-    ...defined({ storage, seenAt: status?.at }),
+    ...defined({ storage, seenAt: status?.at, shutOut: parts.shutOut(box.id) }),
     ...(halt === undefined || box.removed ? {} : { halt }),
     ...defined({ joinedAt: box.joinedAt }),
     // For a removed box, leave out how far it lags behind, which no longer applies.
@@ -164,6 +169,7 @@ function describeBox(
   box: Omit<ClusterBoxView, "sentence">,
 ): string {
   const date = (at: number): string => formatDate(language, at, zone);
+  if (box.shutOut !== undefined) return describeStop(language, box.shutOut, box.name);
   if (box.removed)
     return fill(language, "cluster.box.removed", { at: date(box.removed.at), reason: box.removed.reason });
   if (box.passedOver !== undefined)
@@ -172,7 +178,7 @@ function describeBox(
     return box.seenAt === undefined
       ? say(language, "cluster.box.silent.never")
       : fill(language, "cluster.box.silent", { since: date(box.seenAt) });
-  if (box.halt !== undefined) return describeHalt(language, box.halt, box.name);
+  if (box.halt !== undefined) return describeStop(language, box.halt, box.name);
   const { aheadMs = 0 } = seen(box.id) ?? {};
   if (isClockOff({ aheadMs })) {
     return fill(language, aheadMs > 0 ? "cluster.box.ahead" : "cluster.box.late", {

@@ -1,8 +1,9 @@
 // The interface through which features see and change the cluster. `boxes-service.ts` implements it.
 import type { InvitedBox } from "../domain/join-token.ts";
+import type { BoxRecord } from "../domain/box.ts";
 import type { ClusterView } from "../domain/cluster-view.ts";
 import type { Actor } from "../domain/ledger.ts";
-import type { Halt } from "../domain/offline-status.ts";
+import type { Halt, ShutOutReason } from "../domain/offline-status.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { Language } from "../words/index.ts";
 
@@ -16,6 +17,10 @@ export interface Cluster {
   storage(): readonly { readonly name: string; readonly file: number; readonly limit: number }[];
   /** Other boxes that have stopped printing until an administrator resumes them. */
   halted(): readonly { readonly name: string; readonly halt: Halt }[];
+  /** The boxes, this one included, that are switched on but that the cluster does not let back in. */
+  shutOut(): readonly { readonly name: string; readonly why: ShutOutReason }[];
+  /** The other members that do not answer. */
+  silent(): readonly BoxRecord[];
   found(by: Actor): Promise<Refusal | undefined>;
   token(by: Actor, replaces?: string): Promise<{ readonly token: string; readonly until: number } | Refusal>;
   /** Creates a join token for each listed box. If any box is refused, no token is created. */

@@ -84,7 +84,13 @@ export interface ClusterAccess {
    * The status that this box reports to the other boxes. The fields are filled in as the box's components
    * start.
    */
-  readonly own: { status: () => OwnStatus; mayStandIn: boolean; hasStrayed?: () => boolean };
+  readonly own: {
+    status: () => OwnStatus;
+    /** The number of the last entry in this box's journal. */
+    journalEnd: () => number;
+    mayStandIn: boolean;
+    hasStrayed?: () => boolean;
+  };
 }
 
 /**

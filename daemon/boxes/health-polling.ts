@@ -44,6 +44,8 @@ export interface NeighbourStatus {
   readonly silent: boolean;
   /** Set if that box answered that this box is not a member. */
   readonly disowns?: true;
+  /** Set if that box is switched on, but presents an expired certificate. */
+  readonly hasExpired?: true;
 }
 
 export interface NeighboursParts {
@@ -142,11 +144,19 @@ export class Neighbours {
         });
       this.#statuses.set(box, status);
     } catch (error) {
-      const { disowns: _before, ...status } = this.#statuses.get(box) ?? {};
-      this.#statuses.set(box, { ...status, silent: true, ...(isDisowned(error) ? { disowns: true } : {}) });
+      const { disowns: _disowned, hasExpired: _expired, ...status } = this.#statuses.get(box) ?? {};
+      this.#statuses.set(box, {
+        ...status,
+        silent: true,
+        ...(isDisowned(error) ? { disowns: true } : {}),
+        ...(isExpired(error) ? { hasExpired: true } : {}),
+      });
     }
   }
 }
 
 const isDisowned = (error: unknown): boolean =>
   error instanceof RequestRejected && error.code === "no-member";
+
+const isExpired = (error: unknown): boolean =>
+  (error as { cause?: { code?: string } }).cause?.code === "CERT_HAS_EXPIRED";

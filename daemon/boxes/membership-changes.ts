@@ -238,6 +238,7 @@ async function joinWith(
     level: ownFeatureLevel,
     addresses: [findOwnPeerAddress(config, port)],
     returns,
+    ...(clustered ? { journalEnd: clustered.own.journalEnd() } : {}),
   };
   const admitted = await joinCluster<JoinAnswer>(token, applicant, { clock }).catch((error: unknown) => {
     log.warn("no cluster was joined", { error });
@@ -249,13 +250,14 @@ async function joinWith(
   if (renameRefusal)
     log.warn("this box keeps its own name", { expected: welcome.name, refused: renameRefusal.refused });
   await writeUserSecretKeys(data, welcome.keys);
-  await writeIdentity(data, identity);
   const place = { role: "observer", node: box, boxes: welcome.boxes } as const;
-  return restartAs(
-    clustered
-      ? { ...place, step: "return", incarnation: clustered.replica.position.incarnation }
-      : { ...place, step: "join" },
-  );
+  if (!clustered) {
+    await writeIdentity(data, identity);
+    return restartAs({ ...place, step: "join" });
+  }
+  const { incarnation } = clustered.replica.position;
+  const ended = incarnation === welcome.incarnation ? {} : { incarnation };
+  return restartAs({ ...place, step: "return", identity, ...ended });
 }
 
 async function becomeVoter(

@@ -8,7 +8,7 @@ import type { BoxAccounting } from "../accounting.ts";
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
 import { isHeld } from "../domain/job.ts";
 import { type Money, money, zero } from "../domain/money.ts";
-import { type CutOff, neverCutOff } from "../domain/offline-status.ts";
+import { type CutOff, neverCutOff, type ShutOutReason } from "../domain/offline-status.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { haltOf, type Offline, offlinePolicy, openOffline } from "../offline/index.ts";
 import type { Spool } from "../printing/spool/spool.ts";
@@ -17,6 +17,7 @@ import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { Decide, Engine, Propose } from "./engine.ts";
+import { findOwnShutOut } from "./shut-out.ts";
 import type { TitleTexts } from "./title-encryption.ts";
 
 interface Parts {
@@ -43,6 +44,7 @@ export interface EngineAccess {
   readonly replica: FollowedProjection;
   readonly propose: Propose;
   readonly offline?: Offline;
+  readonly shutOut: CutOff["shutOut"];
   /** Callbacks that are filled in later, once the components that implement them have started. */
   readonly late: LateCallbacks;
 }
@@ -66,10 +68,11 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   const { data, box, engine, propose, decide, clock, shutdown, failed } = parts;
   const late: LateCallbacks = { isAway: () => false, wanted: () => zero };
   const { clustered, replica } = engine;
+  const shutOut = (): ShutOutReason | undefined => clustered && findOwnShutOut(clustered, clock.now());
   const directory = join(data, "journal");
   // A standalone box that was restored from a cluster's backup may still have its journal of commands carried
   // out offline. That journal can hold entries that the backup lacks.
-  if (!clustered && !existsSync(directory)) return { replica, propose, late };
+  if (!clustered && !existsSync(directory)) return { replica, propose, late, shutOut };
   const offline = await openOffline({
     directory,
     texts: parts.texts,
@@ -85,15 +88,20 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
     wanted: (user) => late.wanted(user),
     // Credit has to be set aside for offline use only if the cluster has other boxes to be cut off from.
     needed: () => clustered?.neighbours.any() ?? false,
+    isShutOut: () => shutOut() !== undefined,
     failed,
   });
   shutdown.add("journal", () => offline.close());
-  if (clustered) clustered.own.status = () => ({ ...offline.status, halt: haltOf(offline.status) });
+  if (clustered) {
+    clustered.own.status = () => ({ ...offline.status, halt: haltOf(offline.status) });
+    clustered.own.journalEnd = () => offline.journalEnd;
+  }
   return {
     replica: offline.replica,
     propose: (command, sessionToken) => offline.propose(command, sessionToken),
     offline,
     late,
+    shutOut,
   };
 }
 
@@ -101,12 +109,16 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
  * Reports since when the box has been cut off from its cluster and why it has stopped printing, and lets
  * printing be resumed. A standalone box without a journal for offline work never counts as cut off.
  */
-export const createCutOffStatus = ({ offline }: Pick<EngineAccess, "offline">): CutOff =>
+export const createCutOffStatus = ({
+  offline,
+  shutOut,
+}: Pick<EngineAccess, "offline" | "shutOut">): CutOff =>
   offline
     ? {
         since: () => offline.status.since,
         follow: (listener) => offline.follow(listener),
         halt: () => haltOf(offline.status),
+        shutOut,
         resume: async (by, reason) => (offline.status.quarantine ? offline.renew(by, reason) : undefined),
       }
     : neverCutOff;

@@ -70,14 +70,17 @@ export async function freeCreditOfRemovedBoxes({ replica, accounting, by }: Part
 }
 
 /**
- * Takes removed boxes out of etcd. Revoking their certificates is not enough, because a voter has the
- * authority's key and signs itself a new certificate when its whole cluster seems to have been off.
+ * Takes the boxes out of etcd that were removed, or came back as observers. Revoking their certificates is not
+ * enough, because a voter has the authority's key and signs itself a new certificate when its whole cluster
+ * seems to have been off.
  */
-export async function expelRemovedVoters(
+export async function expelFormerVoters(
   membership: Pick<RunningVoter["membership"], "members" | "remove">,
   accounting: Pick<Accounting, "query">,
 ): Promise<void> {
-  for (const { name } of await membership.members())
-    if (name !== "" && accounting.query({ name: "box", id: name as BoxId })?.removed)
-      await membership.remove(name);
+  for (const { name } of await membership.members()) {
+    const box = name === "" ? undefined : accounting.query({ name: "box", id: name as BoxId });
+    const hasReturned = box?.returned !== undefined && box.role === "observer" && !box.promoted;
+    if (box?.removed || hasReturned) await membership.remove(name);
+  }
 }

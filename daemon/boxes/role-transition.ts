@@ -21,6 +21,7 @@ import { TitleSeal } from "../runtime/title-seal.ts";
 import type { Command } from "../state/commands.ts";
 import { keys, type OutboxRow } from "../state/keys.ts";
 import {
+  clusterFiles,
   makeStandalone,
   readRole,
   removeClusterData,
@@ -29,6 +30,9 @@ import {
   writeRole,
 } from "./box-role.ts";
 import type { Decide } from "./engine.ts";
+import { writeIdentity } from "./identity-files.ts";
+
+const ledgerFiles = ["books.sqlite", "books.sqlite-wal", "books.sqlite-shm"];
 
 /** A running voter's store, and the function that stops it. */
 export type VoterStore = Pick<RunningVoter, "close"> & { readonly store: StateStore };
@@ -60,9 +64,7 @@ export async function completeTransition(parts: StepParts): Promise<StoredRole |
     case "observe":
       return becomeObserver(parts, place);
     case "return":
-      // Discard the old replica, which lists voters that no longer exist.
-      await rm(join(parts.data, "projection"), { recursive: true, force: true });
-      return becomeObserver(parts, place);
+      return completeReturn(parts, place);
     case "alone":
       return recoverAlone(parts, place);
     case "leave":
@@ -84,7 +86,7 @@ async function removeLeftoverStore(data: string, place: StoredRole): Promise<Sto
  */
 async function commitRole(
   { data }: StepParts,
-  { step: _step, incarnation: _incarnation, by: _by, ...place }: StoredRole,
+  { step: _step, incarnation: _incarnation, by: _by, identity: _identity, ...place }: StoredRole,
 ): Promise<StoredRole> {
   await writeRole(data, place);
   return removeLeftoverStore(data, place);
@@ -135,17 +137,24 @@ async function moveStoreToEtcd({ data, serve, log }: StepParts, place: StoredRol
  */
 async function completeJoin(parts: StepParts, place: StoredRole): Promise<StoredRole> {
   const { data } = parts;
-  for (const name of [
-    "store",
-    "books.sqlite",
-    "books.sqlite-wal",
-    "books.sqlite-shm",
-    "projection",
-    "etcd",
-    "journal",
-  ])
+  for (const name of ["store", ...ledgerFiles, "projection", "etcd", "journal"])
     await rm(join(data, name), { recursive: true, force: true });
   return commitRole(parts, place);
+}
+
+/**
+ * Completes a return with a token. The box keeps its journal, and discards its copy of the state, which lists
+ * voters that may no longer exist. If the cluster still has the same store, the box also reads the ledger anew:
+ * the cluster does not keep erasures for a removed box, whose ledger may still name those users.
+ */
+async function completeReturn(parts: StepParts, place: StoredRole): Promise<StoredRole> {
+  const { data } = parts;
+  if (place.identity) await writeIdentity(data, place.identity);
+  const { former, shutOut } = clusterFiles(data);
+  const ledger = place.incarnation === undefined ? ledgerFiles : [];
+  for (const path of [former, shutOut, ...["projection", ...ledger].map((name) => join(data, name))])
+    await rm(path, { recursive: true, force: true });
+  return becomeObserver(parts, place);
 }
 
 /**
@@ -173,7 +182,7 @@ async function becomeObserver(parts: StepParts, place: StoredRole): Promise<Stor
  * interrupted erase is repeated.
  */
 async function eraseBox({ data }: StepParts): Promise<undefined> {
-  const books = ["books.sqlite", "books.sqlite-wal", "books.sqlite-shm", "books-before.sqlite"];
+  const books = [...ledgerFiles, "books-before.sqlite"];
   for (const name of [...books, "box.json", "spool", "journal", "projection", "etcd"])
     await rm(join(data, name), { recursive: true, force: true });
   await removeClusterData(data);

@@ -8,7 +8,7 @@ import { runEvery } from "../runtime/periodic-tasks.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { ClusterAccess } from "./engine.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
-import { expelRemovedVoters, freeCreditOfRemovedBoxes } from "./removed-boxes.ts";
+import { expelFormerVoters, freeCreditOfRemovedBoxes } from "./removed-boxes.ts";
 import { inviteSilentBoxes } from "./return-service.ts";
 import { createStoreUpkeep } from "./store-upkeep.ts";
 import { createVoterReplacement } from "./voter-replacement.ts";
@@ -58,7 +58,7 @@ export function startVoterDuties({
     async () => {
       if (!decides()) return;
       await freeCreditOfRemovedBoxes({ replica, accounting, by: { kind: "box", name: box } });
-      await expelRemovedVoters(voter.membership, accounting);
+      await expelFormerVoters(voter.membership, accounting);
     },
     tools,
   );

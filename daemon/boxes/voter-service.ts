@@ -30,6 +30,8 @@ export interface JoinAnswer {
   readonly boxes: readonly KnownBox[];
   /** The keys that protect cards, codes and PINs, as a map from file name to base64 content. */
   readonly keys: Readonly<Record<string, string>>;
+  /** The id of the cluster's store. Earlier releases do not send it. */
+  readonly incarnation?: string;
   /** The name that the joining box was invited under, if it differs from the box's current name. */
   readonly name?: string;
 }
@@ -179,10 +181,13 @@ async function admitBox(
   by: Actor,
   request: JoinRequest,
 ): Promise<{ certificate: string; welcome: JoinAnswer } | Refusal> {
-  const { accounting, tools, data, currency } = parts;
-  const { node, name, version, level, addresses, secretHash, csr, returns } = request;
+  const { accounting, tools, data, currency, clustered } = parts;
+  const { node, name, version, level, addresses, secretHash, csr, returns, journalEnd } = request;
   if (!accounting.query({ name: "join-tokens" }).some(({ hash }) => hash === secretHash))
     return refuse("join-token-unknown");
+  // A token proves no identity, so it must not let anybody take the place of a box that is at work.
+  if (node === parts.box || clustered.neighbours.of(node)?.silent === false)
+    return refuse("already-exists", { kind: "box", name });
   const certificate = await signCertificate(
     await requireCa(data),
     csr,
@@ -200,12 +205,15 @@ async function admitBox(
     addresses,
     version,
     level,
-    ...(returns ? { returns } : {}),
+    ...(returns ? { returns, ...defined({ journalEnd }) } : {}),
   });
   if (isRefusal(admitted)) return admitted;
+  clustered.refusedBoxes.forget(node);
   const assignedName = admitted.name === name ? {} : { name: admitted.name };
   const boxes = listKnownVoters(accounting);
-  return { certificate, welcome: { currency, boxes, keys: await readUserSecretKeys(data), ...assignedName } };
+  const { incarnation } = clustered.replica.position;
+  const keys = await readUserSecretKeys(data);
+  return { certificate, welcome: { currency, boxes, keys, incarnation, ...assignedName } };
 }
 
 /**

@@ -69,10 +69,9 @@ export interface BoxRecord {
   /** Set from the time that an administrator declared the box dead until the box reports again. */
   readonly declaredDead?: { readonly at: number };
   /**
-   * The box's last return with an expired certificate or a token. `since` is the day of its last report before
-   * that, and `wasVoter` says that the return cost it its vote.
+   * The box's last return with an expired certificate or a token. `wasVoter` says that the return cost it its vote.
    */
-  readonly returned?: { readonly at: number; readonly since?: number; readonly wasVoter?: true };
+  readonly returned?: { readonly at: number; readonly wasVoter?: true };
   /**
    * Set once the box is removed. It is then refused everything, even if it still has its data, until an
    * administrator lets it in again with a token.
@@ -123,3 +122,13 @@ export function getUpgradeStatus(boxes: readonly BoxRecord[]): {
  * A box that has not reported for this long is presumed out of use, and an upgrade may proceed without it.
  */
 export const boxOutOfUseMs = 30 * 24 * 60 * 60_000;
+
+/**
+ * How many certificate serial numbers are kept per box. A certificate lasts a year and is normally renewed
+ * once in that time. It is renewed more often if the response to a renewal gets lost.
+ */
+export const maxSerials = 32;
+
+/** Returns what a box's list of revoked certificates becomes when all its present ones are revoked too. */
+export const listRevokedSerials = ({ serials = [], revoked = [] }: BoxRecord): readonly string[] =>
+  [...new Set([...serials, ...revoked])].slice(0, 2 * maxSerials);

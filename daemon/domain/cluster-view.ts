@@ -1,4 +1,5 @@
 // The cluster and its boxes as administrators see them from one box.
+import type { ShutOutReason } from "./offline-status.ts";
 
 export interface ClusterBoxView {
   readonly id: string;
@@ -23,6 +24,8 @@ export interface ClusterBoxView {
    * older copy of its data. "damaged": its journal of offline work is damaged.
    */
   readonly halt?: "copy" | "damaged";
+  /** Why the cluster does not let the box back in, although it is switched on. */
+  readonly shutOut?: ShutOutReason;
   /** Number of state revisions that the box has not received yet. */
   readonly behind?: number;
   /**

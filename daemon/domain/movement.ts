@@ -87,6 +87,13 @@ export const movements = {
     nature: "exchange",
   },
   "write-off": { kind: "adjustment", account: "write-offs", means: undefined, manual: false, nature: "gift" },
+  "held-payment": {
+    kind: "adjustment",
+    account: "suspense",
+    means: undefined,
+    manual: false,
+    nature: "exchange",
+  },
   allocation: { kind: "adjustment", account: "allocations", means: undefined, manual: false, nature: "gift" },
 } as const satisfies Record<string, MovementEntry>;
 

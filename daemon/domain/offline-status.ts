@@ -30,6 +30,8 @@ export interface CutOff {
    * halted.
    */
   halt(): Halt | undefined;
+  /** Why the cluster does not let this box back in. Such a box takes no money. */
+  shutOut(): ShutOutReason | undefined;
   /**
    * Lets a halted box work again. Entries in the box's offline journal that the cluster does not have are set
    * aside. Throws a store-* Fault if no voting box of the cluster answers.
@@ -41,5 +43,6 @@ export const neverCutOff: CutOff = {
   since: () => undefined,
   follow: () => () => undefined,
   halt: () => undefined,
+  shutOut: () => undefined,
   resume: async () => undefined,
 };

@@ -70,7 +70,10 @@ export interface OfflineContext {
  * Reads two facts about a box from the local replica: its epoch (the generation number of its offline
  * journal), and how much of that journal the cluster has booked.
  */
-export function readEpoch(copy: Pick<Copy, "get">, box: BoxId): Required<Omit<Epoch, "held">> {
+export function readEpoch(
+  copy: Pick<Copy, "get">,
+  box: BoxId,
+): Required<Omit<Epoch, "held" | "distrustedUpTo">> {
   const {
     epoch = 1,
     drained = 0,

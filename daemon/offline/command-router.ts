@@ -28,6 +28,7 @@ import { receiptTillOf } from "./receipt-numbers.ts";
 import { reserveInCluster } from "./remote-reservation.ts";
 import type { ReservingParts } from "./reserving-parts.ts";
 import { OwnReplica } from "./replica.ts";
+import { isRefusedWhileShutOut } from "./shut-out-payments.ts";
 
 /**
  * How long a request that needs the cluster waits for the cluster to first book what this box did while it
@@ -153,6 +154,11 @@ export class Offline {
     return this.#since !== undefined;
   }
 
+  /** The number of the journal's last entry. */
+  get journalEnd(): number {
+    return this.#parts.journal.last.sequence;
+  }
+
   get status(): OfflineStatus {
     const { quarantine } = this.#parts.journal;
     return {
@@ -176,6 +182,8 @@ export class Offline {
    * propagate.
    */
   propose(command: Command, sessionToken?: string): Promise<ProposalAnswer> {
+    if (isRefusedWhileShutOut(command, this.#parts, this.#overlay))
+      return Promise.resolve(this.#toAnswer(refuse("box-shut-out")));
     const till = receiptTillOf(command);
     if (till === undefined) return this.#route(command, sessionToken);
     return this.#parts.receipts.sendNumbered({

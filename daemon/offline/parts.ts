@@ -37,6 +37,8 @@ export interface OfflineParts {
    * spend the same credit.
    */
   readonly needed?: () => boolean;
+  /** Whether the box knows that its cluster does not let it back in. */
+  readonly isShutOut?: () => boolean;
 }
 
 export interface OfflineStatus {

@@ -9,6 +9,7 @@ import type { ApprovalRule, LargeAct } from "../domain/approval.ts";
 import type { BoxRecord } from "../domain/box.ts";
 import type { Establishment } from "../domain/establishment.ts";
 import type { FirstStep } from "../domain/first-steps.ts";
+import type { HeldPayment } from "../domain/held-payment.ts";
 import type { JoinToken } from "../domain/join-token.ts";
 import type { Budget, BudgetMembership } from "../domain/budget.ts";
 import type { CloudAccess, CloudKind } from "../domain/cloud.ts";
@@ -130,6 +131,11 @@ export interface Epoch {
    */
   readonly held?: number;
   readonly safe?: number;
+  /**
+   * The end of the box's journal when a token last brought the box back. Payments up to that entry wait for an
+   * administrator.
+   */
+  readonly distrustedUpTo?: number;
 }
 
 /**
@@ -236,6 +242,7 @@ export const keys = {
   allowance: (box: BoxId, account: AccountId) => `/q/allowance/${box}/${account}` as const,
   taken: (box: BoxId) => `/q/taken/${box}` as const,
   suspense: "/q/suspense",
+  heldPayment: (id: string) => `/q/held-payment/${id}` as const,
   contract: (name: ContractName) => `/q/contract/${name}` as const,
   /** Under `/k/`, which only voting boxes can read. */
   contractSecrets: (name: ContractName) => `/k/contract/${name}` as const,
@@ -388,6 +395,7 @@ export interface Records extends TableRecords {
   "/q/allowance/": Allowance;
   "/q/taken/": DayTakings;
   "/q/suspense": Suspense;
+  "/q/held-payment/": HeldPayment;
   "/q/contract/": PaymentContract;
   /** Online payments that have not been credited to a user's account. */
   "/q/payment/": Payment;

@@ -60,6 +60,8 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "already-claimed": entry("already-claimed", "client-error-not-possible", 410),
   // A temporary error: the request itself is fine and can be retried.
   "box-cut-off": entry("box-cut-off", "server-error-service-unavailable", 503),
+  "box-shut-out": entry("box-shut-out", "server-error-service-unavailable", 503),
+  "payment-not-held": entry("payment-not-held", "client-error-not-possible", 409),
   "box-quarantined": entry("box-quarantined", "server-error-service-unavailable", 503),
   "box-needed": entry("box-needed", "client-error-not-possible", 409, { more: { named: ["name"] } }),
   "box-not-awaited": entry("box-not-awaited", "client-error-not-possible", 409),

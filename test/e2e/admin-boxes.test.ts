@@ -87,7 +87,7 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;
   await boxes.waitForView(
     2,
-    ({ sentence }) => sentence.includes("was removed from the cluster"),
+    ({ sentence }) => sentence.includes("it was removed or replaced"),
     "it was removed",
   );
   await page.context().clearCookies();

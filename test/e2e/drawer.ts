@@ -1,11 +1,30 @@
 // Helpers for the tests in which a box is switched off for a long time and then comes back.
 import assert from "node:assert/strict";
+import type { TestContext } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
-import type { TestBox } from "./box-process.ts";
-import { type Boxes, until } from "./boxes.ts";
+import { addPerson, type TestBox } from "./box-process.ts";
+import { type Boxes, formCluster, startBoxes, until } from "./boxes.ts";
 import { fetchUser } from "./hall.ts";
+import { createJumpingClock } from "./jumping-clock.ts";
 
 export const dayS = 24 * 60 * 60;
+
+/** Forms a cluster under a clock that the test moves. Amélie has five euros there. */
+export async function startSchool(t: TestContext, count: number, voters: number) {
+  const clock = await createJumpingClock(t);
+  const boxes = await startBoxes(count, [], clock.env);
+  t.after(() => boxes[Symbol.asyncDispose]());
+  await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE" });
+  await formCluster(boxes, voters);
+  return { clock, boxes };
+}
+
+/** Waits until the box has a finding with this code, and returns its sentence. */
+export const waitForFinding = (box: TestBox, code: string): Promise<string> =>
+  until(async () => {
+    const { findings } = await box.client.call("GET /api/v1/findings", {});
+    return findings.find((finding) => finding.code === code)?.sentence;
+  }, `the finding ${code}`);
 
 /** Pays `amount` in for Amélie. The same `key` makes the same payment. */
 export const payIn = (box: TestBox, amount: number, key: string): Promise<unknown> =>

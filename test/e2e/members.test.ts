@@ -146,7 +146,7 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await boxes.restart(2);
   const { boxes: all } = await boxes.waitForView(
     2,
-    ({ sentence }) => sentence.includes("was removed from the cluster"),
+    ({ sentence }) => sentence.includes("it was removed or replaced"),
     "it was removed",
   );
   assert.equal(all.length, 3);

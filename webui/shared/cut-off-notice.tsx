@@ -1,4 +1,4 @@
-// Banner shown on every page while the box is cut off from its cluster. It says what still works.
+// Banner shown on every page while the box is cut off or shut out from its cluster. It says what still works.
 import { IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { callApi } from "./api.ts";
@@ -8,11 +8,15 @@ import { useWords } from "./words.tsx";
 export function CutOffNotice() {
   const { say, moment } = useWords();
   const { data } = useQuery({ queryKey: ["outage"], queryFn: () => callApi("GET /api/v1/outage") });
-  if (data?.since === undefined) return null;
+  const { since, shutOut } = data ?? {};
+  const sentence = shutOut
+    ? say("page.shut-out", { why: say(`page.shut-out.${shutOut}`) })
+    : since !== undefined && say("page.cut-off", { since: moment(since) });
+  if (!sentence) return null;
   return (
     <p role="status" className={classes.notice}>
       <IconPlugConnectedX aria-hidden size={20} />
-      <span>{say("page.cut-off", { since: moment(data.since) })}</span>
+      <span>{sentence}</span>
     </p>
   );
 }

@@ -2,6 +2,7 @@
 
 import type { Handlers } from "../../http/handler.ts";
 import { clusterHandlers } from "./handlers/cluster.ts";
+import { heldPaymentHandlers } from "./handlers/held-payments.ts";
 import { invitationHandlers } from "./handlers/invitations.ts";
 import type { routes } from "./routes.ts";
 import type { ClusterContext } from "./service.ts";
@@ -9,4 +10,5 @@ import type { ClusterContext } from "./service.ts";
 export const handlers: Handlers<typeof routes, ClusterContext> = {
   ...clusterHandlers,
   ...invitationHandlers,
+  ...heldPaymentHandlers,
 };

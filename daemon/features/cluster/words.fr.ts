@@ -1,5 +1,6 @@
 // Tous les textes français de l'ensemble de boîtiers.
 import { boxes } from "./words/boxes.fr.ts";
 import { cluster } from "./words/cluster.fr.ts";
+import { returns } from "./words/returns.fr.ts";
 
-export const words = { ...boxes, ...cluster };
+export const words = { ...boxes, ...cluster, ...returns };

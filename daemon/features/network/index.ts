@@ -1,5 +1,6 @@
 // The network feature: the box's network settings and its TLS certificate.
 
+import { readEnvironment } from "../../../config/index.ts";
 import type { StartupCore } from "../../core.ts";
 import { announcedEndpoint, type ListenAddresses, usesTls } from "../../listen-addresses.ts";
 import { type Addresses, isExternalHost } from "../../runtime/addresses.ts";
@@ -51,6 +52,7 @@ export async function start(
   const certificates = await Certificates.open({
     ...core,
     boxName: config.box.name,
+    lifetimes: readEnvironment().lifetimes,
     tls: usesTls(listen, config),
     announced: config.listen.announce && isExternalHost(announcedEndpoint(config, listen).host),
     names: () => config.names,

@@ -127,8 +127,10 @@ export class PrivacyUpkeep {
 
   async run(): Promise<void> {
     const { data, accounting, log, clock } = this.#parts;
-    const now = clock.now();
-    if (!this.#parts.isClockRight()) return log.warn("no personal data is deleted: the clock is wrong");
+    const mayJudgeAge = this.#parts.isClockRight();
+    if (!mayJudgeAge) log.warn("no personal data is deleted by its age: the clock is wrong");
+    // Erasures do not depend on the clock. At the time 0 nothing else is old enough to be deleted.
+    const now = mayJudgeAge ? clock.now() : 0;
     await this.#parts.repeatErasures();
     const retention = accounting.query({ name: "retention" });
     const erasures = accounting.query({ name: "erasures" });
@@ -182,10 +184,10 @@ export class PrivacyUpkeep {
       );
       const isOver = ({ at }: Erasure): boolean => daysAfter(at, retention.backups) < now && at <= confirmed;
       await accounting.amend("/q/erased/", (each) => (isOver(each) ? undefined : each));
-      const people = await removeLeavers(this.#parts);
+      const people = mayJudgeAge ? await removeLeavers(this.#parts) : 0;
       if (people > 0) log.info("people who left long ago were removed", { people });
     }
-    await this.#compactIfDue(now, Math.max(0, ...erasures.map(({ at }) => at)));
+    await this.#compactIfDue(clock.now(), Math.max(0, ...erasures.map(({ at }) => at)));
     if (rows + leftovers.length + backups.length > 0)
       log.info("personal data was deleted", { rows, leftovers, backups });
   }

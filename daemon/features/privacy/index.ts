@@ -44,7 +44,7 @@ export async function repeatErasuresAfterRestore(core: Omit<StartupCore, "catchU
   if (core.role === "alone") await repeatErasures({ ...core, log: core.log.child("privacy") });
 }
 
-export function start(core: StartupCore, needs: PrivacyNeeds): PrivacyService {
+export async function start(core: StartupCore, needs: PrivacyNeeds): Promise<PrivacyService> {
   const { ledger, engine, offline, scans, certificates, addresses } = needs;
   const upkeep = startPrivacyUpkeep({
     ...core,
@@ -64,6 +64,8 @@ export function start(core: StartupCore, needs: PrivacyNeeds): PrivacyService {
     rewriteState: () => engine.rewrite(),
     forgetJournal: async (before) => offline?.forget(before),
   });
+  // The pages and the API open after this, so they never show a user who was erased while the box was away.
+  if (engine.clustered?.erasuresWait) await upkeep.runNow();
   const privacy = new Privacy({
     ...core,
     reading: ledger.reading,

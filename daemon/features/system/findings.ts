@@ -6,6 +6,7 @@ import { printerTitles } from "../../http/printer-titles.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";
 import { mistakeFindings } from "../credit/index.ts";
+import { checkAbsentBoxes, checkReturnedBoxes } from "./findings/boxes.ts";
 import {
   checkBackups,
   checkConsistency,
@@ -109,6 +110,8 @@ export async function listUrgentFindings(
     () => checkReverseProxies(context),
     () => checkRestore(context),
     () => checkHaltedBoxes(context, status),
+    () => checkAbsentBoxes(context, language),
+    () => checkReturnedBoxes(context, language),
     () => checkDamagedFiles(status),
     () => checkMachine(status),
     () => checkCertificate(context, language),

@@ -20,6 +20,7 @@ export function buildStatusView(core: SystemContext, status: BoxStatus): StatusV
     printers,
     ...box
   } = core.scope ? limitToScope(core, core.scope, status) : status;
+  const shutOut = core.scope ? [] : core.cluster.shutOut();
   return {
     ...box,
     store: { ...box.store, breaches: [...box.store.breaches] },
@@ -27,6 +28,7 @@ export function buildStatusView(core: SystemContext, status: BoxStatus): StatusV
     ...(box.ipps === undefined ? {} : { ipps: printAddress(box.ipps) }),
     now: core.clock.now(),
     currency: core.currency,
+    ...(shutOut.length > 0 ? { shutOut: [...shutOut] } : {}),
     zone: core.zone,
     clock: toClockView(status.clock),
     engines: [...engines],

@@ -1,17 +1,24 @@
 // Decides cluster membership: boxes join with a single-use token, report their details, and can be removed
 // permanently.
-import { type BoxRecord, type BoxRole, boxOutOfUseMs } from "../../domain/box.ts";
+import {
+  type BoxRecord,
+  type BoxRole,
+  boxOutOfUseMs,
+  listRevokedSerials,
+  maxSerials,
+} from "../../domain/box.ts";
 import { type InvitedBox, isJoinTokenValid } from "../../domain/join-token.ts";
 import { defined } from "../../domain/defined.ts";
 import { type BoxId, isName } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { dayMs } from "../../domain/time-units.ts";
-import { boxReturnsFrom, featureLevelOf, invitedBoxesFrom } from "../feature-levels.ts";
+import { featureLevelOf, invitedBoxesFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { endAlerts } from "./alerts.ts";
 import { appendAuditRow } from "./audit.ts";
+import { describeReturn, readmitBox } from "./box-returns.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { isObserverBox } from "./observers.ts";
 import { putBox } from "./upgrades.ts";
@@ -41,8 +48,10 @@ export interface ClusterCommands {
        * Defaults to 1.
        */
       level?: number;
-      /** True if the box is rejoining after a restore, and still has its log of what it did while offline. */
+      /** True if the box was a member before, and still has its log of what it did while offline. */
       returns?: boolean;
+      /** The number of the last entry in the journal of a box that returns. Earlier releases do not send it. */
+      journalEnd?: number;
     };
     answer: BoxRecord;
   };
@@ -186,11 +195,6 @@ const done = { done: true } as const;
 const maxNameLength = 100;
 const maxAddresses = 8;
 /**
- * How many certificate serial numbers are kept per box. A certificate lasts a year and is normally renewed
- * once in that time. It is renewed more often if the response to a renewal gets lost.
- */
-const maxSerials = 32;
-/**
  * How many past names of the receipt issuer are kept per box. The name changes rarely. A receipt older than
  * all of the kept names shows the oldest one.
  */
@@ -244,7 +248,10 @@ function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRec
   if (refused) return refused;
   const before = view.get(keys.box(box));
   // A box can rejoin only its own cluster, because its log of offline work refers to that cluster's accounts.
-  if (returns && !before?.awaited) return refuse("box-not-awaited");
+  if (returns && !before) return refuse("box-not-awaited");
+  const isReadmitted = returns && before !== undefined && !before.awaited;
+  const readmission = isReadmitted ? readmitBox(view, before, command.journalEnd) : {};
+  if (isRefusal(readmission)) return readmission;
   if (!returns && before) return refuse("already-exists", { kind: "box", name: boxName });
   const { name = boxName, place } = token.invited ?? {};
   const record: BoxRecord = {
@@ -260,15 +267,17 @@ function joinBox(command: Command<"join-box">, view: View, stamp: Stamp): BoxRec
     saidAt: stamp.at,
     joinedAt: stamp.at,
     ...(before?.revoked ? { revoked: before.revoked } : {}),
+    ...readmission,
   };
   view.delete(keys.joinToken(hash));
   putBox(view, record);
   // A rejoining box keeps the record stored under its epoch key. That record says how much of the box's
   // offline journal (its log of what it did while cut off) is already booked.
   if (!before) view.put(keys.epoch(box), { epoch: 1 });
-  appendAuditRow(view, command, "box joined", name, addresses.join(", "));
+  appendAuditRow(view, command, isReadmitted ? "box returned" : "box joined", name, addresses.join(", "));
   const former = token.replaces === undefined ? undefined : view.get(keys.box(token.replaces));
-  if (former && !former.removed) markRemoved(command, view, stamp, { former, reason: `replaced by ${name}` });
+  if (former && !former.removed && former.id !== box)
+    markRemoved(command, view, stamp, { former, reason: `replaced by ${name}` });
   return record;
 }
 
@@ -330,13 +339,6 @@ function reportBox(command: Command<"report-box">, view: View, stamp: Stamp): { 
   return done;
 }
 
-/** Returns the field that records a box's return as an observer, which administrators are shown. */
-function describeReturn(view: View, { saidAt, role }: BoxRecord): Pick<BoxRecord, "returned"> {
-  if (featureLevelOf(view.get(keys.meta)) < boxReturnsFrom) return {};
-  const lostVote = role === "voter" ? { wasVoter: true as const } : {};
-  return { returned: { at: view.at, ...defined({ since: saidAt }), ...lostVote } };
-}
-
 /**
  * Adds a name to a box's history of receipt issuers (the name shown as the issuer on its receipts). The
  * history is needed because receipts are rendered on demand, and each must show the name that applied when it
@@ -385,13 +387,8 @@ function withConfirmedCertificate(before: BoxRecord, shows: string | undefined):
  */
 function withRole(box: BoxRecord, role: BoxRole): BoxRecord {
   if (box.role !== "voter" || role === "voter") return { ...box, role };
-  const { promoted: _promoted, serials = [], revoked = [], ...rest } = box;
-  return {
-    ...rest,
-    serials,
-    role,
-    revoked: [...new Set([...serials, ...revoked])].slice(0, 2 * maxSerials),
-  };
+  const { promoted: _promoted, serials = [], ...rest } = box;
+  return { ...rest, serials, role, revoked: listRevokedSerials(box) };
 }
 
 /** Allows a box to become a voting member of the cluster. Idempotent. */

@@ -18,6 +18,7 @@ import { type CopierCommands, copierCommands } from "./copier-setup.ts";
 import { type CredentialCommands, credentialCommands } from "./credentials.ts";
 import { type SlipCommands, slipCommands } from "./slips.ts";
 import { type DeadBoxCommands, deadBoxCommands } from "./dead-boxes.ts";
+import { type HeldPaymentCommands, heldPaymentCommands } from "./held-payments.ts";
 import { type DebtCommands, debtCommands } from "./debts.ts";
 import { type DelegationCommands, delegationCommands } from "./delegations.ts";
 import { type DirectoryCommands, directoryCommands } from "./directories.ts";
@@ -107,6 +108,7 @@ export interface AllCommands
     GrantPlanCommands,
     PayOutCommands,
     DebtCommands,
+    HeldPaymentCommands,
     RefundCommands,
     RefundRequestCommands,
     VatCommands,
@@ -185,6 +187,7 @@ const commands: CommandTable<AllCommands> = {
   ...grantPlanCommands,
   ...payOutCommands,
   ...debtCommands,
+  ...heldPaymentCommands,
   ...refundCommands,
   ...refundRequestCommands,
   ...vatCommands,

@@ -107,6 +107,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/allowance/": "none",
   "/q/taken/": "none",
   "/q/suspense": "none",
+  "/q/held-payment/": "none",
   "/q/payment/": "none",
   "/q/paid/": "none",
   "/q/payment-finding/": "none",

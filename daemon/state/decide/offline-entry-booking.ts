@@ -4,6 +4,7 @@
 import { availableCredit, postAmount } from "../../domain/account.ts";
 import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
+import { heldPaymentId } from "../../domain/held-payment.ts";
 import {
   type BoxId,
   type CommandId,
@@ -24,6 +25,7 @@ import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { addPaymentToAllowance, bookAllowanceUse } from "./allowances.ts";
 import type { CommandHeader, PlainAct } from "./command-table.ts";
+import { holdPayment } from "./held-payments.ts";
 import { endJob, hasJobEnded } from "./job-ending.ts";
 import { acceptJob, changeJob, claimJob, describeDocument } from "./jobs.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
@@ -325,7 +327,7 @@ const recordTillLine = (
 ): TillLine =>
   recordOfflinePayment(view, by, name, { act: "paid", forms: { [form]: amount }, receipt: receipt ?? true });
 
-/** Credits an offline payment exactly once. */
+/** Credits an offline payment exactly once, or holds it if its box needed a token to come back. */
 function bookPayment(
   drain: Drain,
   view: View,
@@ -336,14 +338,27 @@ function bookPayment(
   if (id === undefined || isDone(view, id, past)) return;
   const account = view.get(keys.account(userAccount(command.user)));
   const user = view.get(keys.user(command.user));
+  const isHeld = entry.sequence <= (view.get(keys.epoch(drain.box))?.distrustedUpTo ?? 0);
   const isTooMuch =
-    account && countObserverTakings(view, drain.box, { amount, now, most: cutOffTakingsLimit }) !== undefined;
+    account &&
+    !isHeld &&
+    countObserverTakings(view, drain.box, { amount, now, most: cutOffTakingsLimit }) !== undefined;
   const till = command.till && recordTillLine(view, command.till, command, receipt);
   const against = contraAccountOf(
     till ? { movement: "till-payment", till: till.name } : { movement: "top-up" },
   );
-  const rowFields = { ...taxPayment(view, command.user, amount), ...defined({ till }) };
-  if (!account || !user || isTooMuch) {
+  const vat = isHeld
+    ? holdPayment(view, {
+        id: heldPaymentId(drain.box, entry.sequence),
+        box: drain.box,
+        user: command.user,
+        amount,
+        at: view.at,
+        ...defined({ till: till?.name, receipt: till?.receipt }),
+      })
+    : taxPayment(view, command.user, amount);
+  const rowFields = { ...vat, ...defined({ till }) };
+  if (!account || !user || isTooMuch || isHeld) {
     const row = {
       kind: "top-up",
       by,
@@ -357,7 +372,7 @@ function bookPayment(
       amount,
       against,
       row,
-      why: isTooMuch ? "box-takes-no-more" : "account-gone",
+      why: isHeld ? "box-returned" : isTooMuch ? "box-takes-no-more" : "account-gone",
     });
     return storeIdempotencyRecord(view, id, command, { balance: money(0) });
   }

@@ -27,10 +27,23 @@ type RowVat = Pick<MoneyRow, "vat" | "moreVat" | "untaxed" | "prepaid">;
  * credit, so that the same money is not taxed again when it is spent.
  */
 export function taxPayment(view: View, user: UserId, amount: Money): RowVat {
-  const permille = paymentRateAt(view.get(keys.vat), view.today);
-  changeParts(view, user, (parts) => addCreditPart(parts, { amount, ...defined({ permille }) }));
-  return permille ? { vat: vatIn(amount, permille) } : {};
+  const part = toPaidPart(view, amount);
+  markTaxedCredit(view, user, part);
+  return vatOfPaidPart(part);
 }
+
+/** Returns an incoming amount with the VAT rate that payments bear today, if they bear any. */
+export const toPaidPart = (view: View, amount: Money): CreditPart => ({
+  amount,
+  ...defined({ permille: paymentRateAt(view.get(keys.vat), view.today) }),
+});
+
+export const vatOfPaidPart = ({ amount, permille }: CreditPart): RowVat =>
+  permille ? { vat: vatIn(amount, permille) } : {};
+
+/** Records with the user's credit at which rate a part of it was taxed when it was paid in. */
+export const markTaxedCredit = (view: View, user: UserId, part: CreditPart): void =>
+  changeParts(view, user, (parts) => addCreditPart(parts, part));
 
 /**
  * Records the VAT status of a balance from another product; a negative `amount` removes it again. The row bears

@@ -6,6 +6,13 @@ export const pages = {
   "page.lost": "The box does not answer",
   "page.lost.hint": "It may be restarting. Retrying…",
   "page.reconnecting": "Connection lost. Retrying…",
+  "page.shut-out": "This box is shut out and takes no payments: {why}. Tell the administrator.",
+  "page.shut-out.expired": "its certificate has expired",
+  "page.shut-out.removed": "it was removed or replaced",
+  "page.shut-out.dead": "it was given up during its absence",
+  "page.shut-out.unlisted": "the other boxes don't recognise it",
+  "page.shut-out.outdated": "its version is too old",
+  "page.shut-out.clock": "its date is far from that of the other boxes",
   "page.cut-off":
     "Cut off from the other boxes since {since}. You can print what was sent here and add credit.",
   "page.bug": "Something went wrong on this page. Reload it. If it happens again, tell the front desk.",

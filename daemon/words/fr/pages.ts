@@ -8,6 +8,13 @@ export const pages: Translation<typeof english> = {
   "page.lost": "Le boîtier ne répond pas",
   "page.lost.hint": "Il redémarre peut-être. Nouvel essai…",
   "page.reconnecting": "Connexion perdue. Nouvel essai…",
+  "page.shut-out": "Ce boîtier est exclu et n'encaisse plus : {why}. Prévenez l'administrateur.",
+  "page.shut-out.expired": "son certificat a expiré",
+  "page.shut-out.removed": "il a été retiré ou remplacé",
+  "page.shut-out.dead": "il a été déclaré perdu pendant son absence",
+  "page.shut-out.unlisted": "les autres boîtiers ne le reconnaissent pas",
+  "page.shut-out.outdated": "sa version est trop ancienne",
+  "page.shut-out.clock": "sa date diffère trop de celle des autres",
   "page.cut-off":
     "Boîtier isolé des autres depuis le {since}. Vous pouvez imprimer ce qui a été envoyé ici et ajouter du crédit.",
   "page.bug": "Cette page a rencontré un problème. Rechargez-la. Si cela recommence, prévenez l'accueil.",

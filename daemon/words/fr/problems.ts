@@ -147,6 +147,9 @@ export const problems: Translation<typeof english> = {
   "refused.already-claimed": "Ce boîtier a déjà un administrateur. Connectez-vous.",
   "refused.setup-code-wrong": "Ce n'est pas le bon code. Il figure sur l'étiquette ou l'écran du boîtier.",
   "refused.box-cut-off": "Ce boîtier est isolé des autres. Réessayez plus tard, ou sur un autre boîtier.",
+  "refused.box-shut-out":
+    "Ce boîtier n'encaisse plus pour l'instant. Payez ailleurs et prévenez l'administrateur.",
+  "refused.payment-not-held": "Ce paiement n'est plus en attente. Rechargez la liste.",
   "refused.box-quarantined":
     "Ce boîtier a une ancienne copie de ses données. Imprimez ailleurs et prévenez l'administrateur.",
   "refused.box-expected":

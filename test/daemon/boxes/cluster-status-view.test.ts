@@ -34,6 +34,7 @@ const buildView = (
     link: { revision: 100, undrained: 0 },
     executor: "here",
     seen: (id) => seen[id],
+    shutOut: () => undefined,
     held: () => ({ setAside: zero, open: zero, pages: 0 }),
     zone: "Europe/Paris",
     language: "en",

@@ -338,6 +338,8 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     { ...person, reservation: "r" as never, amount: money(100), reason: "yes" },
   ],
   "pay-out": ["an administrator", { ...paid, reason: "transfer 12" }],
+  "book-held-payment": ["an administrator", { payment: "attic.1", reason: "paid at attic" }],
+  "dismiss-held-payment": ["an administrator", { payment: "attic.1", reason: "entered by hand" }],
   "settle-debt": ["an administrator", { ...paid, how: "written-off", reason: "gone" }],
   transfer: ["the person", { ...paid, to: ann, reason: "a gift" }],
   "set-transfers": ["an administrator", { open: true }],

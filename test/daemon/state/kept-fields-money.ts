@@ -22,6 +22,7 @@ import type { BudgetMemberCommands } from "../../../daemon/state/decide/budget-m
 import type { BudgetOpeningCommands } from "../../../daemon/state/decide/budget-opening.ts";
 import type { DebtCommands } from "../../../daemon/state/decide/debts.ts";
 import type { GrantPlanCommands } from "../../../daemon/state/decide/grant-plans.ts";
+import type { HeldPaymentCommands } from "../../../daemon/state/decide/held-payments.ts";
 import type { PayOutCommands } from "../../../daemon/state/decide/pay-outs-and-transfers.ts";
 import type { MonthClosingCommands } from "../../../daemon/state/decide/month-closing.ts";
 import type { PayerCommands } from "../../../daemon/state/decide/payers.ts";
@@ -39,12 +40,13 @@ import { keys } from "../../../daemon/state/keys.ts";
 import { closingOf } from "./budget-fixtures.ts";
 import { by, contract, debtor, j1, last, type Samples, visitor } from "./kept-fields-fixtures.ts";
 import { amelie, asAmelie, byBox, desk } from "./school.ts";
-import { box } from "./world.ts";
+import { box, type World } from "./world.ts";
 
 const letters = { kind: "department", name: "letters" } as const;
 
 type MoneyCommands = CreditCommands &
   BudgetCommands &
+  HeldPaymentCommands &
   ChargeMoveCommands &
   MonthClosingCommands &
   BudgetMemberCommands &
@@ -63,6 +65,13 @@ type MoneyCommands = CreditCommands &
   VoucherCommands &
   PaymentCommands &
   PaymentFindingCommands;
+
+/** Adds a waiting payment of Amélie's, as a box that came back with a token leaves it, and returns its id. */
+function holdPayment(world: World): string {
+  const held = { id: `${box}.${world.revision}`, box, user: amelie, amount: money(1), at: world.now };
+  world.apply(new Map([[`/q/held-payment/${held.id}`, held]]));
+  return held.id;
+}
 
 export const moneySamples: Samples<keyof MoneyCommands> = {
   "set-budget": (_, n) => ({
@@ -321,6 +330,13 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     amount: money(1),
     reason: "transfer 12",
   }),
+  "book-held-payment": (world, n) => ({
+    by,
+    id: `h${n}` as CommandId,
+    payment: holdPayment(world),
+    reason: "paid",
+  }),
+  "dismiss-held-payment": (world) => ({ by, payment: holdPayment(world), reason: "entered by hand" }),
   "settle-debt": (_, n) => ({
     by,
     id: `d${n}` as CommandId,

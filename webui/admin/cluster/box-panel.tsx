@@ -9,7 +9,7 @@ import { FreeCreditForm } from "./free-credit.tsx";
 import { InvitationsPanel } from "./invite.tsx";
 import { JoinClusterForm } from "./join.tsx";
 import { PassOverForm } from "./pass-over.tsx";
-import { ForgetClusterForm, findRemedy, ResumeForm, TakeoverForm } from "./recovery.tsx";
+import { ForgetClusterForm, isRemedy, listRemedies, ResumeForm, TakeoverForm } from "./recovery.tsx";
 import { RemoveBoxForm } from "./remove.tsx";
 import { RoleChangeForm } from "./role.tsx";
 import type { BoxAction, BoxSelection } from "./selection.ts";
@@ -26,8 +26,7 @@ interface Props {
 
 export function BoxPanel({ cluster, box: shown, chosen, restarts }: Props) {
   const words = useWords();
-  const isRemedy = chosen.act === "recover" || chosen.act === "resume";
-  const box = isRemedy ? cluster.boxes.find(({ here }) => here) : shown;
+  const box = isRemedy(chosen.act) ? cluster.boxes.find(({ here }) => here) : shown;
   const action = chosen.act === undefined ? undefined : validateAction(chosen.act, box, cluster);
   return (
     <Aside
@@ -62,7 +61,7 @@ function validateAction(
   cluster: ClusterView,
 ): BoxAction | undefined {
   const { role } = cluster;
-  if (act === "recover" || act === "resume") return findRemedy(cluster) === act ? act : undefined;
+  if (isRemedy(act)) return listRemedies(cluster).includes(act) ? act : undefined;
   if (act === "forget") return box?.here ? act : undefined;
   if (act === "begin" || act === "join") return role === "alone" ? act : undefined;
   if (act === "token" || act === "invite") return role === "voter" ? act : undefined;
@@ -86,6 +85,7 @@ function SelectedAction({
   const show = (id: string): void => navigate(`/admin/boxes?open=${id}`);
   if (act === "begin") return <FoundClusterForm {...props} />;
   if (act === "join") return <JoinClusterForm {...props} />;
+  if (act === "return") return <JoinClusterForm {...props} returns />;
   if (act === "token") return <JoinTokenForm {...props} show={show} />;
   if (act === "invite") return <InvitationsPanel />;
   if (!box) return null;

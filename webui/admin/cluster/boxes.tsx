@@ -7,6 +7,7 @@ import { useWords } from "../../shared/words.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { BoxPanel } from "./box-panel.tsx";
+import { HeldPayments } from "./held-payments.tsx";
 import { BoxList } from "./list.tsx";
 import { clusterQuery } from "./queries.ts";
 import { RecoverySection } from "./recovery.tsx";
@@ -69,11 +70,19 @@ function ClusterOverview({
   readonly isWaiting: boolean;
   readonly chosen: ReturnType<typeof useBoxSelection>;
 }) {
-  if (cluster.role === "alone") return isWaiting ? null : <SingleBox cluster={cluster} chosen={chosen} />;
+  // A backup of a cluster can bring waiting payments to a single box.
+  if (cluster.role === "alone")
+    return isWaiting ? null : (
+      <>
+        <SingleBox cluster={cluster} chosen={chosen} />
+        <HeldPayments />
+      </>
+    );
   return (
     <>
       <ClusterSummary cluster={cluster} />
       <BoxList cluster={cluster} />
+      <HeldPayments />
       <RecoverySection cluster={cluster} read={chosen.read} />
     </>
   );

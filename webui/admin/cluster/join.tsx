@@ -1,4 +1,4 @@
-// Form that joins this box to a cluster with a pasted token.
+// Form that joins this box to a cluster with a pasted token, as a new box or as one that was shut out.
 import { Textarea } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useAction } from "../../shared/actions.ts";
@@ -13,7 +13,7 @@ import type { BoxActionProps } from "./action-props.ts";
 const extractToken = (text: string): string =>
   /quoin1\.[\s\S]*/.exec(text)?.[0].replaceAll(/\s/g, "") ?? text.trim();
 
-export function JoinClusterForm({ back, restarts }: BoxActionProps) {
+export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { readonly returns?: true }) {
   const { say } = useWords();
   const form = useForm({ initialValues: { text: "" } });
   const { text } = form.values;
@@ -21,10 +21,17 @@ export function JoinClusterForm({ back, restarts }: BoxActionProps) {
     () => callApi("POST /api/v1/cluster/membership", { body: { token: extractToken(text) } }),
     ({ startedAt }) => restarts({ act: "join", since: startedAt }),
   );
+  const what = returns
+    ? [say("boxes.return.what"), say("boxes.return.what.money")]
+    : [say("boxes.join.what"), say("boxes.join.what.own")];
   return (
     <BoxActionForm
-      what={[say("boxes.join.what"), say("boxes.join.what.own"), say("boxes.join.what.role")]}
-      needs={[say("boxes.join.needs.new"), say("boxes.join.needs.token"), say("boxes.join.needs.line")]}
+      what={[...what, say("boxes.join.what.role")]}
+      needs={[
+        ...(returns ? [] : [say("boxes.join.needs.new")]),
+        say("boxes.join.needs.token"),
+        say("boxes.join.needs.line"),
+      ]}
       takes={say("boxes.join.takes")}
       act={say("boxes.join.act")}
       back={back}

@@ -34,7 +34,26 @@ export const clusterPages: readonly ConsolePage[] = [
     label: "menu.cluster",
     permissions: ["cluster.change"],
     help: "boxes",
-    fixes: [{ codes: ["box-copy", "box-damaged"], label: "admin.fix.boxes" }],
+    fixes: [
+      {
+        codes: [
+          "box-copy",
+          "box-damaged",
+          "box-expired",
+          "box-removed",
+          "box-dead",
+          "box-unlisted",
+          "box-outdated",
+          "box-clock",
+          "box-cut-off",
+          "box-away",
+          "box-returned",
+          "voter-returned",
+          "payments-held",
+        ],
+        label: "admin.fix.boxes",
+      },
+    ],
     Page: BoxesPage,
   },
 ];

@@ -11,3 +11,10 @@ export const clusterQuery = (language: string) =>
     queryFn: () => callApi("GET /api/v1/cluster"),
     refetchInterval: clusterPollMs,
   });
+
+/** Polled too, because a box that comes back reports its payments a moment after it appears in the list. */
+export const heldPaymentsQuery = queryOptions({
+  queryKey: ["cluster", "payments"],
+  queryFn: () => callApi("GET /api/v1/cluster/payments"),
+  refetchInterval: clusterPollMs,
+});

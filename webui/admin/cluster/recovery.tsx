@@ -11,17 +11,28 @@ import { Section } from "../parts/section.tsx";
 import { BoxActionForm } from "./action-form.tsx";
 import type { BoxActionProps } from "./action-props.ts";
 import { BoxNameConfirmation, matchesBoxName } from "./found-and-leave.tsx";
-import type { BoxSelection } from "./selection.ts";
+import type { BoxAction, BoxSelection } from "./selection.ts";
 
 type OwnBoxActionProps = BoxActionProps & { readonly box: ClusterBoxView };
 
-/** Returns the recovery action that this box's state calls for, or undefined if it needs none. */
-export function findRemedy({ role, cutOffSince, boxes }: ClusterView): "resume" | "recover" | undefined {
-  if (boxes.some(({ here, halt }) => here && halt !== undefined)) return "resume";
-  return role === "voter" && cutOffSince !== undefined ? "recover" : undefined;
+type Remedy = Extract<BoxAction, "resume" | "recover" | "return">;
+
+export const isRemedy = (act: BoxAction | undefined): act is Remedy =>
+  act === "resume" || act === "recover" || act === "return";
+
+/** Lists the recovery actions that this box's state calls for. */
+export function listRemedies({ role, cutOffSince, boxes }: ClusterView): readonly Remedy[] {
+  const { halt, shutOut } = boxes.find(({ here }) => here) ?? {};
+  // An update or the right time brings the box back by itself.
+  if (shutOut === "outdated" || shutOut === "clock") return [];
+  // With any other reason a voter has answered, so the cluster is alive and must not be taken over.
+  if (shutOut !== undefined && shutOut !== "expired") return ["return"];
+  if (halt !== undefined && shutOut === undefined) return ["resume"];
+  const recover = role === "voter" && cutOffSince !== undefined ? (["recover"] as const) : [];
+  return shutOut === undefined ? recover : ["return", ...recover];
 }
 
-/** Section below the list of boxes that offers the recovery action, if one is needed. */
+/** Sections below the list of boxes that offer the recovery actions, if any are needed. */
 export function RecoverySection({
   cluster,
   read,
@@ -30,10 +41,8 @@ export function RecoverySection({
   readonly read: BoxSelection["read"];
 }) {
   const { say } = useWords();
-  const remedy = findRemedy(cluster);
-  if (remedy === undefined) return null;
-  return (
-    <Section title={say(`boxes.${remedy}`)}>
+  return listRemedies(cluster).map((remedy) => (
+    <Section key={remedy} title={say(`boxes.${remedy}`)}>
       <Text>{say(`boxes.${remedy}.hint`)}</Text>
       <Group>
         <Button variant="default" onClick={() => read(remedy)}>
@@ -41,7 +50,7 @@ export function RecoverySection({
         </Button>
       </Group>
     </Section>
-  );
+  ));
 }
 
 /** Form that permanently makes this box the cluster's only voting member. */

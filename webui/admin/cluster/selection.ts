@@ -17,6 +17,7 @@ const boxActions = [
   "pass-over",
   "recover",
   "resume",
+  "return",
   "forget",
 ] as const;
 export type BoxAction = (typeof boxActions)[number];

@@ -7,7 +7,7 @@ import { useWords } from "../../shared/words.tsx";
 import { countVoters, isMember } from "./status.ts";
 
 const clusterToneOf = ({ cutOffSince, boxes }: ClusterView): Tone =>
-  cutOffSince !== undefined || boxes.some(({ halt }) => halt !== undefined)
+  cutOffSince !== undefined || boxes.some(({ halt, shutOut }) => (halt ?? shutOut) !== undefined)
     ? "cutoff"
     : boxes.some((box) => box.state === "silent" || (box.undrained ?? 0) > 0)
       ? "waiting"

@@ -2,20 +2,16 @@
 
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { type Language, say } from "../../../words/index.ts";
+import { addHeldPaymentVerbs } from "./held-payments.ts";
 import { addInvitationVerbs } from "./invitations.ts";
 import { addRemovalVerbs } from "./removal.ts";
 import { formatClusterStatus, statusAfterRestart } from "./status.ts";
 
 export const clusterCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("cluster", say(language, "cli.help.cluster"), (cluster) =>
-    addGrowthVerbs(
-      addInvitationVerbs(
-        addRemovalVerbs(addDemotionVerbs(cluster, run, language), run, language),
-        run,
-        language,
-      ),
-      run,
-      language,
+    [addDemotionVerbs, addRemovalVerbs, addInvitationVerbs, addHeldPaymentVerbs, addGrowthVerbs].reduce(
+      (verbs, addVerbs) => addVerbs(verbs, run, language),
+      cluster,
     ),
   );
 

@@ -1,16 +1,14 @@
 // Handlers for the cluster: they list its boxes and start the operations in `daemon/boxes/`, which log who
 // requested them.
 import { mayTakeOver } from "../../../domain/cluster-view.ts";
+import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { Handlers } from "../../../http/handler.ts";
 import type { clusterRoutes } from "../routes/cluster.ts";
 import type { ClusterContext } from "../service.ts";
 
 export const clusterHandlers: Handlers<typeof clusterRoutes, ClusterContext> = {
-  "GET /api/v1/outage": ({ cutOff }) => {
-    const since = cutOff.since();
-    return since === undefined ? {} : { since };
-  },
+  "GET /api/v1/outage": ({ cutOff }) => defined({ since: cutOff.since(), shutOut: cutOff.shutOut() }),
 
   "GET /api/v1/cluster": ({ cluster }, { language }) => cluster.view(language),
 

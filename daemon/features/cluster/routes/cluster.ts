@@ -2,6 +2,7 @@
 // a cluster.
 import { z } from "zod";
 import type { ClusterBoxView, ClusterView } from "../../../domain/cluster-view.ts";
+import { shutOutReasons } from "../../../domain/offline-status.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { longText, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
 
@@ -19,6 +20,7 @@ const boxView = z
     late: z.boolean(),
     passedOver: time.exactOptional(),
     halt: z.enum(["copy", "damaged"]).exactOptional(),
+    shutOut: z.enum(shutOutReasons).exactOptional(),
     behind: z.int().exactOptional(),
     undrained: z.int().exactOptional(),
     setAside: z.int().exactOptional(),
@@ -53,8 +55,8 @@ const boxParams = z.object({ box: text.max(100) });
 export const clusterRoutes = defineRoutes({
   "GET /api/v1/outage": {
     summary: {
-      en: "Since when this box is cut off from those that decide; `since` is absent while it is not",
-      fr: "Depuis quand ce boîtier est isolé de ceux qui décident ; `since` est absent tant qu'il ne l'est pas",
+      en: "Since when this box is cut off from those that decide; `since` is absent while it is not. `shutOut`: why they do not let it back in",
+      fr: "Depuis quand ce boîtier est isolé de ceux qui décident ; `since` est absent tant qu'il ne l'est pas. `shutOut` : pourquoi ils ne le réadmettent pas",
     },
     subject: "cluster",
     who: "anyone",
@@ -62,7 +64,7 @@ export const clusterRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    answer: z.object({ since: time.exactOptional() }),
+    answer: z.object({ since: time.exactOptional(), shutOut: z.enum(shutOutReasons).exactOptional() }),
   },
   "GET /api/v1/cluster": {
     summary: {
@@ -106,8 +108,8 @@ export const clusterRoutes = defineRoutes({
   },
   "POST /api/v1/cluster/membership": {
     summary: {
-      en: "Join the cluster that the token is of. This box must be new: it takes over everything, and starts again",
-      fr: "Rejoindre l'ensemble d'où vient le jeton. Ce boîtier doit être neuf : il reprend tout, et redémarre",
+      en: "Join the cluster that the token is of. A new box takes over everything, a former member keeps its journal; it starts again",
+      fr: "Rejoindre l'ensemble d'où vient le jeton. Un boîtier neuf reprend tout, un ancien membre garde son journal ; il redémarre",
     },
     subject: "cluster",
     who: "operator",
@@ -159,8 +161,8 @@ export const clusterRoutes = defineRoutes({
   },
   "DELETE /api/v1/cluster/boxes/{box}": {
     summary: {
-      en: "Remove a box for ever: whatever it shows, it is heard no more. What it had printed and not told goes to suspense",
-      fr: "Retirer un boîtier pour toujours : quoi qu'il montre, on ne l'écoute plus. Ce qu'il a imprimé sans le dire est mis en suspens",
+      en: "Remove a box: whatever it shows, it is heard no more, unless a token lets it in again. What it had printed and not told goes to suspense",
+      fr: "Retirer un boîtier : quoi qu'il montre, on ne l'écoute plus, sauf si un jeton le réadmet. Ce qu'il a imprimé sans le dire est mis en suspens",
     },
     subject: "cluster",
     who: "operator",

@@ -148,7 +148,7 @@ export const boxes = {
 
   "boxes.remove": "Remove for good",
   "boxes.remove.of": "Remove {name} for good",
-  "boxes.remove.what": "{name} loses access to the cluster. This can't be undone.",
+  "boxes.remove.what": "{name} loses access to the cluster. Only a new token lets it back in.",
   "boxes.remove.what.jobs": "Documents kept there are lost.",
   "boxes.remove.what.money":
     "Its prints that were not synced will have to be checked. Set aside there: {amount}.",

@@ -17,8 +17,6 @@ export const cluster = {
   "cluster.now.cut-off":
     "This box has been cut off since {since}. People can print what was sent here and add credit.",
   "cluster.paid-in-alone": "This box is cut off. The credit can be spent here right away.",
-  "cluster.now.removed":
-    "This box was removed from the cluster. To use it again, open {name} under Boxes and empty it.",
   "cluster.now.waiting": "Connected again. Syncing: {undrained} entries to go.",
   "cluster.upgrade.waits": {
     one: "Update in progress: {names} doesn't have it yet.",
@@ -47,7 +45,7 @@ export const cluster = {
   "cli.help.cluster.invite": "Create a token for each box of a list (CSV or XLSX: name, place)",
   "cli.help.cluster.invited": "List the boxes that are expected",
   "cli.help.cluster.uninvite": "Cancel the token of a box that is expected",
-  "cli.help.cluster.join": "Join with a token; this box must be new",
+  "cli.help.cluster.join": "Join with a token; this box must be new, or a former member",
   "cli.help.cluster.promote": "Make a box a main box",
   "cli.help.cluster.demote": "Stop using a box as a main box",
   "cli.help.cluster.leave": "Take this box out of the cluster",

@@ -21,8 +21,6 @@ export const cluster: Translation<typeof english> = {
   "cluster.now.cut-off":
     "Ce boîtier est isolé depuis {since}. On peut imprimer ce qui a été envoyé ici et ajouter du crédit.",
   "cluster.paid-in-alone": "Ce boîtier est isolé. Ce crédit peut être dépensé ici dès maintenant.",
-  "cluster.now.removed":
-    "Ce boîtier a été retiré de l'ensemble. Pour le réutiliser, ouvrez {name} dans Boîtiers et videz-le.",
   "cluster.now.waiting": "Connexion rétablie. Synchronisation : {undrained} mouvements restants.",
   "cluster.upgrade.waits": {
     one: "Mise à jour en cours : {names} ne l'a pas encore.",
@@ -52,7 +50,7 @@ export const cluster: Translation<typeof english> = {
   "cli.help.cluster.invite": "Créer un jeton pour chaque boîtier d'une liste (CSV ou XLSX : nom, lieu)",
   "cli.help.cluster.invited": "Lister les boîtiers attendus",
   "cli.help.cluster.uninvite": "Annuler le jeton d'un boîtier attendu",
-  "cli.help.cluster.join": "Rejoindre avec un jeton ; ce boîtier doit être neuf",
+  "cli.help.cluster.join": "Rejoindre avec un jeton ; ce boîtier doit être neuf, ou un ancien membre",
   "cli.help.cluster.promote": "Faire d'un boîtier un boîtier principal",
   "cli.help.cluster.demote": "Ne plus utiliser un boîtier comme boîtier principal",
   "cli.help.cluster.leave": "Retirer ce boîtier de l'ensemble",

@@ -2,6 +2,7 @@
 // Its certificate is reissued when its name constraints do, and a device may hold any of those certificates.
 import { createPrivateKey, createPublicKey, webcrypto, X509Certificate } from "node:crypto";
 import type { Name } from "@peculiar/x509";
+import type { Environment } from "../../../../config/index.ts";
 import type { BoxId } from "../../../domain/ids.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 import { type Clock, dateOf } from "../../../runtime/clock.ts";
@@ -37,6 +38,8 @@ const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as con
 export interface CertificateParts {
   readonly clock: Clock;
   readonly random: Random;
+  /** Shorter lifetimes than the usual ones, for trials. */
+  readonly lifetimes?: Environment["lifetimes"];
 }
 
 export interface ServerCertificateParts extends CertificateParts {
@@ -65,6 +68,10 @@ export const firstCertificateOf = (authority: BoxAuthority): string =>
 
 /** When a certificate of the authority was issued. Its start date does not tell, since it is backdated. */
 export const issuedAtOf = ({ until }: CertificateFacts): number => until - authorityValidityMs;
+
+/** Says whether the authority needs a new certificate: only a third of its validity is left. */
+export const isAuthorityDue = ({ facts }: BoxAuthority, { clock, lifetimes }: CertificateParts): boolean =>
+  clock.now() >= facts.until - (lifetimes?.authorityMs ?? authorityValidityMs) / 3;
 
 /** Reads the box's authority. Undefined if it has none. Throws a data-damaged Fault if it is unreadable. */
 export async function readAuthority(files: CertificateFiles): Promise<BoxAuthority | undefined> {
@@ -146,7 +153,7 @@ async function signAuthority(
   name: Name,
   keys: webcrypto.CryptoKeyPair,
   constraints: NameConstraints | undefined,
-  { clock, random }: CertificateParts,
+  { clock, random, lifetimes }: CertificateParts,
 ): Promise<X509Certificate> {
   const x509 = await loadX509Library();
   const now = Math.max(clock.now(), firstReleaseAt);
@@ -157,7 +164,7 @@ async function signAuthority(
     signingAlgorithm: algorithm,
     // Backdated for devices whose clock is years behind, such as those without a clock battery.
     notBefore: dateOf(firstReleaseAt - 5 * 365 * dayMs),
-    notAfter: dateOf(now + authorityValidityMs),
+    notAfter: dateOf(now + (lifetimes?.authorityMs ?? authorityValidityMs)),
     extensions: [
       // The authority may sign only end certificates, never another authority.
       new x509.BasicConstraintsExtension(true, 0, true),
@@ -188,13 +195,14 @@ const importSigningKey = ({ key }: CertificateBundle): Promise<webcrypto.CryptoK
 export async function issueCertificate(
   authority: CertificateBundle,
   names: CertificateNames,
-  { clock, random }: CertificateParts,
+  { clock, random, lifetimes }: CertificateParts,
 ): Promise<CertificateBundle> {
   const x509 = await loadX509Library();
   const issuerCertificate = new x509.X509Certificate(authority.chain);
   const signingKey = await importSigningKey(authority);
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const now = Math.max(clock.now(), firstReleaseAt);
+  const from = lifetimes ? now : now - clockSkewMs;
   const certificate = await x509.X509CertificateGenerator.create({
     serialNumber: generateSerialNumber(now, random),
     // Some clients check a common name against the constraints, so a host name must not be cut short.
@@ -203,8 +211,8 @@ export async function issueCertificate(
     publicKey: keys.publicKey,
     signingKey,
     signingAlgorithm: algorithm,
-    notBefore: dateOf(now - clockSkewMs),
-    notAfter: dateOf(now - clockSkewMs + leafValidityMs),
+    notBefore: dateOf(from),
+    notAfter: dateOf(from + (lifetimes?.certificateMs ?? leafValidityMs)),
     extensions: [
       new x509.SubjectAlternativeNameExtension([
         ...names.dns.map((value) => ({ type: "dns" as const, value })),

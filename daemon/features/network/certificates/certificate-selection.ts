@@ -87,7 +87,11 @@ export class Certificates {
       this.#lost = external === undefined;
       this.#activate(external);
     }
-    this.#checkTask = runEvery(checkIntervalMs, "look after the certificates", () => this.#renewIfDue(), {
+    const intervalMs = Math.min(
+      checkIntervalMs,
+      (this.#parts.lifetimes?.certificateMs ?? Number.POSITIVE_INFINITY) / 15,
+    );
+    this.#checkTask = runEvery(intervalMs, "look after the certificates", () => this.#renewIfDue(), {
       clock,
       log,
     });

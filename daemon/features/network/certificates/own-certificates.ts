@@ -9,6 +9,7 @@ import { createSecureContext, type SecureContext } from "node:tls";
 import type { Log } from "../../../runtime/log.ts";
 import {
   type BoxAuthority,
+  isAuthorityDue,
   issuedAtOf,
   isRenewalDue,
   issueCertificate,
@@ -126,19 +127,22 @@ export class OwnCertificates {
   }
 
   /**
-   * Reissues the authority's certificate if it has no constraints, or if they lack a name or domain of the
-   * settings. Nothing else widens them: a DHCP server can choose the machine's name and addresses.
+   * Reissues the authority's certificate if it is due, if it has no constraints, or if they lack a name or
+   * domain of the settings. Nothing else widens them: a DHCP server can choose the machine's name and addresses.
    */
   async #constrain({ ip }: CertificateNames): Promise<void> {
     const before = this.#authority.constraints;
     const configured = [...this.#parts.names(), ...this.#parts.domains()];
-    if (before && configured.every((name) => permitsHost(before, name))) return;
+    const isWideEnough = before !== undefined && configured.every((name) => permitsHost(before, name));
+    if (isWideEnough && !isAuthorityDue(this.#authority, this.#parts)) return;
     const machine = machineName().filter((name) => !before || permitsHost(before, name));
-    const constraints: NameConstraints = {
-      domains: [...new Set([...localDomains, ...machine, ...configured])],
-      // Devices that hold an authority without constraints may know the box by a public address.
-      networks: before?.networks ?? [...privateNetworks, ...ip.filter(isPublic).map(networkOfAddress)],
-    };
+    const constraints: NameConstraints = isWideEnough
+      ? before
+      : {
+          domains: [...new Set([...localDomains, ...machine, ...configured])],
+          // Devices that hold an authority without constraints may know the box by a public address.
+          networks: before?.networks ?? [...privateNetworks, ...ip.filter(isPublic).map(networkOfAddress)],
+        };
     this.#authority = await reissueAuthority(this.#files, this.#authority, constraints, this.#parts);
     this.#parts.log.warn("the certificate of the box's authority is new; its key and name stay", {
       domains: constraints.domains,

@@ -64,6 +64,7 @@ export const audit = {
   "audit.movement.till-pay-out": "paid back at a till",
   "audit.movement.voucher-pay-out": "paid back as a voucher",
   "audit.movement.transfer": "gift of credit",
+  "audit.movement.held-payment": "waiting payment credited",
   "audit.movement.write-off": "debt written off",
   "audit.till": "{by} recorded at the till {till}: {what}.",
   "audit.job.deleted": "{by} deleted job {job} of {person}.",

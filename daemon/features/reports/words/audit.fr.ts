@@ -66,6 +66,7 @@ export const audit: Translation<typeof english> = {
   "audit.movement.till-pay-out": "remboursement en caisse",
   "audit.movement.voucher-pay-out": "remboursement par un bon",
   "audit.movement.transfer": "don de crédit",
+  "audit.movement.held-payment": "paiement en attente crédité",
   "audit.movement.write-off": "dette passée en perte",
   "audit.till": "{by} a enregistré à la caisse {till} : {what}.",
   "audit.job.deleted": "{by} a supprimé l'impression {job} de {person}.",

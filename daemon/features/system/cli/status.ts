@@ -53,6 +53,7 @@ function formatStatus(context: Context, status: StatusView): string[] {
   const printers = status.printers.map((printer) => [printer.name, printerLabel(language, printer)]);
   const devices = status.devices.map((device) => [device.name, deviceLabel(language, device)]);
   return [
+    ...(status.shutOut ?? []).map(({ name, why }) => say(language, `doctor.box-${why}`, { name })),
     ...pairs,
     ...(printers.length === 0
       ? []

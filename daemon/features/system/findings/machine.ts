@@ -77,7 +77,11 @@ export function* checkConstraints(
     if (!certificates.isCertifiable(host))
       yield { level: "advice", code: "certificate-outside", subject: host, facts: { host } };
   const { constraints } = certificates.state();
-  if (constraints?.reissuedAt === undefined || clock.now() - constraints.reissuedAt > reissueAdviceMs) return;
+  if (
+    constraints?.reissuedAt === undefined ||
+    Math.abs(clock.now() - constraints.reissuedAt) > reissueAdviceMs
+  )
+    return;
   const at = formatDate(language, constraints.reissuedAt);
   const names = constraints.addedNames.filter((name) => !certificates.hasExternalCertificate(name));
   if (names.length > 0)

@@ -1,5 +1,6 @@
 // API routes for the box's status and the list of its problems.
 import { z } from "zod";
+import { shutOutReasons } from "../../../domain/offline-status.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { time } from "../../../http/schemas/shapes.ts";
 import { verification } from "../../credit/routes.ts";
@@ -34,6 +35,8 @@ export const statusView = z
     /** Job counts. `orders` counts the print room's orders that wait to be priced or printed. */
     jobs: z.object({ held: z.int(), unclaimed: z.int(), printing: z.int(), orders: z.int() }),
     users: z.int(),
+    /** The boxes, this one included, that the cluster does not let back in. Absent if there are none. */
+    shutOut: z.array(z.object({ name: z.string(), why: z.enum(shutOutReasons) })).exactOptional(),
     printers: z.array(z.object({ name: z.string(), state: z.string(), reasons: z.array(z.string()) })),
     devices: z.array(z.object({ name: z.string(), kind: z.string(), state: z.string() })),
     engines: z.array(z.string()),

@@ -63,7 +63,7 @@ export class CardTerminal {
   async pay(user: UserId, amount: Money): Promise<CardPayment | Refusal> {
     this.#request = new AbortController();
     const { signal } = this.#request;
-    if (!(await this.#parts.hasTill())) return refuse("card-not-paid");
+    if (!(await this.#parts.mayTakeMoney())) return refuse("card-not-paid");
     try {
       return await this.#enqueue(() => this.#pay(user, roundUpToCents(amount), signal));
     } catch (error) {

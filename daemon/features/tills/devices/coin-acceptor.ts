@@ -23,10 +23,10 @@ export interface CashPointParts {
   readonly clock: Clock;
   readonly log: Log;
   /**
-   * Creates the till (cash register) that this device's money is booked to, if needed. Returns whether this
-   * box is allowed to use that till.
+   * Says whether the slot may open: the box is not shut out of its cluster, and may use the till that this
+   * device's money is booked to. Creates that till if needed.
    */
-  readonly hasTill: () => Promise<boolean>;
+  readonly mayTakeMoney: () => Promise<boolean>;
 }
 
 /** The coin slot as used by one signed-in user. */
@@ -140,7 +140,7 @@ export class CashPoint {
         this.#open = false;
         if (nextOwner !== owner)
           await file.change(({ owner: _, ...record }) => ({ ...record, ...defined({ owner: nextOwner }) }));
-        if (nextOwner === undefined || !(await this.#parts.hasTill())) return;
+        if (nextOwner === undefined || !(await this.#parts.mayTakeMoney())) return;
         await controls.admit(true);
         this.#open = true;
       } catch (error) {

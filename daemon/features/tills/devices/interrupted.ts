@@ -24,6 +24,8 @@ export interface CashlessParts {
    * this box is allowed to use that till.
    */
   readonly hasTill: () => Promise<boolean>;
+  /** Like `hasTill`, but also false while the box is shut out of its cluster. */
+  readonly mayTakeMoney: () => Promise<boolean>;
 }
 
 /** Pause before a step that could not be booked is tried again. */

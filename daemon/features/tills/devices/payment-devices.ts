@@ -17,6 +17,7 @@ import { deriveLeftoverVoucherCode, voucherIndex } from "../../vouchers/index.ts
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
 import { CashPoint, type CashSession } from "./coin-acceptor.ts";
+import type { CutOff } from "../../../domain/offline-status.ts";
 import { CashFile } from "./device-state-file.ts";
 import { VendingPoint } from "./vending.ts";
 
@@ -28,6 +29,8 @@ interface PaymentDevicesParts {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly box: BoxId;
   readonly zone: string;
+  /** A box that is shut out of its cluster keeps its coin slots and card terminals closed. */
+  readonly cutOff?: Pick<CutOff, "shutOut">;
   readonly clock: Clock;
   readonly log: Log;
   /**
@@ -170,7 +173,10 @@ export class PaymentDevices {
     const title = titleOf(terminal, "till");
     const file = CashFile.open(join(data, "cash", `${encodeURIComponent(device)}.json`), random);
     const by: Actor = { kind: "box", name: box };
-    return { ...this.#parts, file, by, till, title, hasTill: () => ensureTill(this.#parts, till, title) };
+    const hasTill = (): Promise<boolean> => ensureTill(this.#parts, till, title);
+    const mayTakeMoney = async (): Promise<boolean> =>
+      this.#parts.cutOff?.shutOut() === undefined && hasTill();
+    return { ...this.#parts, file, by, till, title, hasTill, mayTakeMoney };
   }
 
   /**

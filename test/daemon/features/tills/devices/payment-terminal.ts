@@ -68,6 +68,7 @@ export class PaymentTerminal {
       clock: this.clock,
       log: log as never,
       hasTill: async () => true,
+      mayTakeMoney: async () => true,
     };
   }
 

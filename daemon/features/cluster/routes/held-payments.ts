@@ -1,0 +1,66 @@
+// API routes for the payments that wait for an administrator since a token brought their box back.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+
+/** The list shows this many payments at a time. The next ones move up as these are decided. */
+export const maxListedPayments = 200;
+
+const heldPayment = z.object({
+  id: z.string(),
+  /** The name of the box that took the money. */
+  box: z.string(),
+  at: time,
+  amount: moneyOut,
+  /** Absent if the payer's account has been deleted. */
+  payer: z.object({ login: z.string(), name: z.string() }).exactOptional(),
+  receipt: z.string().exactOptional(),
+});
+export type HeldPaymentView = z.infer<typeof heldPayment>;
+
+const params = z.object({ payment: text.max(100) });
+
+export const heldPaymentRoutes = defineRoutes({
+  "GET /api/v1/cluster/payments": {
+    summary: {
+      en: "The first 200 payments that boxes took before a token brought them back, and that nobody is credited with yet; `count` counts all",
+      fr: "Les 200 premiers paiements que des boîtiers ont encaissés avant d'être réadmis par un jeton, et dont personne n'est encore crédité ; `count` les compte tous",
+    },
+    subject: "cluster",
+    who: "operator",
+    permission: "cluster.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ payments: z.array(heldPayment), count: z.int() }),
+  },
+  "POST /api/v1/cluster/payments/{payment}/booking": {
+    summary: {
+      en: "Credit a waiting payment to the person who paid",
+      fr: "Créditer un paiement en attente à la personne qui a payé",
+    },
+    subject: "cluster",
+    who: "operator",
+    permission: "cluster.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    answer: z.object({ balance: moneyOut }),
+  },
+  "POST /api/v1/cluster/payments/{payment}/dismissal": {
+    summary: {
+      en: "Dismiss a waiting payment: nobody is credited, and its amount stays on the suspense account",
+      fr: "Écarter un paiement en attente : personne n'est crédité, et son montant reste au compte d'attente",
+    },
+    subject: "cluster",
+    who: "operator",
+    permission: "cluster.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ reason: text.max(200) }),
+    answer: z.object({ done: z.literal(true) }),
+  },
+});

@@ -1,0 +1,58 @@
+// Tests certificates in a cluster that still has a box of the last release.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { needs } from "../../setup/tools.ts";
+import { addPerson, removeDirectory, startBoxProcess } from "../box-process.ts";
+import { formCluster, startBoxes, until } from "../boxes.ts";
+import {
+  assertBookedOnce,
+  dayS,
+  payIn,
+  putAwayWithPayments,
+  startAgain,
+  stopBoxes,
+  waitForFinding,
+  waitUntilBack,
+} from "../drawer.ts";
+import { createJumpingClock } from "../jumping-clock.ts";
+
+test("a box of the last release renews at an upgraded voter; once expired, it comes back when it is upgraded", {
+  skip: needs("etcd", "faketime", "tar") || needsLastRelease(),
+  timeout: 900_000,
+}, async (t) => {
+  await using release = await checkOutLastRelease();
+  const clock = await createJumpingClock(t);
+  await using boxes = await startBoxes(2, [], clock.env);
+  // Both boxes begin anew with the release's code, so that the cluster is at the release's feature level.
+  await stopBoxes(boxes, 0, 1);
+  for (const plan of boxes.all) {
+    await removeDirectory(plan.data);
+    const box = await startBoxProcess({ config: plan.config, env: plan.env, program: release.program });
+    Object.assign(plan, { box, data: box.data, program: release.program });
+  }
+  const upgrade = (i: number): unknown => Object.assign(boxes.all[i] ?? {}, { program: undefined });
+  await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE" });
+  await formCluster(boxes, 1);
+  await stopBoxes(boxes, 0);
+  upgrade(0);
+  await startAgain(boxes, 0);
+  await waitUntilBack(boxes, 1, 50_000);
+
+  // Two jumps, so that the voter has seen the first when the observer's certificate falls due.
+  for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
+  for (const { name, box } of boxes.all)
+    await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);
+  await until(() => payIn(boxes.at(1), 1_000, "renewed"), "the older box takes money");
+  for (const i of [0, 1]) await waitUntilBack(boxes, i, 51_000);
+
+  await putAwayWithPayments(boxes, 1, [0], [10_000]);
+  await clock.shift(400 * dayS);
+  await startAgain(boxes, 0, 1);
+  assert.match(await waitForFinding(boxes.at(0), "box-expired"), /box2/);
+  await stopBoxes(boxes, 1);
+  upgrade(1);
+  await startAgain(boxes, 1);
+  for (const i of [1, 0]) await waitUntilBack(boxes, i, 61_000);
+  await assertBookedOnce(boxes.at(0), [10_000]);
+});

@@ -1,0 +1,126 @@
+// The payments that a box took before a token brought it back. The administrator credits or dismisses each.
+import { Anchor, Button, Group, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { Link } from "wouter";
+import type { HeldPaymentView } from "../../../daemon/features/cluster/routes.ts";
+import { useIdempotentAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useToast } from "../../shared/toast.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
+import { accountUrl } from "../parts/urls.ts";
+import { heldPaymentsQuery } from "./queries.ts";
+
+export function HeldPayments() {
+  const { say } = useWords();
+  const { data } = useQuery(heldPaymentsQuery);
+  if (!data || data.count === 0) return null;
+  const { payments, count } = data;
+  return (
+    <Section title={say("held.title")} beside={String(count)}>
+      <Text>{say("held.hint")}</Text>
+      {payments.map((payment) => (
+        <HeldPayment key={payment.id} payment={payment} />
+      ))}
+      {count > payments.length && <Text c="dimmed">{say("held.more", { n: count - payments.length })}</Text>}
+    </Section>
+  );
+}
+
+function HeldPayment({ payment }: { readonly payment: HeldPaymentView }) {
+  const { say, money, date } = useWords();
+  const showToast = useToast();
+  const [isDismissing, setDismissing] = useState(false);
+  const { id, payer, box, at, receipt } = payment;
+  const amount = money(payment.amount);
+  const name = payer ? payer.name || payer.login : say("held.unknown");
+  const book = useIdempotentAction(
+    (payment: string, key) =>
+      callApi("POST /api/v1/cluster/payments/{payment}/booking", { params: { payment }, key }),
+    () => showToast({ sentence: say("held.booked", { amount, name }) }),
+  );
+  const receipts = receipt === undefined ? [] : [say("held.receipt", { receipt })];
+  return (
+    <Stack gap="xs" role="group" aria-label={`${amount} · ${name}`} maw={720}>
+      <Group justify="space-between" gap="xs">
+        <div>
+          <Text fw={550}>
+            <span className="figures">{amount}</span>
+            {" · "}
+            {payer ? (
+              <Anchor component={Link} href={accountUrl(payer.login)} inherit>
+                {name}
+              </Anchor>
+            ) : (
+              name
+            )}
+          </Text>
+          <Text size="sm" c="dimmed">
+            {[say("held.taken", { box, at: date(at) }), ...receipts].join(" · ")}
+          </Text>
+        </div>
+        {!isDismissing && (
+          <Group gap="xs">
+            {payer && (
+              <Button variant="default" loading={book.isPending} onClick={() => book.mutate(id)}>
+                {say("held.book")}
+              </Button>
+            )}
+            <Button variant="default" onClick={() => setDismissing(true)}>
+              {say("held.dismiss")}
+            </Button>
+          </Group>
+        )}
+      </Group>
+      <ProblemNotice error={book.error} />
+      {isDismissing && <DismissalForm payment={payment} cancel={() => setDismissing(false)} />}
+    </Stack>
+  );
+}
+
+function DismissalForm({
+  payment,
+  cancel,
+}: {
+  readonly payment: HeldPaymentView;
+  readonly cancel: () => void;
+}) {
+  const { say, money } = useWords();
+  const showToast = useToast();
+  const form = useForm({ initialValues: { reason: "" } });
+  const reason = form.values.reason.trim();
+  const dismiss = useIdempotentAction(
+    (body: { reason: string }, key) =>
+      callApi("POST /api/v1/cluster/payments/{payment}/dismissal", {
+        params: { payment: payment.id },
+        body,
+        key,
+      }),
+    () => showToast({ sentence: say("held.dismissed", { amount: money(payment.amount) }) }),
+  );
+  return (
+    <form onSubmit={form.onSubmit(() => dismiss.mutate({ reason }))}>
+      <Stack gap="xs">
+        <TextInput
+          label={say("boxes.remove.reason")}
+          description={say("held.dismiss.what")}
+          {...form.getInputProps("reason")}
+          maxLength={200}
+          autoFocus
+        />
+        <ProblemNotice error={dismiss.error} />
+        <Group gap="xs">
+          <Button type="submit" disabled={reason === ""} loading={dismiss.isPending}>
+            {say("held.dismiss")}
+          </Button>
+          <Button variant="default" onClick={cancel}>
+            {say("page.cancel")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
