@@ -82,9 +82,10 @@ async function reportAndRenew(parts: Parts): Promise<void> {
  * Asks the other boxes where this one stands. It restarts if it has lost its vote, or if it returns to find
  * erasures waiting, because a box applies those before it serves.
  */
-async function askForWayBack({ data, clustered, restart }: Parts): Promise<"restarts" | undefined> {
+async function askForWayBack({ data, clustered, restart, shutdown }: Parts): Promise<"restarts" | undefined> {
   const { standing, place, replica } = clustered;
   const { renewed, demoted, erasuresWait } = await standing.check(place, replica);
+  if (shutdown.begun) return "restarts";
   if (demoted) await writeRole(data, demoted);
   if (demoted || (renewed && erasuresWait)) {
     restart();

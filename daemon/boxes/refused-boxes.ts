@@ -4,7 +4,7 @@ import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 
 /** A refused box asks again every half minute, so one that has not asked for this long is switched off. */
-const rememberMs = 10 * 60_000;
+const rememberMs = 2 * 60_000;
 const maxBoxes = 1_000;
 
 export class RefusedBoxes {

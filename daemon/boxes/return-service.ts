@@ -77,8 +77,8 @@ async function answerQuestion(
   if (csr === undefined) return welcome;
   // A voter that the cluster has done without returns as an observer. One that was switched off together with
   // this box keeps its vote, or a school that reopens would be left with too few voters.
-  const votes =
-    record.role === "voter" && question.votes && (!welcome.expired || clustered.standing.hasSignedItself);
+  const wasOffTogether = caller.until <= (clustered.standing.signedItselfAt ?? 0);
+  const votes = record.role === "voter" && question.votes && (!welcome.expired || wasOffTogether);
   if (!votes) await voter.membership.remove(record.id);
   const issued = await issueCertificate(parts, {
     csr,
@@ -126,7 +126,7 @@ function describeUndecided({ accounting, clustered }: Parts, caller: Credential)
   };
 }
 
-export interface ReturnFacts {
+interface ReturnFacts {
   /** The cluster's record of the caller, and the caller's epoch there. */
   readonly record: BoxRecord | undefined;
   readonly epoch: number;
@@ -140,7 +140,7 @@ export interface ReturnFacts {
 }
 
 /** Says why a box may not come back by itself, or returns undefined if it may. */
-export function findRefusal(facts: ReturnFacts): ShutOutReason | undefined {
+function findRefusal(facts: ReturnFacts): ShutOutReason | undefined {
   const { record, epoch, level, caller, question, now } = facts;
   if (record?.removed) return "removed";
   if (!record || record.awaited || !isListed(record, caller)) return "unlisted";

@@ -49,8 +49,8 @@ export interface CheckResult {
 const maxInvitations = 8;
 
 export class Standing {
-  /** True once this voter has replaced its own expired certificate, because its whole cluster was off. */
-  hasSignedItself = false;
+  /** When this voter replaced its own expired certificate, because its whole cluster had been off. */
+  signedItselfAt: number | undefined;
   readonly #parts: StandingParts;
   #refusal: ShutOutReason | undefined;
   #welcome: Welcome | undefined;
@@ -127,8 +127,9 @@ export class Standing {
       return result ? this.#accept({ ...result, own, place, copy }) : {};
     }
     const isNeeded = replies.some(({ answer }) => answer.is === "undecided" && answer.needsCaller);
-    if (!hasExpired || place.role !== "voter" || this.#refusal || !(isOnlyVoter || isNeeded)) return {};
-    this.hasSignedItself = true;
+    const isRefused = this.#refusal !== undefined && this.#refusal !== "clock";
+    if (!hasExpired || place.role !== "voter" || isRefused || !(isOnlyVoter || isNeeded)) return {};
+    this.signedItselfAt = tools.now();
     return defined({ renewed: await signOwnCertificate(this.#parts, place.node) });
   }
 

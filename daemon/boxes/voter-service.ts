@@ -135,7 +135,7 @@ export function serveVoterRoutes(parts: ServingParts, ca: KeyAndCertificate): vo
     });
     return isRefusal(issued) ? notKnown : { body: issued };
   });
-  peers.serve("vote", async ({ node, body }) => {
+  peers.serve("vote", async ({ node, credential, body }) => {
     const record = accounting.query({ name: "box", id: node as BoxId });
     if (!record?.promoted)
       return {
@@ -144,7 +144,8 @@ export function serveVoterRoutes(parts: ServingParts, ca: KeyAndCertificate): vo
       };
     const { peer, csr } = await readJson<{ peer: string; csr: string }>(body);
     const addresses = [...(record.addresses ?? []), peer.replace(/^https:\/\//, "")];
-    const issued = await issueCertificate(parts, { csr, box: { ...record, addresses }, voter: true });
+    const report = defined({ shows: credential?.fingerprint });
+    const issued = await issueCertificate(parts, { csr, box: { ...record, addresses }, voter: true, report });
     if (isRefusal(issued)) return notKnown;
     const members = await voter.membership.add(node, peer, "anew");
     const response: PromotionResponse = {

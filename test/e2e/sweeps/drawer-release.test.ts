@@ -47,7 +47,7 @@ test("a box of the last release renews at an upgraded voter; once expired, it co
   for (const i of [0, 1]) await waitUntilBack(boxes, i, 51_000);
 
   await putAwayWithPayments(boxes, 1, [0], [10_000]);
-  await clock.shift(400 * dayS);
+  await clock.jump(400 * dayS);
   await startAgain(boxes, 0, 1);
   assert.match(await waitForFinding(boxes.at(0), "box-expired"), /box2/);
   await stopBoxes(boxes, 1);

@@ -51,12 +51,10 @@ test(
     await startAgain(boxes, 0);
     await until(
       () =>
-        boxes
-          .at(0)
-          .client.call("DELETE /api/v1/cluster/boxes/{box}", {
-            params: { box: "box2" },
-            query: { reason: "lost" },
-          }),
+        boxes.at(0).client.call("DELETE /api/v1/cluster/boxes/{box}", {
+          params: { box: "box2" },
+          query: { reason: "lost" },
+        }),
       "it is removed",
     );
     await startAgain(boxes, 1);
@@ -102,7 +100,7 @@ test(
   async (t) => {
     const { clock, boxes } = await startSchool(t, 2, 1);
     await putAwayWithPayments(boxes, 1, [0], [10_000, 20_000]);
-    await clock.shift(400 * dayS);
+    await clock.jump(400 * dayS);
     await startAgain(boxes, 0);
     const holdings = { params: { box: "box2" }, query: { reason: "in repair" } };
     await until(

@@ -84,7 +84,7 @@ test(
     await boxes.at(0).client.call("POST /api/v1/users", { body: { login: "zacharie", name: "Zacharie" } });
     await until(() => names(1), "the observer's ledger names him");
     await putAwayWithPayments(boxes, 1, [0], [10_000]);
-    await clock.shift(400 * dayS);
+    await clock.jump(400 * dayS);
     await startAgain(boxes, 0);
     await until(
       () => payIn(boxes.at(0), 1_000, "meanwhile"),
@@ -114,7 +114,7 @@ test(
   async (t) => {
     const { clock, boxes } = await startSchool(t, 2, 1);
     await putAwayWithPayments(boxes, 1, [0], [10_000]);
-    await clock.shift(400 * dayS);
+    await clock.jump(400 * dayS);
     await startAgain(boxes, 1);
     await waitForFinding(boxes.at(1), "box-expired");
     await assert.rejects(payIn(boxes.at(1), 500, "refused"), /takes no payments/);
@@ -136,7 +136,7 @@ test(
   async (t) => {
     const { clock, boxes } = await startSchool(t, 3, 3);
     await stopBoxes(boxes, 0, 1, 2);
-    await clock.shift(730 * dayS);
+    await clock.jump(730 * dayS);
     for (const i of [0, 1]) await startAgain(boxes, i);
     await until(() => payIn(boxes.at(0), 1_000, "reopened"), "two voters take money");
     for (const i of [0, 1]) await waitUntilBack(boxes, i, 51_000);
@@ -145,7 +145,7 @@ test(
     assert.equal((await boxes.view(2)).role, "voter");
 
     await putAwayWithPayments(boxes, 2, [0, 1], [10_000]);
-    await clock.shift(250 * dayS);
+    await clock.jump(250 * dayS);
     await startAgain(boxes, 0, 1);
     for (const i of [0, 1])
       await until(async () => /certificate of this box was renewed/.test(boxes.at(i).log()), "it renews");
