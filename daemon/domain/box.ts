@@ -122,13 +122,3 @@ export function getUpgradeStatus(boxes: readonly BoxRecord[]): {
  * A box that has not reported for this long is presumed out of use, and an upgrade may proceed without it.
  */
 export const boxOutOfUseMs = 30 * 24 * 60 * 60_000;
-
-/**
- * How many certificate serial numbers are kept per box. A certificate lasts a year and is normally renewed
- * once in that time. It is renewed more often if the response to a renewal gets lost.
- */
-export const maxSerials = 32;
-
-/** Returns what a box's list of revoked certificates becomes when all its present ones are revoked too. */
-export const listRevokedSerials = ({ serials = [], revoked = [] }: BoxRecord): readonly string[] =>
-  [...new Set([...serials, ...revoked])].slice(0, 2 * maxSerials);

@@ -1,10 +1,11 @@
 // Records that a box has come back to its cluster, by a renewal of its expired certificate or with a token.
-import { type BoxRecord, listRevokedSerials } from "../../domain/box.ts";
+import type { BoxRecord } from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { boxReturnsFrom, featureLevelOf } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../transaction-view.ts";
+import { listRevokedSerials } from "./box-certificates.ts";
 
 /** Returns the field that records a box's return as an observer, which administrators are shown. */
 export function describeReturn(view: View, { role }: BoxRecord): Pick<BoxRecord, "returned"> {

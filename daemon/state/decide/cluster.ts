@@ -1,12 +1,6 @@
 // Decides cluster membership: boxes join with a single-use token, report their details, and can be removed
 // permanently.
-import {
-  type BoxRecord,
-  type BoxRole,
-  boxOutOfUseMs,
-  listRevokedSerials,
-  maxSerials,
-} from "../../domain/box.ts";
+import { type BoxRecord, type BoxRole, boxOutOfUseMs } from "../../domain/box.ts";
 import { type InvitedBox, isJoinTokenValid } from "../../domain/join-token.ts";
 import { defined } from "../../domain/defined.ts";
 import { type BoxId, isName } from "../../domain/ids.ts";
@@ -18,6 +12,7 @@ import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { endAlerts } from "./alerts.ts";
 import { appendAuditRow } from "./audit.ts";
+import { toRenewedCertificateFields, withConfirmedCertificate, withRole } from "./box-certificates.ts";
 import { describeReturn, readmitBox } from "./box-returns.ts";
 import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts";
 import { isObserverBox } from "./observers.ts";
@@ -359,36 +354,6 @@ function withReportTime(
   at: number,
 ): BoxRecord {
   return Math.abs(at - (before.saidAt ?? 0)) < dayMs ? before : { ...before, saidAt: at };
-}
-
-/**
- * Records a box's renewed certificate. The previous certificate stays valid until the box confirms the new
- * one, because the response that carries the new one can get lost, even several times.
- */
-function toRenewedCertificateFields(
-  before: BoxRecord,
-  { fingerprint, serial }: { fingerprint: string; serial: string },
-): Partial<BoxRecord> {
-  const serials = [serial, ...(before.serials ?? [])].slice(0, maxSerials);
-  return {
-    serials,
-    ...(before.fingerprint === undefined ? { fingerprint } : { nextFingerprint: fingerprint }),
-  };
-}
-
-function withConfirmedCertificate(before: BoxRecord, shows: string | undefined): BoxRecord {
-  const { nextFingerprint, ...rest } = before;
-  return shows !== undefined && shows === nextFingerprint ? { ...rest, fingerprint: shows } : before;
-}
-
-/**
- * Changes a box's role. A demoted voter's certificates are revoked, since they would give access to etcd
- * until they expire.
- */
-function withRole(box: BoxRecord, role: BoxRole): BoxRecord {
-  if (box.role !== "voter" || role === "voter") return { ...box, role };
-  const { promoted: _promoted, serials = [], ...rest } = box;
-  return { ...rest, serials, role, revoked: listRevokedSerials(box) };
 }
 
 /** Allows a box to become a voting member of the cluster. Idempotent. */

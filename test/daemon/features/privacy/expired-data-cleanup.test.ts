@@ -323,11 +323,19 @@ test("an erasure takes no words from others who have, or had, the same name", ()
   assert.deepEqual(due(payment, later + day), [], "the id says that it is another");
 });
 
-test("nothing is deleted while the clock is wrong", async () => {
+test("while the clock is wrong nothing is deleted by its age, but an erasure is applied", async () => {
   const place = await withZoe("skewed");
   await place.keep();
   await place.upkeepAt(start + 4000 * day, false);
   assert.ok([...place.books.rowsAfter(0)].every((row) => row.by.name !== ""));
+  const namesZoe = (): boolean =>
+    [...place.books.rowsAfter(0)].some((row) => "login" in row && row.login === "zoe");
+  assert.ok(namesZoe());
+  const user = place.accounting.query({ name: "user", id: zoe }) ?? assert.fail();
+  await eraseUser(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
+  await place.keep();
+  await place.upkeepAt(start + 4000 * day, false);
+  assert.equal(namesZoe(), false);
   await place.close();
 });
 

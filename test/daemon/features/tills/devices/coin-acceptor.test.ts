@@ -38,3 +38,20 @@ test("a hopper that falls silent amid a payout is no longer offered, and what it
   await hall.pass(6_000);
   assert.deepEqual([hall.credit, visit.givesBack, hall.disk.waiting], [170, false, []]);
 });
+
+test("the coin slot stays closed while the box may take no money", async () => {
+  for (const mayTake of [false, true]) {
+    const hall = new PaymentTerminal();
+    const point = new CashPoint({
+      ...hall.restart(),
+      box: hall.box.deps.box,
+      mayTakeMoney: async () => mayTake,
+    });
+    let isOpen = false;
+    const admit = async (open: boolean): Promise<void> => void (isOpen = open);
+    point.reports.ready({ admit, takesMoney: true, trouble: undefined, hoppers: [] });
+    point.visit({ user, onCoin: () => undefined, backAsked: () => undefined });
+    await hall.pass(50);
+    assert.equal(isOpen, mayTake);
+  }
+});
