@@ -329,7 +329,7 @@ test("while the clock is wrong nothing is deleted by its age, but an erasure is 
   await place.upkeepAt(start + 4000 * day, false);
   assert.ok([...place.books.rowsAfter(0)].every((row) => row.by.name !== ""));
   const namesZoe = (): boolean =>
-    [...place.books.rowsAfter(0)].some((row) => "login" in row && row.login === "zoe");
+    [...place.books.rowsAfter(0)].some((row) => "login" in row && row.login === "zoe.quartz");
   assert.ok(namesZoe());
   const user = place.accounting.query({ name: "user", id: zoe }) ?? assert.fail();
   await eraseUser(place.accounting, { user, by, formerLogins: [], salt: "box", now: 0 });
