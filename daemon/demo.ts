@@ -115,7 +115,7 @@ scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
     (started) => started.close(),
   );
   printLine(
-    `A school's box is running, with ${school.printers.length} printers, ${school.members.length} people and two school years behind it: ${box.ready.ipp}`,
+    `A school's box is running, with ${school.printers.length} simulated printers, ${school.members.length} people and two school years behind it: ${box.ready.ipp}`,
   );
   printDemoLinks(
     box,

@@ -44,6 +44,7 @@ import {
   sumBalances,
 } from "./queries.ts";
 import {
+  createTillHeldReader,
   listRecentDifferenceRows,
   listTillDifferences,
   listTillRows,
@@ -102,6 +103,8 @@ export interface Books {
   tillDifferences(till: TillName): readonly TillDifference[];
   /** Returns the latest rows in which any till booked a difference, newest first. */
   recentDifferenceRows(since: number): readonly TillRow[];
+  /** Returns how much money a till held just before one of its rows. */
+  tillHeldBefore(till: TillName, row: RowId): number;
   /**
    * Returns the range of ledger rows that belong in a year's archive. The year starts at `from` (inclusive)
    * and ends at `to` (exclusive).
@@ -160,6 +163,7 @@ export function openBooks(
     statement: (account, statementOptions) => readStatement(file, account, statementOptions),
     tillRows: (till, query) => listTillRows(file, till, query),
     recentDifferenceRows: (since) => listRecentDifferenceRows(file, since),
+    tillHeldBefore: createTillHeldReader(file),
     tillDifferences: (till) => listTillDifferences(file, till),
     archive: (from, to, year) => findArchiveSpan(file, from, to, year),
     archiveRows: (first, last) => iterateArchiveRows(file, first, last),

@@ -30,6 +30,7 @@ export interface LedgerReader
       | "tillRows"
       | "tillDifferences"
       | "recentDifferenceRows"
+      | "tillHeldBefore"
       | "archive"
       | "archiveRows"
       | "entries"
@@ -120,6 +121,7 @@ export function createLedgerReader({
     }),
     statement: (account, options) => books.statement(account, options),
     tillRows: (till, query) => books.tillRows(till, query),
+    tillHeldBefore: (till, row) => books.tillHeldBefore(till, row),
     recentDifferenceRows: (since) => books.recentDifferenceRows(since),
     tillDifferences: (till) => books.tillDifferences(till),
     archive: (...args) => books.archive(...args),

@@ -64,6 +64,27 @@ export function listRecentDifferenceRows(books: BooksFile, since: number): TillR
 }
 
 /**
+ * Creates a function that returns how much money a till held just before a ledger row. It remembers its last
+ * answer for each till and adds up only the rows in between, because a till has years of rows.
+ */
+export function createTillHeldReader(books: BooksFile): (till: TillName, row: RowId) => number {
+  const lastAnswers = new Map<TillName, { readonly seq: number; readonly held: number }>();
+  const select = `SELECT coalesce(sum(amount), 0) AS amount FROM leg
+    WHERE account = ? AND currency = 'money' AND seq >= ? AND seq < ?`;
+  return (till, row) =>
+    books.guard(() => {
+      const seq = Number(books.database.prepare(`SELECT ${seqOfRowId} AS seq`).get(row)?.["seq"]);
+      const last = lastAnswers.get(till) ?? { seq: 0, held: 0 };
+      const range = [Math.min(seq, last.seq), Math.max(seq, last.seq)];
+      const between = Number(books.database.prepare(select).get(tillAccount(till), ...range)?.["amount"]);
+      // Money that enters a till is booked as a negative amount in the till's account.
+      const held = seq > last.seq ? last.held - between : last.held + between;
+      lastAnswers.set(till, { seq, held });
+      return held;
+    });
+}
+
+/**
  * Returns a till's rows with this receipt number, newest first. There are several only if the number was
  * issued twice.
  */

@@ -29,7 +29,7 @@ const homework = (): Uint8Array => buildCalibrationPdf("Quoin demo");
 export async function printOnce(box: DemoBox, paper: string, printLine: PrintLine): Promise<DemoPrintResult> {
   const balanceBefore = await box.credit(login);
   printLine("\nAmélie prints three pages, one in colour, from her computer:");
-  const number = await box.submit(homework(), login, "Homework");
+  const number = await box.submit(homework(), login, "Devoir de sciences");
   printLine(`  job ${number} is in the box, encrypted, and waits for her card: nothing is printed yet`);
   printLine("\nShe presents her card at the printer and presses print twice: all, then go.");
   const row = await releaseByCard(box);
@@ -57,7 +57,17 @@ export async function printWithCups(
   await writeFile(file, homework());
   const { host } = new URL(box.ready.ipp.replace(/^ipp:/, "http:"));
   try {
-    await promisify(execFile)("lp", ["-h", host, "-U", login, "-d", queue, "-t", "Homework again", file]);
+    await promisify(execFile)("lp", [
+      "-h",
+      host,
+      "-U",
+      login,
+      "-d",
+      queue,
+      "-t",
+      "Devoir de sciences, bis",
+      file,
+    ]);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return;
     throw error;

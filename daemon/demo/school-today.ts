@@ -155,8 +155,11 @@ async function scanDocuments({ box, password, ftpPort }: Today): Promise<void> {
     password: scanner.password,
   });
   const document = buildDemoPdf([{ heading: "Autorisation de sortie", lines: ["Signée par les parents."] }]);
-  for (const folder of ["amelie/", "c.martin/", ""])
-    await sendScan(scanner, `${folder}Autorisation de sortie.pdf`, document);
+  for (const number of [1, 2, 3]) await sendScan(scanner, `Autorisation de sortie ${number}.pdf`, document);
+  // Nobody is signed in at the copier, so the scans have no owner. One is left for the viewer to assign.
+  const { scans } = await box.call<{ scans: { id: string }[] }>("GET /scans");
+  for (const [place, login] of ["amelie", "c.martin"].entries())
+    await box.call(`PUT /scans/${scans[place]?.id}/owner`, { login });
 }
 
 /** Uploads the log of a CUPS server, through which the office prints without the box. */
@@ -164,7 +167,7 @@ function countServerPrints({ box }: Today): Promise<unknown> {
   const lines = ["Bulletins", "Factures de cantine", "Emplois du temps"].map((title, place) => {
     const [year, month, day] = dateAt(systemClock.now() - (place + 1) * dayMs, "UTC").split("-");
     const monthName = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ")[Number(month) - 1];
-    return `intendance m.aubree ${place + 1} [${day}/${monthName}/${year}:09:12:00 +0000] total ${24 + 7 * place} - intendance ${title} - one-sided\n`;
+    return `Intendance m.aubree ${place + 1} [${day}/${monthName}/${year}:09:12:00 +0000] total ${24 + 7 * place} - intendance ${title} - one-sided\n`;
   });
   return box.call("POST /print-logs", Buffer.from(lines.join("")));
 }

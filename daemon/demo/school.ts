@@ -224,7 +224,7 @@ export const simulatedCapabilitiesOf = ({ query }: SchoolPrinter, askedAt: numbe
   const color = !query.includes("color=no");
   const a3 = !query.includes("a3=no");
   return {
-    makeModel: "Quoin simulated printer",
+    makeModel: "Quoin Simulation",
     formats: ["application/pdf", "image/jpeg", "image/pwg-raster", "image/urf"],
     color,
     duplex: true,

@@ -16,11 +16,11 @@ const words = {
   en: { title: "See as", failed: "Sign in with the demonstration’s password." },
 };
 
-/** On a narrow screen the bar is collapsed, so that it does not cover the page's header. */
+/** On a narrow screen the bar is collapsed and stands above the page, whose header has no room for it. */
 const style = `
 nav { position: fixed; inset: 0 0 auto; z-index: 190; margin: auto; width: fit-content; max-width: 100vw;
-  display: flex; flex-wrap: wrap; justify-content: center; gap: 0 2px; padding: 1px 6px; box-sizing: border-box;
-  border-radius: 0 0 10px 10px; background: #1a2332; color: #fff; font: 500 13px/24px "Inter Variable", system-ui }
+  display: flex; flex-wrap: wrap; justify-content: center; gap: 0 2px; padding: 0 6px; box-sizing: border-box;
+  border-radius: 0 0 10px 10px; background: #1a2332; color: #fff; font: 500 13px/22px "Inter Variable", system-ui }
 button { all: unset; padding: 0 8px; border-radius: 6px; cursor: pointer }
 button:hover { background: #475162 }
 button:focus-visible { outline: 2px solid #fff }
@@ -29,14 +29,14 @@ button[aria-expanded] { color: #c9ced6 }
 button[aria-expanded=false] ~ * { display: none }
 p { margin: 0 8px; flex-basis: 100%; text-align: center }
 p:empty { display: none }
-@media (max-width: 760px) { button:not([aria-expanded]) { line-height: 44px } }
+@media (max-width: 899px) { nav { position: static; width: auto; border-radius: 0 } button { line-height: 44px } }
 @media print { nav { display: none } }`;
 
 /** The script that draws the bar. It knows the logins, but never the password. */
 export const seeAsScript = `const accounts = ${JSON.stringify(seeAsAccounts)};
 const words = ${JSON.stringify(words)};
 const make = (tag) => document.createElement(tag);
-const host = document.body.appendChild(make("div")).attachShadow({ mode: "open" });
+const host = document.body.insertBefore(make("div"), document.body.firstChild).attachShadow({ mode: "open" });
 host.appendChild(make("style")).textContent = ${JSON.stringify(style)};
 const bar = host.appendChild(make("nav"));
 const toggle = bar.appendChild(make("button"));
@@ -44,7 +44,9 @@ const buttons = accounts.map(() => bar.appendChild(make("button")));
 const problem = bar.appendChild(make("p"));
 const language = () => (document.documentElement.lang === "en" ? "en" : "fr");
 problem.role = "status";
-toggle.ariaExpanded = String(innerWidth > 760);
+const wide = matchMedia("(min-width: 900px)");
+wide.onchange = () => (toggle.ariaExpanded = String(wide.matches));
+wide.onchange();
 toggle.onclick = () => (toggle.ariaExpanded = String(toggle.ariaExpanded !== "true"));
 function translate() {
   bar.ariaLabel = toggle.textContent = words[language()].title;

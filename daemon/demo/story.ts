@@ -109,7 +109,7 @@ const countPrintedFiles = ({ paper }: DemoBoxes): number =>
 async function releaseAtOtherBox(boxes: DemoBoxes, printLine: PrintLine): Promise<void> {
   const { at } = boxes;
   printLine("\nShe sends three pages at the hall, and shows her card at the library:");
-  await at("hall").submit(homework(), "amelie", "Homework");
+  await at("hall").submit(homework(), "amelie", "Devoir de sciences");
   await at("library").until(
     "the job at the library",
     async () => (await listPricedJobs(at("library"))).length === 1 || undefined,

@@ -79,6 +79,7 @@ function inventMembers(): SchoolMember[] {
 
 export const wholeSchoolMembers: readonly SchoolMember[] = inventMembers();
 
+/** The simulated printers. The school's ninth printer is known only from the log of a print server. */
 export const wholeSchoolPrinters: readonly SchoolPrinter[] = [
   ...schoolPrinters,
   { name: "repro", title: "Reprographie", query: "?color=no&black=88", price: "noir", forStaff: true },
@@ -89,7 +90,6 @@ export const wholeSchoolPrinters: readonly SchoolPrinter[] = [
     query: "?a3=no&black=66&cyan=84&magenta=79&yellow=75",
     price: "default",
   },
-  { name: "informatique", title: "Salle informatique", query: "?color=no&a3=no&black=38", price: "noir" },
   {
     name: "secretariat",
     title: "Secrétariat",

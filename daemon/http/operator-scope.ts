@@ -206,6 +206,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
         ...period,
       ),
     tillRows: (till, query) => books.tillRows(till, { ...query, users: users() }),
+    tillHeldBefore: (till, row) => books.tillHeldBefore(till, row),
     recentDifferenceRows: (since) =>
       books
         .recentDifferenceRows(since)

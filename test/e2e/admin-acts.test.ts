@@ -67,8 +67,7 @@ test("jobs are given to another with a reason, moved and released together; what
   });
   t.after(() => box.client.call("DELETE /api/v1/printers/{printer}", { params: { printer: "attic" } }));
   await page.getByLabel("Tout choisir").check();
-  await page.getByRole("button", { name: "Autres actions" }).click();
-  await page.getByRole("menuitem", { name: "Libérer 3 impressions" }).click();
+  await page.getByRole("button", { name: "Libérer 3 impressions" }).click();
   await page.getByText("Chacun paie le prix").waitFor();
   await picture("acts-jobs-release");
   if (isSweep) await accessible();

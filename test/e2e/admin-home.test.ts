@@ -46,9 +46,6 @@ test("home fits one screen, settles a refund and a shortage, and names the print
   await mustRequest(socket, "PUT tills/desk", { title: "Accueil" });
   await mustRequest(socket, "POST tills/desk/opening", { float: 100_000 });
   await mustRequest(socket, "POST tills/desk/count", { cash: 95_000 });
-  // The checklist of an unfinished first run would stand above the inbox.
-  for (const { step, state } of (await client.call("GET /api/v1/first-run/steps", {})).steps)
-    if (state === "waiting") await mustRequest(socket, `PUT first-run/steps/${step}`, { declined: true });
   await printer.close();
   await client.call("PUT /api/v1/printers/{printer}", {
     params: { printer: "hall" },
@@ -61,7 +58,17 @@ test("home fits one screen, settles a refund and a shortage, and names the print
   await page.getByText("Il manque 0,50 € dans la caisse").waitFor();
   await page.getByRole("paragraph").getByText("0,30 €", { exact: true }).waitFor();
   await tiles.first().getByText("hors ligne").waitFor();
-  await page.getByRole("region", { name: say("fr", "first-run.title") }).waitFor({ state: "detached" });
+  await page.getByText("9,50 € comptés, 10,00 € attendus").waitFor();
+  const checklist = page.getByRole("region", { name: say("fr", "first-run.title") });
+  await checklist.waitFor();
+  await picture("admin-home-checklist");
+  assert.ok(
+    await page.evaluate("document.documentElement.scrollHeight <= innerHeight"),
+    "with the checklist",
+  );
+  for (const { step, state } of (await client.call("GET /api/v1/first-run/steps", {})).steps)
+    if (state === "waiting") await mustRequest(socket, `PUT first-run/steps/${step}`, { declined: true });
+  await checklist.waitFor({ state: "detached" });
   assert.deepEqual([await tasks.count(), await tiles.count()], [5, 9]);
   await picture("admin-home");
   assert.ok(await page.evaluate("document.documentElement.scrollHeight <= innerHeight"), "no scrolling");

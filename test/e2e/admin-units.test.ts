@@ -197,8 +197,7 @@ test("a class is put into a group that may never print in colour, and people joi
   await moveTo(page, "/admin/accounts");
   for (const name of ["Lina Roux", "Noé Blanc"]) await page.getByLabel(`Choisir ${name}`).check();
   await page.getByText("2 personnes : Lina Roux et Noé Blanc").waitFor();
-  await page.getByRole("button", { name: "Autres actions" }).click();
-  await page.getByRole("menuitem", { name: "Groupes de 2 personnes" }).click();
+  await page.getByRole("button", { name: "Ajouter à un groupe" }).click();
   await page.getByRole("combobox", { name: "Groupe", exact: true }).fill("Sixièmes");
   await page.getByRole("option", { name: "Sixièmes" }).click();
   await page.getByText("Entre dans Sixièmes, Élèves.").waitFor();

@@ -5,7 +5,7 @@ import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.
 import { startFakePrinter } from "../fakes/printer.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, printJob, removeDirectory } from "./box-process.ts";
+import { addPerson, printJob, removeDirectory, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole, openConsolePage } from "./console.ts";
 import { fetchHeldJobs, fetchUser, shareHall, startHall, waitForPricedJobs } from "./hall.ts";
@@ -316,6 +316,15 @@ test("an undo covers nothing, lasts ten seconds, and ends at the next action", {
   assert.ok(toast.x + toast.width <= sheet.x, "beside the page");
   assert.ok(toast.y >= lastHead.y + lastHead.height && toast.y + toast.height <= account.y, "below the menu");
   await stopClock();
+  await page.setViewportSize({ width: 390, height: 400 });
+  await until("the page to end above the toast on a phone", async () => {
+    await page.evaluate("scrollTo(0, document.documentElement.scrollHeight)");
+    const strip = await page.locator("[data-toast]").boundingBox();
+    const above = await page.getByRole("main").boundingBox();
+    const isFoot = strip?.width === 390 && Math.round(strip.y + strip.height) === 400;
+    return (isFoot && above && above.y + above.height <= strip.y + 1) || undefined;
+  });
+  await page.setViewportSize({ width: 1366, height: 768 });
   await page.clock.runFor(10_000);
   await undo.waitFor({ state: "detached" });
 

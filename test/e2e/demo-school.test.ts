@@ -140,7 +140,7 @@ test("a ready school: two years whose books add up, nine printers, one jammed, a
     "ready",
     "its terminal takes coins",
   );
-  assert.equal(printers.length, 10, "nine, and one that only a print server counts");
+  assert.equal(printers.length, 9, "eight simulated ones, and one that only a print server counts");
   assert.deepEqual(
     printers
       .filter(({ name, state }) => state !== "idle" && !name.includes("intendance"))

@@ -1,18 +1,29 @@
-// Visits every linked page of the console and the portal, in both languages and themes, on desktop and phone,
-// with malicious names and titles. No script may run, nothing may overflow, everything must be accessible,
-// and nothing untranslated.
+// Visits every page in the console's table of pages and every linked page of the portal, below the
+// demonstration's bar, in both languages and themes, on desktop and phone, with malicious names and titles. No
+// script may run, nothing may overflow, everything must be accessible, and nothing untranslated.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
+import { startSeeAs } from "../../daemon/demo/see-as.ts";
 import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { mustRequest } from "../daemon/http/lesser-roles/school.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
+import { loadConsolePages } from "../webui/console-pages.ts";
 import { addPerson, printJob, type TestBox } from "./box-process.ts";
 import { browserTestMs, openBrowser, openWindow, sizes, type Window } from "./browser.ts";
 import { addAdministrator, params, password, submitSignIn } from "./console.ts";
 import { releaseWithCard, startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
-// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { goTo, isSettled, isStillIn, linkedPaths, widerThanWindow } from "./in-page.mjs";
+import {
+  goTo,
+  isSettled,
+  isStillIn,
+  linkedPages,
+  linkedPaths,
+  listLookFaults,
+  widerThanWindow,
+  // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
+} from "./in-page.mjs";
 import { findForeignTexts } from "./one-language.ts";
 
 const skip = needs("chromium-headless-shell");
@@ -45,6 +56,10 @@ async function startHostileBox(t: TestContext): Promise<TestBox> {
     once: "a-hostile-reason",
     body: { amount: 100 as never, reason: bad.reason },
   });
+  const socket = { socketPath: `${box.data}/quoin.sock` };
+  for (const units of ["groups", "activities", "sites"])
+    await mustRequest(socket, `PUT ${units}/choir`, { title: bad.name.slice(0, 60) });
+  await mustRequest(socket, "PATCH budgets/activity/choir", { pays: true });
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "mallory", bad.titles[0]);
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box, "04FFEE11");
@@ -57,6 +72,9 @@ async function startHostileBox(t: TestContext): Promise<TestBox> {
   return box;
 }
 
+const nameOf = async ({ client }: TestBox): Promise<string> =>
+  (await client.call("GET /api/v1/status", {})).name;
+
 /** Waits until the page has its heading and has finished loading. */
 async function waitUntilLoaded(page: Page): Promise<void> {
   await page.locator("main :is(h1, h2)").filter({ visible: true }).first().waitFor();
@@ -65,12 +83,14 @@ async function waitUntilLoaded(page: Page): Promise<void> {
 
 /**
  * Returns the paths that the page links to and that start with `below`. Links to users' account pages are
- * left out, except for the user with the malicious name.
+ * left out, except for the user with the malicious name. A sweep also opens the tabs of records.
  */
-const listLinkedPaths = async (page: Page, below: string): Promise<string[]> =>
-  (await page.evaluate(linkedPaths)).filter(
+async function listLinkedPaths(page: Page, below: string): Promise<string[]> {
+  const recordTabs = isSweep ? (await page.evaluate(linkedPages)).filter((at) => /\?tab=\w+$/.test(at)) : [];
+  return [...(await page.evaluate(linkedPaths)), ...recordTabs].filter(
     (path) => path.startsWith(below) && !/\/accounts\/(?!mallory)/.test(path),
   );
+}
 
 async function checkPage(
   { page, assertAccessible: accessible, picture }: Window,
@@ -94,6 +114,9 @@ async function checkPage(
   // Look for unfilled placeholders, except in CUPS's format syntax: `%{media}`.
   assert.doesNotMatch(text, /(?<!%)\{\w+\}|undefined|NaN|\[object/, `a hole in a sentence on ${page.url()}`);
   assert.notEqual(await page.title(), "ran", `a name ran on ${page.url()}`);
+  // The portal has a filled button for each waiting document.
+  const maxFilled = page.url().includes("/admin") ? 1 : bad.titles.length;
+  assert.deepEqual(await page.evaluate(listLookFaults, maxFilled), [], page.url());
   await page.setViewportSize(sizes.phone);
   await waitUntilLoaded(page);
   const sticksOut = await page.evaluate(widerThanWindow);
@@ -105,28 +128,41 @@ for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
   test(`every page stands bad names, in ${language}`, { skip, timeout: 2 * browserTestMs }, async (t) => {
     const box = await startHostileBox(t);
     const browser = await openBrowser(t);
-    for (const [login, start] of [
-      [params.login, "/admin"],
-      ["mallory", "/"],
+    const seeAs = await startSeeAs({ box: box.ready.http, password, isPasswordSecret: false });
+    t.after(() => seeAs.close());
+    const { pages, records } = await loadConsolePages();
+    const recordFolders = records
+      .filter(({ at }) => at.includes(":"))
+      .map(({ at }) => at.replace(/:\w+$/, ""));
+    for (const [login, start, listed, folders] of [
+      [
+        params.login,
+        "/admin",
+        [...pages.map(({ at }) => at), `/admin/boxes/${await nameOf(box)}`],
+        recordFolders,
+      ],
+      ["mallory", "/", ["/my/approvals"], ["/my/receipt/"]],
     ] as const) {
       const window = await openWindow(t, browser, { language });
-      await window.page.goto(new URL(start, box.ready.http).href);
+      await window.page.goto(new URL(start, seeAs.address).href);
       await submitSignIn(window.page, login, language);
       await waitUntilLoaded(window.page);
+      await window.page.locator("nav button[aria-expanded=true]").waitFor();
       const seen = new Set<string>();
-      const toSee: string[] = [start];
+      const toSee: string[] = [start, ...listed];
       for (let path = toSee.shift(); path !== undefined; path = toSee.shift()) {
         if (seen.has(path)) continue;
         seen.add(path);
         await window.page.evaluate(goTo, path);
         await waitUntilLoaded(window.page);
         await t.test(`${login} at ${path}`, () =>
-          checkPage(window, language, `${login}${path.replaceAll("/", "-")}`),
+          checkPage(window, language, `${login}${path.replaceAll(/\W+/g, "-").slice(0, 80)}`),
         );
         await window.page.setViewportSize(sizes.desk);
         toSee.push(...(await listLinkedPaths(window.page, start === "/" ? "/my" : start)));
       }
-      assert.ok(seen.size >= 5, `only ${[...seen]}`);
+      const unseen = folders.filter((folder) => ![...seen].some((path) => path.startsWith(folder)));
+      assert.deepEqual(unseen, [], "a record of each kind was opened");
     }
   });
 }

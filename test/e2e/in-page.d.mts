@@ -6,6 +6,7 @@ export function isAtRest(): boolean;
 export function widerThanWindow(): number;
 export function linkedPaths(): string[];
 export function linkedPages(): string[];
+export function listLookFaults(maxFilled: number): string[];
 export function cutLabels(): string[];
 export function hasWorker(): boolean;
 export function hasPictures(): boolean;

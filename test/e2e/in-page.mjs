@@ -45,6 +45,19 @@ export const cutLabels = () =>
       );
     })
     .map((each) => `cut: ${each.tagName} ${each.textContent.trim().slice(0, 60)}`);
+/** Lists texts below 13 px, texts in capitals, and the filled buttons if there are more than `maxFilled`. */
+export const listLookFaults = (maxFilled) => {
+  const shown = [...document.querySelectorAll("main *")].filter((each) => each.checkVisibility());
+  const texts = shown.filter(({ childNodes }) => [...childNodes].some(({ data }) => data?.trim()));
+  const filled = shown.filter((each) =>
+    each.matches(".mantine-Button-root:is([data-variant=filled], :not([data-variant]))"),
+  );
+  return Object.entries({
+    small: texts.filter((each) => Number.parseFloat(getComputedStyle(each).fontSize) < 13),
+    capitals: texts.filter((each) => getComputedStyle(each).textTransform === "uppercase"),
+    filled: filled.length > maxFilled ? filled : [],
+  }).flatMap(([fault, found]) => found.map(({ textContent }) => `${fault}: ${textContent.slice(0, 60)}`));
+};
 export const hasWorker = () => navigator.serviceWorker.controller !== null;
 export const hasPictures = () =>
   [...document.querySelectorAll("section img")].every(({ naturalWidth }) => naturalWidth > 300);

@@ -105,8 +105,7 @@ test("the console gives slips after an import, and a phone signs in with the QR 
   await page.goto(new URL("/admin/accounts", box.ready.http).href);
   for (const name of [/ines\.roux/, /amelie/])
     await page.getByRole("row", { name }).getByRole("checkbox").check();
-  await page.getByRole("button", { name: "Autres actions", exact: true }).click();
-  await page.getByRole("menuitem", { name: "Fiches et liens", exact: true }).click();
+  await page.getByRole("button", { name: "Fiches et liens", exact: true }).click();
   await page.getByRole("checkbox", { name: /\(ines\.roux\)$/ }).check();
   await page.getByRole("button", { name: "Télécharger 2 fiches", exact: true }).waitFor();
   await page.setViewportSize({ width: 390, height: 844 });

@@ -89,6 +89,14 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
           row.kind === "till" && row.till.act === "difference" && row.at >= since ? [row] : [],
         )
         .toReversed(),
+    tillHeldBefore: (till, id) =>
+      world.rows
+        .slice(
+          0,
+          world.rows.findIndex((row) => row.id === id),
+        )
+        .flatMap((row) => ("legs" in row ? row.legs : []))
+        .reduce((held, { account, amount }) => (account === `till.${till}` ? held - amount : held), 0),
     tillDifferences: (till) =>
       world.rows.flatMap((row) =>
         row.kind === "till" && row.till.name === till && row.till.act === "difference"

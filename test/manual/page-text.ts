@@ -11,6 +11,10 @@ const volatilePatterns: readonly (readonly [RegExp, string])[] = [
   [/(\/[^\s/]+)+\/quoin\.yaml/g, "FILE"],
   [/\/\S*quoin-e2e-[^\s/]+\/network\b/g, "FOLDER"],
   [/\b(simulated:|ipps?:\/\/|https?:\/\/)[^\s"')]+/g, "ADDRESS"],
+  // The age of an event and the duration of a printer's fault depend on when the picture is taken.
+  [/\bil y a \d+ min\b|\b\d+ min\.? ago\b|à l['’]instant|\bjust now\b|\b(maintenant|now)\b/gi, "AGE"],
+  [/\b(depuis|for) \d+ (seconde?|minute|heure|hour|jour|day)s?\b/gi, "AGE"],
+  [/\b\d+ (seconde?|minute|heure|hour)s?\b/g, "DURATION"],
   [/\d{1,2}(er)? \p{L}{3,9}\.? \d{4}(,? \d{2}:\d{2}(:\d{2})?)?/gu, "DATE"],
   [
     /(\p{L}{3,9}\.? )?\b\d{1,2}(er)? (janv|févr|mars|avr|mai|juin|juil|août|sept|oct|nov|déc|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Dec|Nov)\p{L}*\.?/gu,

@@ -1,5 +1,16 @@
 // Online top-up in the portal: amount buttons that lead to the provider's page, and the latest payments.
-import { Alert, Anchor, Button, Card, Group, SegmentedControl, Stack, Text, Title } from "@mantine/core";
+import {
+  Alert,
+  Anchor,
+  Button,
+  Card,
+  Group,
+  SegmentedControl,
+  SimpleGrid,
+  Stack,
+  Text,
+  Title,
+} from "@mantine/core";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
@@ -120,12 +131,13 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
           data={ways.map(({ contract, title }) => ({ value: contract, label: title }))}
         />
       )}
-      <Group gap="xs">
+      <SimpleGrid cols={{ base: 2, sm: 4 }} spacing="xs">
         {method.amounts.map((each) => (
           <Button
             key={each}
             className="figures"
             variant="light"
+            px={4}
             disabled={pay.isPending}
             onClick={() => pay.mutate(each)}
           >
@@ -133,11 +145,11 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
           </Button>
         ))}
         {!isOther && (
-          <Button variant="subtle" onClick={() => setOther(true)}>
+          <Button variant="subtle" px={4} onClick={() => setOther(true)}>
             {say("pay.other")}
           </Button>
         )}
-      </Group>
+      </SimpleGrid>
       {isOther && (
         <form
           onSubmit={(event) => {

@@ -23,6 +23,7 @@ import { foldForSearch } from "../../daemon/words/index.ts";
 import { type Cell, toCsv } from "./csv.ts";
 import { downloadCsv } from "./download.ts";
 import { EmptyState } from "./empty.tsx";
+import { type Selection, SelectionBar } from "./selection-bar.tsx";
 import classes from "./table.module.css";
 import { collatorOf, type TableView, useTableView } from "./table-view.ts";
 import { useWords } from "./words.tsx";
@@ -48,13 +49,6 @@ export interface Column<Row> {
    * Marks a column that is hidden by default on small screens only, where it would push others out of view.
    */
   readonly spare?: true;
-}
-
-export interface Selection {
-  readonly selected: ReadonlySet<string>;
-  readonly select: (keys: ReadonlySet<string>) => void;
-  /** Label of a row's checkbox: "Select essay.pdf". */
-  readonly label: (key: string) => string;
 }
 
 export interface TableProps<Row> {
@@ -108,6 +102,7 @@ export function DataTable<Row>(props: TableProps<Row>) {
   return (
     <Stack gap="sm">
       <Toolbar {...props} columns={columns} view={view} found={found ?? []} />
+      {selection?.actions && <SelectionBar selection={selection} keys={rows?.map(keyOf) ?? []} />}
       {found === undefined && <Skeleton h={220} />}
       {found?.length === 0 &&
         (view.filter === "" ? (
@@ -249,6 +244,9 @@ function Toolbar<Row>({
     const lines = all.map((row) => exportedColumns.map(({ cell, text }) => (cell ?? text)(row)));
     downloadCsv(`${name}.csv`, toCsv(language, [exportedColumns.map(({ head }) => head), ...lines]));
   };
+  // An empty list has nothing to filter or export.
+  if (rows?.length === 0 && view.filter === "" && !partial)
+    return tools && <Group className={classes.acts}>{tools}</Group>;
   return (
     <Group gap="xs" className={classes.tools}>
       <TextInput

@@ -33,6 +33,19 @@ export function ToastProvider({ children }: { readonly children: ReactNode }) {
   );
 }
 
+/** Tells the style sheets how high the toast is, so that they can keep that much room for it. */
+function publishHeight(bar: HTMLDivElement): () => void {
+  const { style } = document.documentElement;
+  const observer = new ResizeObserver(() =>
+    style.setProperty("--quoin-toast-height", `${bar.offsetHeight}px`),
+  );
+  observer.observe(bar);
+  return () => {
+    observer.disconnect();
+    style.removeProperty("--quoin-toast-height");
+  };
+}
+
 function ToastBar({ toast, close }: { readonly toast: Toast; readonly close: () => void }) {
   const { say } = useWords();
   const client = useQueryClient();
@@ -58,7 +71,7 @@ function ToastBar({ toast, close }: { readonly toast: Toast; readonly close: () 
     [client],
   );
   return (
-    <div className={classes.bar} data-toast>
+    <div className={classes.bar} ref={publishHeight} data-toast>
       <p className={classes.sentence}>{toast.sentence}</p>
       {toast.undo && (
         <button type="button" className={classes.undo} disabled={isPending} onClick={() => mutate()}>

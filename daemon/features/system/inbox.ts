@@ -7,11 +7,12 @@ import { minuteMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/user.ts";
 import { restrictToScope } from "../../http/operator-scope.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
-import type { Language } from "../../words/say.ts";
+import { fill, isKey, type Language, say } from "../../words/say.ts";
 import { countWaitingJobs, listCurrentAlerts } from "../printers/index.ts";
 import { listOpenShortages } from "../tills/index.ts";
 import { listFindings } from "./findings.ts";
 import type { InboxView, TaskView } from "./routes/inbox.ts";
+import type { FindingView } from "./routes/status.ts";
 import type { SystemContext } from "./service.ts";
 
 const maxTasksOfKind = 25;
@@ -71,8 +72,19 @@ export async function readInbox(context: SystemContext, me: User, language: Lang
 async function listFindingTasks(context: SystemContext, language: Language): Promise<Tasks> {
   const findings = await listFindings(context, await context.status(), language);
   return findings.flatMap((finding) =>
-    replacedFindings.has(finding.code) ? [] : [{ kind: "finding", finding }],
+    replacedFindings.has(finding.code)
+      ? []
+      : [{ kind: "finding", finding, why: explainFinding(language, finding) }],
   );
+}
+
+const shellCommand = /\b(quoin|apt|npm|chmod|sysctl|systemctl) [a-z]| --[a-z]/;
+
+/** A finding's remedy is written for `quoin doctor`. Where it is a command, the inbox has its own sentence. */
+function explainFinding(language: Language, { code, remedy }: FindingView): string {
+  const key = `home.why.${code}`;
+  if (isKey(key)) return fill(language, key, {});
+  return shellCommand.test(remedy) ? say(language, "home.why.machine") : remedy;
 }
 
 async function listBlocked({ accounting }: SystemContext): Promise<Tasks> {

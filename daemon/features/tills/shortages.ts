@@ -15,6 +15,8 @@ interface Shortage {
   readonly line: number;
   /** The missing amount, above zero. */
   readonly missing: number;
+  /** What the till should have held at the count. */
+  readonly expected: number;
   readonly at: number;
   /** The cashier's name. It is empty if that person is erased, or outside the reader's scope. */
   readonly cashier: string;
@@ -22,14 +24,16 @@ interface Shortage {
 
 /** Lists the recent shortages that nobody has explained, newest first. */
 export function listOpenShortages({ accounting, books, clock }: Core): Shortage[] {
-  return books.recentDifferenceRows(clock.now() - shortageWindowMs).flatMap(({ till, at, user }) => {
+  return books.recentDifferenceRows(clock.now() - shortageWindowMs).flatMap(({ id, till, at, user }) => {
     const { name, line, forms = {} } = till;
     const missing = -sumAmounts(addAmounts(noAmounts, forms));
     if (missing <= 0 || accounting.query({ name: "explained-till-lines", till: name }).includes(line))
       return [];
     const found = accounting.query({ name: "till", till: name });
     const cashier = (user && accounting.query({ name: "user", id: user })?.name) ?? "";
-    return found ? [{ till: name, title: found.till.title || name, line, missing, at, cashier }] : [];
+    if (!found) return [];
+    const expected = books.tillHeldBefore(name, id);
+    return [{ till: name, title: found.till.title || name, line, missing, expected, at, cashier }];
   });
 }
 

@@ -16,6 +16,7 @@ export const lists = {
   "table.columns": "Choose columns",
   "table.csv": "Download as CSV",
   "table.all": "Choose all",
+  "table.selected": { one: "{n} row selected", other: "{n} rows selected" },
   "table.shown": "{n} of {total}",
   "table.capped": "The first {n} of {total}. Search to see the others.",
   "table.none": "No results.",

@@ -18,6 +18,7 @@ export const lists: Translation<typeof english> = {
   "table.columns": "Choisir les colonnes",
   "table.csv": "Télécharger en CSV",
   "table.all": "Tout choisir",
+  "table.selected": { one: "{n} ligne choisie", other: "{n} lignes choisies" },
   "table.shown": "{n} sur {total}",
   "table.capped": "Les {n} premières lignes sur {total}. Cherchez pour voir les autres.",
   "table.none": "Aucun résultat.",

@@ -23,10 +23,10 @@ const pagesIn = (from: string, to: string): number =>
     .filter(({ at }) => at >= Date.parse(from) && at < Date.parse(to))
     .reduce((sum, event) => sum + (event.what === "printed" ? event.pages.length * event.copies : 0), 0);
 
-test("600 people with their own logins and cards, and nine printers", () => {
+test("600 people with their own logins and cards, and eight simulated printers", () => {
   for (const field of ["login", "card"] as const)
     assert.equal(new Set(wholeSchoolMembers.map((member) => member[field])).size, 600);
-  assert.equal(wholeSchoolPrinters.length, 9);
+  assert.equal(wholeSchoolPrinters.length, 8);
 });
 
 test("on any day, the history begins two school years before the running one and ends before now", () => {

@@ -74,6 +74,7 @@ function BackupForm() {
           <Group>
             <Button
               type="submit"
+              variant="default"
               leftSection={<IconDownload size={18} aria-hidden />}
               loading={isPending}
               disabled={about === undefined || passphrase.trim().length < minPassphraseLength}

@@ -123,7 +123,7 @@ function BackupUploadForm() {
           <ProblemNotice error={error} />
         )}
         <Group>
-          <Button type="submit" loading={isPending} disabled={file === null}>
+          <Button type="submit" variant="default" loading={isPending} disabled={file === null}>
             {say("restore.bring")}
           </Button>
           {isPending && percent < 100 && (

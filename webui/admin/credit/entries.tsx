@@ -2,7 +2,7 @@
 import { Anchor, Group, Select, Text, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
+import { type ReactNode, useMemo } from "react";
 import { Link, useSearchParams } from "wouter";
 import type { EntryView } from "../../../daemon/features/credit/routes/entries.ts";
 import { readAmount } from "../../../daemon/words/format.ts";
@@ -30,7 +30,8 @@ interface EntryFilter {
   readonly most?: number;
 }
 
-export function LedgerSearch() {
+/** `children` stands first in the row of filters. */
+export function LedgerSearch({ children }: { readonly children: ReactNode }) {
   const words = useWords();
   const { say } = words;
   const [params, setParams] = useSearchParams();
@@ -82,9 +83,10 @@ export function LedgerSearch() {
   if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   return (
     <>
-      <Group align="flex-end">
+      <Group align="flex-end" gap={8}>
+        {children}
         <Select
-          w={180}
+          w={150}
           label={say("admin.statement.kind")}
           placeholder={say("entries.every-kind")}
           value={getParam("kind") || null}

@@ -19,6 +19,13 @@ export function LedgerPage() {
   const { say } = useWords();
   const [search, setSearch] = useSearchParams();
   const login = search.get("of") ?? undefined;
+  const personSelect = (
+    <PersonSelect
+      label={say("admin.job.user")}
+      chosen={login}
+      choose={(chosenLogin) => setSearch(chosenLogin === undefined ? {} : { of: chosenLogin })}
+    />
+  );
   return (
     <>
       <PageHead title={say("admin.page.ledger")} hint={say("admin.ledger.hint")} />
@@ -27,14 +34,14 @@ export function LedgerPage() {
           <LedgerMistakes />
           <Verification />
         </Allowed>
-        <Group>
-          <PersonSelect
-            label={say("admin.job.user")}
-            chosen={login}
-            choose={(chosenLogin) => setSearch(chosenLogin === undefined ? {} : { of: chosenLogin })}
-          />
-        </Group>
-        {login === undefined ? <LedgerSearch /> : <AccountStatement of={login} />}
+        {login === undefined ? (
+          <LedgerSearch>{personSelect}</LedgerSearch>
+        ) : (
+          <>
+            <Group>{personSelect}</Group>
+            <AccountStatement of={login} />
+          </>
+        )}
       </Stack>
     </>
   );

@@ -1,5 +1,5 @@
 // Checklist of the setup steps that remain. A step disappears once it is done or declined.
-import { Button, Group, Stack, Text, Title } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { useAction } from "../../shared/actions.ts";
@@ -7,9 +7,12 @@ import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { Count } from "../parts/marks.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
 import { type StepName, stepUrl } from "../system/first-run/step-props.ts";
 import { firstStepsQuery } from "../system/queries.ts";
+import classes from "./home.module.css";
 
 const setDeclined = (step: StepName, declined: boolean) =>
   callApi("PUT /api/v1/first-run/steps/{step}", { params: { step }, body: { declined } });
@@ -36,38 +39,29 @@ export function UnfinishedSetupNotice() {
   if (waiting.length === 0) return null;
   return (
     <section aria-label={say("first-run.title")}>
-      <Title order={2} fz={16} mb={4}>
-        {say("first-run.title")}
-      </Title>
-      <Stack component="ul" gap={0} m={0} p={0}>
-        {waiting.map(({ step }) => (
-          <Group
-            key={step}
-            component="li"
-            gap="xs"
-            py={6}
-            style={{ borderTop: "1px solid var(--quoin-line)" }}
-          >
-            <Text flex="1 1 240px" fz={14}>
-              <b>{say(`first-run.step.${step}`)}</b> · {say(`first-run.todo.${step}`)}
-            </Text>
-            <Button component={Link} href={stepUrl(step)} variant="default" size="xs">
-              {say(`first-run.do.${step}`)}
-            </Button>
-            <Button
-              variant="subtle"
-              color="gray"
-              size="xs"
-              aria-label={say("first-run.decline.of", { step: say(`first-run.step.${step}`) })}
-              loading={decline.isPending && decline.variables === step}
-              onClick={() => decline.mutate(step)}
-            >
-              {say("first-run.decline")}
-            </Button>
-          </Group>
-        ))}
-      </Stack>
-      <ProblemNotice error={decline.error} />
+      <Section title={say("first-run.title")} beside={<Count value={waiting.length} />} isBare>
+        <ul className={classes.steps}>
+          {waiting.map(({ step }) => (
+            <li key={step}>
+              <p>{say(`first-run.todo.${step}`)}</p>
+              <Button component={Link} href={stepUrl(step)} variant="default" size="xs">
+                {say(`first-run.do.${step}`)}
+              </Button>
+              <Button
+                variant="subtle"
+                color="gray"
+                size="xs"
+                aria-label={say("first-run.decline.of", { step: say(`first-run.step.${step}`) })}
+                loading={decline.isPending && decline.variables === step}
+                onClick={() => decline.mutate(step)}
+              >
+                {say("first-run.decline")}
+              </Button>
+            </li>
+          ))}
+        </ul>
+        <ProblemNotice error={decline.error} />
+      </Section>
     </section>
   );
 }

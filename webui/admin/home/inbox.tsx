@@ -154,7 +154,7 @@ function PileLine({ task: { of, count, since } }: TaskOf<"pile">) {
  * Links a problem that the box reports to the page that fixes it. Without such a page, the line expands to
  * show the box's advice.
  */
-function FindingLine({ task: { finding } }: TaskOf<"finding">) {
+function FindingLine({ task: { finding, why } }: TaskOf<"finding">) {
   const { say } = useWords();
   const { level, code, subject, sentence, remedy, command } = finding;
   const fix = useContext(FindFixContext)(code, subject);
@@ -170,7 +170,7 @@ function FindingLine({ task: { finding } }: TaskOf<"finding">) {
       tone={level === "needs" ? "needs" : "waiting"}
       icon={level === "needs" ? IconAlertTriangle : IconBulb}
       what={sentence}
-      why={[]}
+      why={[why]}
       below={isOpen && advice}
     >
       {fix ? (

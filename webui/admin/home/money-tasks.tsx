@@ -71,7 +71,8 @@ export function RefundLine({ task: { reservation, name, pages, amount, reason, a
   );
 }
 
-export function ShortageLine({ task: { till, title, line, missing, cashier, at } }: TaskOf<"shortage">) {
+export function ShortageLine({ task }: TaskOf<"shortage">) {
+  const { till, title, line, missing, expected, cashier, at } = task;
   const { say, money } = useWords();
   const [isOpen, { toggle }] = useDisclosure(false);
   const form = isOpen && (
@@ -91,7 +92,12 @@ export function ShortageLine({ task: { till, title, line, missing, cashier, at }
       tone="held"
       icon={IconCashRegister}
       what={say("home.shortage", { amount: money(missing) })}
-      why={[useRecent(at), title, cashier && say("home.shortage.by", { name: cashier })]}
+      why={[
+        useRecent(at),
+        say("home.shortage.count", { counted: money(expected - missing), expected: money(expected) }),
+        cashier,
+        title,
+      ]}
       below={form}
     >
       <Button variant="default" size="xs" className={classes.fix} aria-expanded={isOpen} onClick={toggle}>

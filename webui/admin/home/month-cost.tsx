@@ -1,5 +1,5 @@
 // The month's cost so far, against the same date of last year.
-import { Anchor, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Anchor, Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { Allowed } from "../parts/permissions.tsx";
@@ -8,9 +8,8 @@ import { dateFormat, formatDay } from "../../../daemon/words/format.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Curve, type CurvePoint } from "../parts/curve.tsx";
-import { Figure, Figures } from "../parts/record.tsx";
+import { Figure, Figures, Headline } from "../parts/record.tsx";
 import { Section } from "../parts/section.tsx";
-import classes from "./home.module.css";
 import { monthQuery } from "./queries.ts";
 
 export function MonthCost() {
@@ -33,17 +32,14 @@ export function MonthCost() {
   return (
     <Section title={title} aside={reportLink} isBare>
       <Stack gap={8}>
-        <Group gap={8} align="baseline">
-          <Text fz={32} lh="40px" fw={600} className="figures">
-            {money(cost)}
-          </Text>
-          {before > 0 && (
-            <Text fz={13} c="dimmed">
-              <b className={classes.change}>{percent(cost / before - 1, "exceptZero")}</b>{" "}
-              {say("home.month.against")}
-            </Text>
-          )}
-        </Group>
+        <Headline
+          value={money(cost)}
+          change={
+            before > 0
+              ? { percent: percent(cost / before - 1, "exceptZero"), sentence: say("home.month.against") }
+              : undefined
+          }
+        />
         <Curve title={title} points={listPoints(words, data)} unit="money" isCumulative height={168} />
         <Figures isBare>
           <Figure name={say("home.month.pages")} value={count(pages)} />

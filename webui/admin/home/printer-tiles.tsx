@@ -74,9 +74,9 @@ function Tile({ printer }: { readonly printer: PrinterView }) {
       )}
       <span className={classes.tileState}>
         <PrinterState printer={printer} />
-        <Text component="span" fz={13} c="dimmed" truncate>
+        <Text component="span" fz={13} c="dimmed" truncate className={classes.since}>
           {alert
-            ? formatSince(words, alert)
+            ? alert.cause !== "supply" && formatSince(words, alert)
             : lowest && `${supplyName(language, lowest.name)} ${supplyLevelText(language, lowest)}`}
         </Text>
       </span>

@@ -55,8 +55,12 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
   const mayChange = usePermissions()("jobs.change");
   const bulkProps = which === "review" &&
     mayChange && {
-      selection: { selected, select: setSelected, label },
-      tools: <ApproveChargesButton chosen={selectedJobs} done={() => setSelected(new Set())} />,
+      selection: {
+        selected,
+        select: setSelected,
+        label,
+        actions: <ApproveChargesButton chosen={selectedJobs} done={() => setSelected(new Set())} />,
+      },
     };
   const columns = useMemo(() => {
     // Hide the activity and price columns when they are empty. Most sites use no activity codes. The price

@@ -1,7 +1,7 @@
 // Bulk actions on jobs: release, assign, move and delete. A toast reports the result.
 import { Button, Menu, Select, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
-import { IconChevronDown, IconPrinter, IconRoute, IconTrash, IconUser } from "@tabler/icons-react";
+import { IconPrinter, IconTrash, IconUser } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobAct } from "../../../daemon/features/jobs/routes/acts.ts";
@@ -17,6 +17,7 @@ import { Aside } from "../parts/drawer.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
+import { MoreMenu } from "../parts/record.tsx";
 import { queuesQuery } from "../printers/queries.ts";
 import { DeleteJobsForm } from "./job-delete.tsx";
 
@@ -29,7 +30,7 @@ interface Props {
 
 type Form = "release" | "assign" | "move" | "delete";
 
-/** Menu and buttons for the selected jobs. Each action opens its form in a drawer. */
+/** Buttons for the selected jobs. Each action opens its form in a drawer. */
 export function JobActions({ chosen, done, unclaimed = false }: Props) {
   const { say } = useWords();
   const may = usePermissions();
@@ -39,47 +40,32 @@ export function JobActions({ chosen, done, unclaimed = false }: Props) {
     setForm(undefined);
     done();
   });
-  const items = [
-    { form: "release", permission: "jobs.release", Icon: IconPrinter },
-    { form: "assign", permission: "jobs.change", Icon: IconUser },
-    { form: "move", permission: "jobs.change", Icon: IconRoute },
-  ] as const;
+  const renderButton = (opens: Form, Icon: typeof IconUser, label: string) => (
+    <Button
+      variant="default"
+      leftSection={<Icon aria-hidden />}
+      disabled={n === 0}
+      onClick={() => setForm(opens)}
+    >
+      {label}
+    </Button>
+  );
   return (
     <>
-      <Menu position="bottom-end" withinPortal={false}>
-        <Menu.Target>
-          <Button
-            variant="default"
-            disabled={n === 0}
-            rightSection={<IconChevronDown size={16} aria-hidden />}
-          >
-            {say("acts.menu")}
-          </Button>
-        </Menu.Target>
-        <Menu.Dropdown>
-          {items
-            .filter(({ form, permission }) => may(permission) && (form === "assign" || !unclaimed))
-            .map(({ form, Icon }) => (
-              <Menu.Item
-                key={form}
-                leftSection={<Icon size={18} aria-hidden />}
-                onClick={() => setForm(form)}
-              >
-                {say(`acts.jobs.${form}`, { n })}
+      {unclaimed ? (
+        renderButton("assign", IconUser, say("acts.jobs.assign", { n }))
+      ) : (
+        <>
+          {may("jobs.release") && renderButton("release", IconPrinter, say("acts.jobs.release", { n }))}
+          {renderButton("delete", IconTrash, say("admin.jobs.delete", { n }))}
+          <MoreMenu label={say("acts.menu")}>
+            {(["assign", "move"] as const).map((each) => (
+              <Menu.Item key={each} disabled={n === 0} onClick={() => setForm(each)}>
+                {say(`acts.jobs.${each}`, { n })}
               </Menu.Item>
             ))}
-        </Menu.Dropdown>
-      </Menu>
-      {!unclaimed && (
-        <Button
-          variant="default"
-          {...(n > 0 ? { c: "var(--quoin-danger)" } : {})}
-          leftSection={<IconTrash size={18} aria-hidden />}
-          disabled={n === 0}
-          onClick={() => setForm("delete")}
-        >
-          {n === 0 ? say("portal.delete") : say("admin.jobs.delete", { n })}
-        </Button>
+          </MoreMenu>
+        </>
       )}
       <Aside
         title={

@@ -82,10 +82,10 @@ export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing"
               const job = jobs?.find((each) => each.id === id);
               return say("admin.job.choose", { title: job ? formatJobTitle(words, job) : id });
             },
+            actions: (
+              <JobActions chosen={selectedJobs} done={() => setSelected(new Set())} unclaimed={!isOwned} />
+            ),
           },
-          tools: (
-            <JobActions chosen={selectedJobs} done={() => setSelected(new Set())} unclaimed={!isOwned} />
-          ),
         })}
       />
       <JobAside number={aside.open} close={aside.close} />

@@ -33,7 +33,8 @@ interface Props {
 export function BudgetPage() {
   const { say } = useWords();
   const purse = decodeURIComponent(useParams<{ name: string }>().name);
-  const [kind, ...rest] = purse.split(":");
+  // An address that names no kind of budget means that of a department.
+  const [kind, ...rest] = /^(department|activity):/.test(purse) ? purse.split(":") : ["department", purse];
   const params = { kind: kind as BudgetView["kind"], name: rest.join(":") };
   const {
     data: budget,

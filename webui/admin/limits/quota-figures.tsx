@@ -1,6 +1,8 @@
 // Figures of what is left of the quotas of a user, a department or an activity.
+import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { QuotaLineView } from "../../../daemon/features/limits/routes/quotas.ts";
+import { formatDay } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -29,12 +31,12 @@ export const QuotaLeftBar = (rest: Rest) => (
 
 /** Where several quotas count the same unit, the one with the least left is shown. */
 export function QuotaFigures(owner: QuotaOwnerProps) {
-  const { say, money, count } = useWords();
+  const { say, money, count, language } = useWords();
   const byUnit = Map.groupBy(useQuotaLines(owner) ?? [], ({ unit }) => unit);
   const tightest = [...byUnit.values()].flatMap((lines) =>
     lines.toSorted((a, b) => a.left - b.left).slice(0, 1),
   );
-  return tightest.map(({ unit, beyond, left, limit }) => {
+  return tightest.map(({ unit, beyond, left, limit, next }) => {
     const format = unit === "amount" ? money : count;
     const label = say(beyond ? `quota.offered.${unit}` : `quota.unit.${unit}`);
     return (
@@ -49,7 +51,10 @@ export function QuotaFigures(owner: QuotaOwnerProps) {
         }
         unit={say("person.quota.of", { limit: format(limit) })}
       >
-        <QuotaLeftBar left={left} limit={limit} />
+        <Box py={7}>
+          <QuotaLeftBar left={left} limit={limit} />
+        </Box>
+        {say("quota.next", { day: formatDay(language, Date.parse(next), "UTC") })}
       </Figure>
     );
   });

@@ -3,7 +3,7 @@ import {
   Button,
   Group,
   NumberInput,
-  Progress,
+  Box,
   Radio,
   Select,
   SimpleGrid,
@@ -25,7 +25,7 @@ import { useWords } from "../../shared/words.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
+import { QuotaLeftBar, type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
 import { describeLimits } from "./quota-words.ts";
 
 export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
@@ -104,12 +104,11 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
   );
 }
 
-/** Progress bar for one limit, with the remaining amount. */
+/** Shows what is left of one limit, as a figure and as a bar. */
 export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readonly isOwn: boolean }) {
   const { say, money, language, count } = useWords();
   const format = (n: number): string => (line.unit === "amount" ? money(n) : count(n));
   const label = say(line.beyond ? `quota.offered.${line.unit}` : `quota.unit.${line.unit}`);
-  const share = line.limit === 0 ? 100 : Math.min(100, (100 * (line.limit - line.left)) / line.limit);
   return (
     <div>
       <Group justify="space-between" gap="xs">
@@ -120,7 +119,9 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
           {say("quota.left", { left: format(line.left), limit: format(line.limit) })}
         </Text>
       </Group>
-      <Progress my={4} value={share} color={line.left === 0 ? "red" : "teal"} aria-label={label} />
+      <Box my={4}>
+        <QuotaLeftBar left={line.left} limit={line.limit} />
+      </Box>
       <Text size="xs" c="dimmed">
         {[
           say("quota.next", { day: formatDay(language, Date.parse(line.next), "UTC") }),

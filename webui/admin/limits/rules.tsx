@@ -110,8 +110,8 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
   const name = rule.title ?? describeRuleAction(words, rule);
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="sm">
-      <Group justify="space-between" wrap="nowrap" align="flex-start">
-        <div style={{ minWidth: 0, opacity: off ? 0.6 : 1 }}>
+      <Group justify="space-between" gap="xs" align="flex-start">
+        <div style={{ minWidth: 0, flex: "1 1 240px", color: off ? "var(--quoin-dimmed)" : undefined }}>
           <Anchor component={Link} href={href} c="inherit" fw={550}>
             {name}
           </Anchor>

@@ -32,7 +32,7 @@ export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", dr
       <Card
         bg={isDraggingOver ? "var(--mantine-color-teal-light)" : "var(--quoin-card)"}
         withBorder
-        style={{ borderStyle: "dashed" }}
+        style={{ border: "1px dashed var(--quoin-line-field)" }}
         onDragOver={(event) => {
           event.preventDefault();
           setDraggingOver(true);
@@ -48,7 +48,7 @@ export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", dr
         <Stack align="center" gap="xs">
           <FileButton onChange={(file) => file && bring(file)} accept={accept}>
             {(props) => (
-              <Button {...props} leftSection={<IconUpload size={18} aria-hidden />}>
+              <Button {...props} variant="default" leftSection={<IconUpload size={18} aria-hidden />}>
                 {say("import.choose")}
               </Button>
             )}

@@ -94,6 +94,26 @@ export function Figure({ name, value, unit, state, children }: FigureProps) {
   );
 }
 
+interface HeadlineProps {
+  readonly value: string;
+  /** How the figure compares with last year's. */
+  readonly change?: { readonly percent: string; readonly sentence: string } | undefined;
+}
+
+/** The one large figure of a page. */
+export function Headline({ value, change }: HeadlineProps) {
+  return (
+    <div className={classes.headline}>
+      <p className="figures">{value}</p>
+      {change && (
+        <p>
+          <b>{change.percent}</b> {change.sentence}
+        </p>
+      )}
+    </div>
+  );
+}
+
 /** The timeline on the left and the facts on the right. A narrow screen shows them one below the other. */
 export function RecordColumns({
   side,

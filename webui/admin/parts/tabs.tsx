@@ -22,9 +22,14 @@ export function TabLinks({ name, tabs, current }: TabLinksProps) {
   const row = useRef<HTMLElement>(null);
   // On a phone the later tabs are off-screen, so scroll the row until the open one is in its middle.
   useEffect(() => {
-    const tab = current && row.current?.querySelector<HTMLElement>("[aria-current]");
-    if (tab && row.current)
-      row.current.scrollLeft = tab.offsetLeft + (tab.offsetWidth - row.current.clientWidth) / 2;
+    const nav = row.current;
+    const tab = current && nav?.querySelector<HTMLElement>("[aria-current]");
+    if (!nav || !tab) return;
+    const observer = new ResizeObserver(() => {
+      nav.scrollLeft = tab.offsetLeft + (tab.offsetWidth - nav.clientWidth) / 2;
+    });
+    observer.observe(nav);
+    return () => observer.disconnect();
   }, [current]);
   return (
     <nav ref={row} className={classes.tabs} aria-label={name}>

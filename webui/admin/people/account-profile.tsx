@@ -1,5 +1,6 @@
 // The fields of a user's profile. Each is shown as text, and is edited and saved separately.
-import { NativeSelect, Switch, TagsInput, Text, Textarea, TextInput } from "@mantine/core";
+import { NativeSelect, Switch, TagsInput, Text, Textarea, TextInput, VisuallyHidden } from "@mantine/core";
+import { IconLock } from "@tabler/icons-react";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { freeTextFields, personFields } from "../../../daemon/words/person-fields.ts";
 import { callApi } from "../../shared/api.ts";
@@ -33,13 +34,21 @@ function useField(user: UserView, field: keyof UserView) {
       body: { [field]: typeof value === "string" ? value.trim() : value, version },
     });
   return <Value,>(value: Value, format: (value: Value) => string, note?: string) => {
-    const notes = [note, source && say("admin.account.synced", { source })].filter(Boolean).join(" · ");
-    const shown = notes && (
+    const synced = source && say("admin.account.synced", { source });
+    const shown = (note || synced) && (
       <span>
         {format(value) || "–"}
-        <Text component="span" display="block" size="sm" c="dimmed">
-          {notes}
-        </Text>
+        {synced && (
+          <Text component="span" c="dimmed" ml={6} title={synced}>
+            <IconLock size={13} aria-hidden />
+            <VisuallyHidden>{synced}</VisuallyHidden>
+          </Text>
+        )}
+        {note && (
+          <Text component="span" display="block" size="sm" c="dimmed">
+            {note}
+          </Text>
+        )}
       </span>
     );
     return {

@@ -67,7 +67,7 @@ export function AccountsPage() {
         name={say("admin.page.accounts")}
         narrow={groupFilters[group]}
         empty={{ title: say(emptyTextKeys[group]), hint: say(`${emptyTextKeys[group]}.hint`) }}
-        tools={() => <GroupSwitch show={group} />}
+        tools={<GroupSwitch show={group} />}
       />
       <AddAccountDrawer opened={aside.adding} close={aside.close} />
       <AddGuestDrawer opened={isGuestFormOpen} close={guestForm.close} />

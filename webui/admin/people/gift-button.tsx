@@ -20,7 +20,7 @@ export function GiftButton({ to, done }: Props) {
     <Allowed to="money.correct">
       {(!isSelection || to.users.length > 0) && (
         <Button
-          variant={isSelection ? "filled" : "default"}
+          variant="default"
           leftSection={<IconGift size={18} aria-hidden />}
           onClick={() => setOpen(true)}
         >

@@ -1,5 +1,5 @@
 // Table of users. It stays fast with 100,000 of them because the box does the searching and paging.
-import { Box, Group, Text } from "@mantine/core";
+import { Box, Group } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
@@ -97,15 +97,15 @@ function useSelection(
   return { selected, select, chosen: [...usersById.values()].filter(({ id }) => selected.has(id)) };
 }
 
-interface Props extends Pick<TableProps<UserView>, "name" | "empty"> {
+interface Props extends Pick<TableProps<UserView>, "name" | "empty" | "tools"> {
   readonly narrow: UserScope;
   /** Keys of the columns that are hidden until the user enables them, for lists with little room. */
   readonly seldom?: readonly string[];
-  /** Renders extra controls next to the bulk actions. `done` clears the selection. */
-  readonly tools?: (chosen: readonly UserView[], done: () => void) => ReactNode;
+  /** Renders more buttons in the selection bar. `done` clears the selection. */
+  readonly actions?: (chosen: readonly UserView[], done: () => void) => ReactNode;
 }
 
-export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
+export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }: Props) {
   const words = useWords();
   const { say } = words;
   const { filter, sort } = useTableView();
@@ -162,19 +162,15 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
               selected,
               select,
               label: (id: string) => say("acts.users.choose", { name: nameOf(id) }),
+              summary: describeSelection(words, chosen),
+              actions: (
+                <UserActions chosen={chosen} done={done}>
+                  {actions?.(chosen, done)}
+                </UserActions>
+              ),
             },
           })}
-      tools={
-        <>
-          {chosen.length > 0 && (
-            <Text fw={600} size="sm" role="status">
-              {describeSelection(words, chosen)}
-            </Text>
-          )}
-          {mayAct && chosen.length > 0 && <UserActions chosen={chosen} done={done} />}
-          {tools?.(chosen, done)}
-        </>
-      }
+      tools={tools}
     />
   );
 }

@@ -26,7 +26,9 @@ import { Filters, useFilters } from "../jobs/filters.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
 
-const pageSize = 12;
+/** With the few documents that wait, which the box adds, the first page fits on the screen. */
+const firstPageSize = 6;
+const pageSize = 50;
 
 const marks = {
   waiting: { Icon: IconHourglass },
@@ -52,7 +54,11 @@ const useTimeline = (login: string, query: Query) =>
     queryFn: ({ pageParam, signal }) =>
       callApi("GET /api/v1/users/{login}/timeline", {
         params: { login },
-        query: { ...query, limit: pageSize, ...omitUndefined({ before: pageParam }) },
+        query: {
+          ...query,
+          limit: pageParam === undefined && query.state === undefined ? firstPageSize : pageSize,
+          ...omitUndefined({ before: pageParam }),
+        },
         signal,
       }),
     initialPageParam: undefined as number | undefined,

@@ -35,7 +35,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
         narrow={{ [unit.kind]: unit.name }}
         seldom={["reserved", "cards", "role", unit.kind === "department" ? "department" : "groups"]}
         empty={{ title: say("unit.members.none"), hint: say("unit.members.none.hint") }}
-        tools={(chosen, done) => (
+        actions={(chosen, done) => (
           <Allowed to="people.change">
             <RemoveMembersButton unit={unit} chosen={chosen} done={done} />
           </Allowed>

@@ -1,8 +1,8 @@
 // Bulk actions on users: take payments, give or correct credit, set the department, groups or limit, and close accounts.
 import { Button, Menu, SegmentedControl, Stack, Text, TextInput } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
-import { IconChevronDown, IconCoins } from "@tabler/icons-react";
-import { useState } from "react";
+import { IconCashRegister } from "@tabler/icons-react";
+import { type ReactNode, useState } from "react";
 import type { UserAct } from "../../../daemon/features/people/routes/user-acts.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useIdempotentAction } from "../../shared/actions.ts";
@@ -15,6 +15,7 @@ import { assertUndone, describeOutcome } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
 import { EndingKeys } from "../parts/ending-keys.tsx";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
+import { MoreMenu } from "../parts/record.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
 import { GroupInput, UnitInput, useUnitNames } from "../parts/unit-input.tsx";
 import { ActPreviewList, useActPreview } from "./act-preview.tsx";
@@ -32,55 +33,59 @@ const permissionFor = (form: ActionKind): Permission =>
 interface Props {
   readonly chosen: readonly UserView[];
   readonly done: () => void;
+  /** More buttons, which stand before the menu of rare actions. */
+  readonly children?: ReactNode;
 }
 
-export function UserActions({ chosen, done }: Props) {
+export function UserActions({ chosen, done, children }: Props) {
   const { say } = useWords();
   const may = usePermissions();
   const [form, setForm] = useState<ActionKind>();
   const [slipsFor, setSlipsFor] = useState<readonly string[]>();
   const n = chosen.length;
+  const rareActions = actionKinds.filter(
+    (each) => each !== "top-up" && each !== "groups" && may(permissionFor(each)),
+  );
   const { mutate, error, isPending } = useUserAction(chosen, () => {
     setForm(undefined);
     done();
   });
   return (
     <>
-      {n > 0 && may("money.add") && (
-        <Button leftSection={<IconCoins size={18} aria-hidden />} onClick={() => setForm("top-up")}>
+      {may("money.add") && (
+        <Button
+          variant="default"
+          leftSection={<IconCashRegister aria-hidden />}
+          onClick={() => setForm("top-up")}
+        >
           {say("origin.taken")}
         </Button>
       )}
       <GiftButton to={{ users: chosen.map(({ id }) => id) }} done={done} />
-      <Menu position="bottom-end" withinPortal={false}>
-        <Menu.Target>
-          <Button
-            variant="default"
-            disabled={n === 0}
-            rightSection={<IconChevronDown size={16} aria-hidden />}
-          >
-            {say("acts.menu")}
+      {may("people.change") && (
+        <>
+          <Button variant="default" onClick={() => setForm("groups")}>
+            {say("acts.users.add-to-group")}
           </Button>
-        </Menu.Target>
-        <Menu.Dropdown>
-          {may("people.change") && (
-            <Menu.Item onClick={() => setSlipsFor(chosen.map(({ login }) => login))}>
-              {say("slips.title")}
+          <Button variant="default" onClick={() => setSlipsFor(chosen.map(({ login }) => login))}>
+            {say("slips.title")}
+          </Button>
+        </>
+      )}
+      {children}
+      {rareActions.length > 0 && (
+        <MoreMenu label={say("acts.menu")}>
+          {rareActions.map((each) => (
+            <Menu.Item
+              key={each}
+              {...(each === "close" ? { c: "var(--quoin-danger)" } : {})}
+              onClick={() => setForm(each)}
+            >
+              {say(`acts.users.${each}`, { n })}
             </Menu.Item>
-          )}
-          {actionKinds
-            .filter((each) => each !== "top-up" && may(permissionFor(each)))
-            .map((each) => (
-              <Menu.Item
-                key={each}
-                {...(each === "close" ? { c: "var(--quoin-danger)" } : {})}
-                onClick={() => setForm(each)}
-              >
-                {say(`acts.users.${each}`, { n })}
-              </Menu.Item>
-            ))}
-        </Menu.Dropdown>
-      </Menu>
+          ))}
+        </MoreMenu>
+      )}
       <Aside title={say("slips.title")} opened={slipsFor !== undefined} close={() => setSlipsFor(undefined)}>
         {slipsFor && <SlipsForm logins={slipsFor} />}
       </Aside>

@@ -6,6 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
+import { formatDay } from "../../../daemon/words/format.ts";
 import { useAction, useIdempotentAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -70,7 +71,7 @@ const tones: Readonly<Record<OrderView["state"], Tone>> = {
 };
 
 const buildColumns = (
-  { say, money, date, when }: Words,
+  { say, money, date, when, language }: Words,
   addressOf: AsideControls["addressOf"],
 ): Column<OrderView>[] => [
   {
@@ -91,7 +92,13 @@ const buildColumns = (
     sort: ({ copies }) => copies,
     figures: true,
   },
-  { key: "due", head: say("orders.due"), text: ({ due = "" }) => due },
+  {
+    key: "due",
+    head: say("orders.due"),
+    text: ({ due }) => formatDue(language, due),
+    sort: ({ due = "" }) => due,
+    cell: ({ due = "" }) => due,
+  },
   {
     key: "at",
     head: say("payments.at"),
@@ -114,8 +121,11 @@ const buildColumns = (
   },
 ];
 
+const formatDue = (language: Words["language"], due: string | undefined): string =>
+  due === undefined ? "" : formatDay(language, Date.parse(due), "UTC");
+
 function OrderDetails({ order }: { readonly order: OrderView }) {
-  const { say, money } = useWords();
+  const { say, money, language } = useWords();
   const { name, copies, paper, binding, due, note, impressions, estimate, price, answer, state } = order;
   return (
     <Stack>
@@ -126,7 +136,7 @@ function OrderDetails({ order }: { readonly order: OrderView }) {
           [say("orders.sides"), impressions === undefined ? undefined : String(impressions)],
           [say("orders.paper"), paper],
           [say("orders.binding"), binding],
-          [say("orders.due"), due],
+          [say("orders.due"), formatDue(language, due)],
           [say("orders.note"), note],
           [say("orders.estimate"), estimate === undefined ? undefined : money(estimate)],
           [say("orders.price"), price === undefined ? undefined : money(price)],

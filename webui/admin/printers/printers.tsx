@@ -157,7 +157,7 @@ function buildColumns({
       show: (printer) => {
         const cost = costOf(printer);
         return (
-          <div>
+          <Group gap={6} wrap="nowrap">
             {cost ? (
               <Text className="figures" style={{ whiteSpace: "nowrap" }}>
                 {`${money(cost.mono)} / ${money(cost.color)}`}
@@ -165,10 +165,12 @@ function buildColumns({
             ) : (
               <StatusBadge tone="needs">{say("admin.printer.no-price")}</StatusBadge>
             )}
-            <Text size="sm" c="dimmed">
-              {priceTitle(language, printer.price)}
-            </Text>
-          </div>
+            {printer.price !== "default" && (
+              <Text size="sm" c="dimmed">
+                {priceTitle(language, printer.price)}
+              </Text>
+            )}
+          </Group>
         );
       },
     },

@@ -1,10 +1,11 @@
 // A report's table: names, figures, a bar beside the main figure, and a total. Figures link to their jobs.
-import { IconClock } from "@tabler/icons-react";
+import { Box, Table } from "@mantine/core";
 import { Fragment, type MouseEvent } from "react";
 import { useLocation } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { costColumnAt, formatCents, formatShare } from "../../../daemon/words/costs.ts";
 import { dateFormat } from "../../../daemon/words/format.ts";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Bar } from "../parts/marks.tsx";
 import { formatReportValue } from "./bars.tsx";
@@ -17,8 +18,10 @@ interface ReportTableProps {
   readonly report: ReportView;
   /** The report's active filters. */
   readonly query: Readonly<Record<string, string>>;
-  /** Sorts the costs by pages, and draws the bars of the pages. */
+  /** Draws the bars of the pages, instead of those of the costs. */
   readonly isByPages: boolean;
+  /** Sorts the rows by the length of their bars, instead of keeping the order of the report. */
+  readonly isLongestFirst: boolean;
 }
 
 /**
@@ -31,14 +34,14 @@ function listShownColumns({ total, trend, bars }: ReportView): number[] {
   return bars.length === 1 ? [...new Set([...bars, ...all])] : all;
 }
 
-export function ReportTable({ report, query, isByPages }: ReportTableProps) {
+export function ReportTable({ report, query, isByPages, isLongestFirst }: ReportTableProps) {
   const words = useWords();
   const { say, language, currency } = words;
   const [, navigate] = useLocation();
   const { columns, total, trend } = report;
   const bars = isByPages ? [costColumnAt.pages] : report.bars;
   const lengthOf = ({ values }: Row): number => bars.reduce((sum, at) => sum + (values[at] ?? 0), 0);
-  const rows = isByPages
+  const rows = isLongestFirst
     ? report.rows.toSorted(
         (a, b) => Number(a.isRest ?? 0) - Number(b.isRest ?? 0) || lengthOf(b) - lengthOf(a),
       )
@@ -76,12 +79,13 @@ export function ReportTable({ report, query, isByPages }: ReportTableProps) {
       <th scope="row">
         <DrillDownLink address={buildDrillDownUrl(report, query, row)}>{row.name}</DrillDownLink>
         {row.runsOut !== undefined && (
-          <span className={classes.soon}>
-            <IconClock size={16} aria-hidden />
-            {say("costs.runs-out", {
-              month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(row.runsOut)),
-            })}
-          </span>
+          <Box component="span" ml={8}>
+            <StatusBadge tone="waiting">
+              {say("costs.runs-out", {
+                month: dateFormat(language, { month: "long" }, "UTC").format(Date.parse(row.runsOut)),
+              })}
+            </StatusBadge>
+          </Box>
         )}
       </th>
       {shown.map((at) => {
@@ -114,8 +118,7 @@ export function ReportTable({ report, query, isByPages }: ReportTableProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard must be able to scroll a wide table.
     <section className={classes.figures} aria-label={report.title} tabIndex={0}>
-      {/* biome-ignore lint/a11y/useKeyWithClickEvents: The links inside turn the Enter key into a click. */}
-      <table aria-label={report.title} onClick={followLink}>
+      <Table aria-label={report.title} onClick={followLink}>
         <thead>
           <tr>
             <th scope="col">{columns[0]?.head}</th>
@@ -129,7 +132,7 @@ export function ReportTable({ report, query, isByPages }: ReportTableProps) {
         </thead>
         <tbody>{rows.map(renderRow)}</tbody>
         <tfoot>{renderRow(total)}</tfoot>
-      </table>
+      </Table>
     </section>
   );
 }

@@ -141,7 +141,12 @@ function Report({ tab, name, allowed }: ReportProps) {
       {isOverview && <ReportOptions name={name} query={query} put={updateQuery} />}
       {data?.rows.length === 0 && <EmptyState title={say(emptyTextKeyOf(name))}>{null}</EmptyState>}
       {data && data.rows.length > 0 && (
-        <ReportTable report={data} query={query} isByPages={measure === "pages"} />
+        <ReportTable
+          report={data}
+          query={query}
+          isByPages={measure === "pages"}
+          isLongestFirst={measure === "pages" || measure === "saved"}
+        />
       )}
       {[
         ...(data?.left === undefined ? [] : [say("report.mail.more", { n: data.left })]),

@@ -1,10 +1,14 @@
 // The top of a report: its main figure compared with last year, a few other figures, and a chart of the
 // months.
+import { Text } from "@mantine/core";
 import type { CostTrend, Measures } from "../../../daemon/features/reports/routes/reports.ts";
 import { describeYearChange, formatCents, formatShortMonth, nameYear } from "../../../daemon/words/costs.ts";
 import { formatMonth, formatRoundMoney } from "../../../daemon/words/format.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Curve, CurveLegend, type CurvePoint } from "../parts/curve.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { Headline } from "../parts/record.tsx";
+import { Section } from "../parts/section.tsx";
 import classes from "./report.module.css";
 
 interface TrendProps {
@@ -51,35 +55,22 @@ export function Trend({ trend: { period, year, months }, measure, isSchoolYear, 
   const title = say(`costs.title.${measure}`);
   return (
     <div className={classes.trend}>
-      <section className={classes.headline}>
-        <div>
-          <h2>{isSchoolYear ? say("costs.since-september", { title }) : title}</h2>
-          <p className={classes.figure}>{format(now[measure])}</p>
-          {!change && <p className={classes.change}>{say("costs.no-last-year")}</p>}
-          {change && (
-            <p className={classes.change}>
-              <b>{change.percent}</b> {change.sentence}
-            </p>
-          )}
-        </div>
-        <dl>
-          {facts
-            .filter(([, figure]) => figure)
-            .map(([name, figure]) => (
-              <div key={name}>
-                <dt>{name}</dt>
-                <dd>{figure}</dd>
-              </div>
-            ))}
-        </dl>
-      </section>
-      <section>
-        <header>
-          <h2>{say("costs.months")}</h2>
-          <CurveLegend points={points} now={nameYear(year.from)} before={nameYear(year.from, -1)} />
-        </header>
+      <Section title={isSchoolYear ? say("costs.since-september", { title }) : title} isBare>
+        <Headline value={format(now[measure])} change={change} />
+        {!change && (
+          <Text size="sm" c="dimmed">
+            {say("costs.no-last-year")}
+          </Text>
+        )}
+        <Facts isSpread facts={facts.filter(([, figure]) => figure)} />
+      </Section>
+      <Section
+        title={say("costs.months")}
+        aside={<CurveLegend points={points} now={nameYear(year.from)} before={nameYear(year.from, -1)} />}
+        isBare
+      >
         <Curve title={say("costs.months")} points={points} unit={isMoney ? "money" : "count"} />
-      </section>
+      </Section>
     </div>
   );
 }

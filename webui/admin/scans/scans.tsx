@@ -135,8 +135,17 @@ function LatestScans() {
   );
 }
 
-const stateOf = ({ arrivedAt, nextAt, cut }: Scan): "arrived" | "sending" | "cut" | "waiting" =>
-  arrivedAt !== undefined ? "arrived" : nextAt !== undefined ? "sending" : cut ? "cut" : "waiting";
+function stateOf({
+  arrivedAt,
+  nextAt,
+  cut,
+  login,
+}: Scan): "arrived" | "sending" | "cut" | "waiting" | "unclaimed" {
+  if (arrivedAt !== undefined) return "arrived";
+  if (nextAt !== undefined) return "sending";
+  if (cut) return "cut";
+  return login === undefined ? "unclaimed" : "waiting";
+}
 
 const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => void): Column<Scan>[] => [
   { key: "at", head: say("payments.at"), text: ({ at }) => when(at), sort: ({ at }) => at },
@@ -175,7 +184,9 @@ const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) =
               ? "needs"
               : stateOf(scan) === "arrived"
                 ? "ready"
-                : "waiting"
+                : stateOf(scan) === "unclaimed"
+                  ? "waiting"
+                  : "held"
           }
         >
           {say(`admin.scans.state.${stateOf(scan)}`)}

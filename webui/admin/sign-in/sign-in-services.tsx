@@ -1,5 +1,5 @@
 // Page of single sign-on services, through which users sign in with an account that they have elsewhere.
-import { Anchor, Button } from "@mantine/core";
+import { Anchor, Button, Stack } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
@@ -48,16 +48,18 @@ export function SignInServicesPage() {
         </Button>
       </PageHead>
       <TrialResult services={services ?? []} />
-      <DataTable
-        name={say("admin.page.sign-in")}
-        columns={columns}
-        rows={services}
-        keyOf={({ name }) => name}
-        empty={{ title: say("services.none"), hint: say("services.none.hint") }}
-      />
-      <Section title={say("settings.group.sign-in")}>
-        <SettingList names={settingGroups["sign-in"].names} />
-      </Section>
+      <Stack>
+        <DataTable
+          name={say("admin.page.sign-in")}
+          columns={columns}
+          rows={services}
+          keyOf={({ name }) => name}
+          empty={{ title: say("services.none"), hint: say("services.none.hint") }}
+        />
+        <Section title={say("settings.group.sign-in")}>
+          <SettingList names={settingGroups["sign-in"].names} />
+        </Section>
+      </Stack>
       <Aside title={say("services.add")} opened={aside.adding} close={aside.close} size={600}>
         <SignInServiceForm done={aside.close} added={({ name }) => aside.show(name)} />
       </Aside>

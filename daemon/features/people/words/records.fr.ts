@@ -31,7 +31,7 @@ export const records: Translation<typeof english> = {
   "person.payer.left": "Il reste {amount}",
   "person.payer.beyond.credit": "Au-delà du quota : son crédit",
   "person.payer.beyond.refuse": "Au-delà du quota : refusé",
-  "person.quota.of": "sur {limit}",
+  "person.quota.of": "disponibles sur {limit}",
   "person.pages": { one: "{n} page", other: "{n} pages" },
   "person.state.can-print": "Peut imprimer",
   "person.state.quota-used-up": "Quota épuisé",

@@ -2,6 +2,7 @@
 export const userActs = {
   "acts.users.close": { one: "Close {n} account", other: "Close {n} accounts" },
   "acts.users.department": { one: "Department of {n} person", other: "Department of {n} people" },
+  "acts.users.add-to-group": "Add to a group",
   "acts.users.groups": { one: "Groups of {n} person", other: "Groups of {n} people" },
   "acts.users.limit": { one: "Limit of {n} person", other: "Limit of {n} people" },
   "acts.users.top-up": { one: "Take payment from {n} person", other: "Take payment from {n} people" },

@@ -6,6 +6,7 @@ import type { userActs as english } from "./user-acts.en.ts";
 export const userActs: Translation<typeof english> = {
   "acts.users.close": { one: "Fermer {n} compte", other: "Fermer {n} comptes" },
   "acts.users.department": { one: "Département de {n} personne", other: "Département de {n} personnes" },
+  "acts.users.add-to-group": "Ajouter à un groupe",
   "acts.users.groups": { one: "Groupes de {n} personne", other: "Groupes de {n} personnes" },
   "acts.users.limit": { one: "Limite de {n} personne", other: "Limite de {n} personnes" },
   "acts.users.top-up": {

@@ -165,7 +165,8 @@ const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
   capabilities?.passesOn === true;
 
 export function* checkQueues(core: Core): Iterable<FindingFacts> {
-  const names = core.accounting.query({ name: "printers" }).map((printer) => printer.name);
+  const allPrinters = core.accounting.query({ name: "printers" });
+  const names = allPrinters.map((printer) => printer.name);
   const allQueues = core.accounting.query({ name: "queues" });
   for (const queue of allQueues) {
     if (!queue.printers.some((name) => names.includes(name)))
@@ -177,8 +178,9 @@ export function* checkQueues(core: Core): Iterable<FindingFacts> {
       };
   }
   const queued = new Set(allQueues.flatMap(({ printers }) => printers));
-  for (const name of allQueues.length === 0 ? [] : names) {
-    if (!queued.has(name))
+  for (const { name, uri } of allQueues.length === 0 ? [] : allPrinters) {
+    // The box sends nothing to a printer that it knows only from a print log, so that printer needs no queue.
+    if (!uri.startsWith("counted:") && !queued.has(name))
       yield { level: "advice", code: "printer-without-queue", subject: name, facts: { name } };
   }
 }

@@ -38,6 +38,7 @@ const task = z
       title: z.string(),
       line: z.int(),
       missing: moneyOut,
+      expected: moneyOut,
       cashier: z.string(),
       at: time,
     }),
@@ -51,7 +52,8 @@ const task = z
       count: z.int(),
       since: time,
     }),
-    z.object({ kind: z.literal("finding"), finding }),
+    /** `why` says what is at stake or what to do, without a shell command. */
+    z.object({ kind: z.literal("finding"), finding, why: z.string() }),
   ])
   .meta({ id: "Task" });
 export type TaskView = z.output<typeof task>;

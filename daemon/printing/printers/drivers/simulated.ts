@@ -100,7 +100,7 @@ function applyUriFeatures(capabilities: Capabilities, query: URLSearchParams): C
   const hasFeature = (ability: string): boolean => query.get(ability) !== "no";
   return {
     ...capabilities,
-    makeModel: "Quoin simulated printer",
+    makeModel: "Quoin Simulation",
     color: hasFeature("color"),
     colorModes: hasFeature("color") ? ["auto", "monochrome", "color"] : ["monochrome"],
     duplex: hasFeature("duplex"),

@@ -120,7 +120,7 @@ test("a shortage leaves once an administrator explains it, which the cashier may
   const cashier = await countShort(it);
   const administrator = await signInBrowser(it, "odile", ["administrator"]);
   const [shortage] = await listTasks(administrator, "shortage");
-  assert.deepEqual([shortage?.title, shortage?.missing], ["Front desk", 5_000]);
+  assert.deepEqual([shortage?.title, shortage?.missing, shortage?.expected], ["Front desk", 5_000, 100_000]);
   const explain = async (endpoint: Endpoint, line = shortage?.line, reason = "Wrong change") =>
     (await post(endpoint, "tills/desk/explanations", { line, reason })).status;
   assert.equal(await explain(cashier), 403);

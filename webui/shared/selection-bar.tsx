@@ -1,0 +1,34 @@
+// The bar above a table that names the selected rows and offers the actions on them.
+import type { ReactNode } from "react";
+import classes from "./table.module.css";
+import { useWords } from "./words.tsx";
+
+export interface Selection {
+  readonly selected: ReadonlySet<string>;
+  readonly select: (keys: ReadonlySet<string>) => void;
+  /** Label of a row's checkbox: "Select essay.pdf". */
+  readonly label: (key: string) => string;
+  /** Names what is selected. Without it, the bar gives the number of rows. */
+  readonly summary?: string;
+  /** The buttons of the bar. None is filled. A table without them has no bar. */
+  readonly actions?: ReactNode;
+}
+
+/** The bar is hidden instead of removed, so that a drawer of its buttons stays open when its rows leave. */
+export function SelectionBar({
+  selection,
+  keys,
+}: {
+  readonly selection: Selection;
+  readonly keys: readonly string[];
+}) {
+  const { say } = useWords();
+  const { selected, summary, actions } = selection;
+  const n = keys.filter((key) => selected.has(key)).length;
+  return (
+    <div className={classes.selection} hidden={n === 0}>
+      <p role="status">{n > 0 && (summary ?? say("table.selected", { n }))}</p>
+      {actions}
+    </div>
+  );
+}
