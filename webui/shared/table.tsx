@@ -39,6 +39,8 @@ export interface Column<Row> {
   readonly show?: (row: Row) => ReactNode;
   readonly sort?: (row: Row) => string | number;
   readonly cell?: (row: Row) => Cell;
+  /** Marks a column by which the box cannot sort. Its head is not a button. */
+  readonly unsorted?: true;
   readonly figures?: true;
   readonly strong?: true;
   /** Marks a column of buttons. Its header is for screen readers only, and it is left out of the CSV. */
@@ -343,11 +345,17 @@ function HeaderRow<Row>({ columns, view, keys, selection }: HeaderRowProps<Row>)
             />
           </Table.Th>
         )}
-        {columns.map(({ key, head, figures, act }) => {
+        {columns.map(({ key, head, figures, act, unsorted }) => {
           if (act)
             return (
               <Table.Th key={key} w={40}>
                 <VisuallyHidden>{head}</VisuallyHidden>
+              </Table.Th>
+            );
+          if (unsorted)
+            return (
+              <Table.Th key={key} ta={figures ? "right" : "left"} data-figures={figures}>
+                {head}
               </Table.Th>
             );
           const sorted = view.sort?.key === key ? (view.sort.down ? "descending" : "ascending") : undefined;

@@ -222,12 +222,14 @@ function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<
     },
     {
       key: "state",
+      unsorted: true,
       head: say("timeline.state"),
       text: (user) => say(`person.state.${findState(user)}`),
       show: (user) => <StandingBadge user={user} />,
     },
     {
       key: "pages",
+      unsorted: true,
       head: say("people.pages-left"),
       text: ({ standing }) => (standing?.pages ? count(standing.pages.left) : ""),
       show: ({ standing }) =>
