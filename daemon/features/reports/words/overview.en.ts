@@ -52,7 +52,7 @@ export const overview = {
   "home.why.printer-uncalibrated": "After a jam, someone must check which pages came out.",
   "home.why.reviews": "The printer didn't confirm these pages.",
   "home.why.spool-full": "At 100%, new documents are refused.",
-  "home.why.no-tls": "Turn on HTTPS to protect them.",
+  "home.why.no-tls": "Encrypt the pages to protect them.",
   "home.why.overrun": "Check whether the printer counted correctly.",
   "home.why.overrun-unowned": "Check who prints to this queue.",
   "home.why.books-vat": "Correcting entries are needed.",

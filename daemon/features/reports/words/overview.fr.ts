@@ -62,7 +62,7 @@ export const overview: Translation<typeof english> = {
   "home.why.printer-uncalibrated": "Après un bourrage, les pages sorties seront à vérifier.",
   "home.why.reviews": "L'imprimante n'a pas confirmé ces pages.",
   "home.why.spool-full": "À 100 %, les nouveaux documents sont refusés.",
-  "home.why.no-tls": "Activez HTTPS pour les protéger.",
+  "home.why.no-tls": "Chiffrez les pages pour les protéger.",
   "home.why.overrun": "Vérifiez si l'imprimante a bien compté.",
   "home.why.overrun-unowned": "Vérifiez qui imprime sur cette file.",
   "home.why.books-vat": "Des écritures de correction sont à ajouter.",
