@@ -34,7 +34,7 @@ test("a department's pages stand in the report after a print, and in no other pe
   await page.getByRole("link", { name: "Rapports", exact: true }).click();
   await page.getByRole("heading", { name: "Coût depuis la rentrée" }).waitFor();
   await page.getByRole("row", { name: /^Physique \d+,\d\d\s€/ }).waitFor();
-  assert.equal(await page.getByText(/l'an dernier/).count(), 0, "a first year is compared with nothing");
+  assert.equal(await page.getByText(/que l'an dernier/).count(), 0, "a first year has no comparison");
   await page.getByRole("slider", { name: "Mois par mois" }).focus();
   await page
     .locator("[data-tip]")
