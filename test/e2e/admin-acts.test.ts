@@ -133,7 +133,7 @@ test("several people get credit and a department together, and both are undone; 
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByRole("link", { name: "hall" }).waitFor();
   await moveTo(page, "/admin/prices");
-  await page.getByRole("link", { name: "default" }).click();
+  await page.getByRole("link", { name: "Tarif général" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer" }).click();
   await page.getByText("imprimante « hall »").waitFor();
 });

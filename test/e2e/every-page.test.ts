@@ -27,6 +27,7 @@ import {
 import { findForeignTexts } from "./one-language.ts";
 
 const skip = needs("chromium-headless-shell");
+const timeout = (isSweep ? 6 : 2) * browserTestMs;
 
 const script = `<img src=x onerror="document.title='ran'">`;
 const bad = {
@@ -125,7 +126,7 @@ async function checkPage(
 }
 
 for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
-  test(`every page stands bad names, in ${language}`, { skip, timeout: 2 * browserTestMs }, async (t) => {
+  test(`every page stands bad names, in ${language}`, { skip, timeout }, async (t) => {
     const box = await startHostileBox(t);
     const browser = await openBrowser(t);
     const seeAs = await startSeeAs({ box: box.ready.http, password, isPasswordSecret: false });
