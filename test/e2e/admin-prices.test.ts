@@ -22,7 +22,7 @@ test("two changes for one day hold both; another day takes the place of the firs
     return next && [next.day, next.mono, next.color];
   };
   const later = async (label: string, price: string, day: string): Promise<void> => {
-    await page.getByRole("link", { name: "default", exact: true }).click();
+    await page.getByRole("link", { name: "Tarif général", exact: true }).click();
     await page.getByLabel(label).fill(price);
     await page.getByLabel("À partir du", { exact: true }).fill(day);
   };

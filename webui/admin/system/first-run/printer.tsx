@@ -4,6 +4,7 @@ import { Anchor, Button, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
+import type { PrinterView } from "../../../../daemon/features/printers/routes/printers.ts";
 import { useAction } from "../../../shared/actions.ts";
 import { callApi } from "../../../shared/api.ts";
 import { ProblemNotice } from "../../../shared/states.tsx";
@@ -109,17 +110,22 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
             {say("first-run.printer.server")}
           </Anchor>
         </Stack>
-        {printers.length > 0 && (
-          <Section isBare title={say("first-run.printer.added")}>
-            {printers.slice(0, maxShownPrinters).map(({ name, title }) => (
-              <AddedPrinter key={name} name={name} title={title ?? name} />
-            ))}
-            <Text size="sm" c="dimmed">
-              {say("first-run.calibration.what")}
-            </Text>
-          </Section>
-        )}
+        {printers.length > 0 && <AddedPrinters printers={printers} />}
       </div>
     </WizardStep>
+  );
+}
+
+function AddedPrinters({ printers }: { readonly printers: readonly PrinterView[] }) {
+  const { say } = useWords();
+  return (
+    <Section isBare title={say("first-run.printer.added")}>
+      {printers.slice(0, maxShownPrinters).map(({ name, title }) => (
+        <AddedPrinter key={name} name={name} title={title ?? name} />
+      ))}
+      <Text size="sm" c="dimmed">
+        {say("first-run.calibration.what")}
+      </Text>
+    </Section>
   );
 }
