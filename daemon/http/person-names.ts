@@ -1,6 +1,8 @@
 // Looks up the names by which people are shown.
 import type { Core } from "../core.ts";
-import type { UserId } from "../domain/ids.ts";
+import { defined } from "../domain/defined.ts";
+import { type UserId, uuidTimeOf } from "../domain/ids.ts";
+import { programActorNames } from "../domain/role-permissions.ts";
 
 /**
  * Returns the current name of the person in a ledger row. It returns no name if the row's login was erased or
@@ -12,4 +14,27 @@ export function userNameOf(
 ): { userName?: string } {
   const person = user && login ? accounting.query({ name: "user", id: user }) : undefined;
   return person?.name && person.erasedAt === undefined ? { userName: person.name } : {};
+}
+
+/**
+ * Finds the current name of the person who had a login at the given time, for records that hold only the login.
+ * Somebody who got the login later is not named, nor is anybody who was erased or is outside the operator's scope.
+ */
+export function findNameByLogin(
+  { accounting }: Pick<Core, "accounting">,
+  login: string | undefined,
+  at: number,
+): string | undefined {
+  const person = login ? accounting.query({ name: "user-by-login", login }) : undefined;
+  if (!person || person.login !== login || person.erasedAt !== undefined) return undefined;
+  return uuidTimeOf(person.id) <= at ? person.name || undefined : undefined;
+}
+
+/** Returns the name of the person who acted under the login `by`. Boxes, API keys and programs have none. */
+export function byNameOf(
+  context: Pick<Core, "accounting">,
+  { by, at }: { readonly by?: string | undefined; readonly at?: number | undefined },
+): { byName?: string } {
+  if (by === undefined || programActorNames.has(by)) return {};
+  return defined({ byName: findNameByLogin(context, by, at ?? 0) });
 }

@@ -17,7 +17,11 @@ export const printerDisplayName = (context: Pick<Core, "accounting">, printer: P
   printerTitleOf(context, printer).title ?? printer;
 
 /** Maps printer names to display titles, omitting printers without a title. */
-export const printerTitles = ({ accounting }: Pick<Core, "accounting">): Record<string, string> =>
+export const printerTitles = ({
+  accounting,
+}: {
+  readonly accounting: Pick<Core["accounting"], "query">;
+}): Record<string, string> =>
   Object.fromEntries(
     accounting
       .query({ name: "printers" })

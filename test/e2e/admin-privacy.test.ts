@@ -55,7 +55,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
   });
   await page.getByLabel("Tapez amelie pour effacer").fill("amelie");
   await picture("admin-erase");
-  await page.getByRole("button", { name: "Effacer amelie" }).click();
+  await page.getByRole("button", { name: "Effacer Amélie" }).click();
   await page.getByText("Effacement terminé.").waitFor();
   await picture("admin-erased");
   await assert.rejects(fetchUser(box), /amelie/);

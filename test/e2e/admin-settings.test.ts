@@ -46,7 +46,7 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
   await page.getByText(/Valeur actuelle\s: 36\sh/).waitFor();
   await picture("admin-settings-conflict");
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
-  await page.getByText("modifié par odile").waitFor();
+  await page.getByText("modifié par Odile Marchand").waitFor();
   await page.getByRole("button", { name: "Redémarrer maintenant" }).click();
   await page.getByText("Prend effet après un redémarrage").waitFor({ state: "detached" });
   await picture("admin-settings-saved");
@@ -54,7 +54,7 @@ test("settings are found, typed, refused, kept over a reload, saved, and in effe
   await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).click();
   await page.getByRole("button", { name: /Revenir à la valeur par défaut/ }).click();
   await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).waitFor();
-  assert.equal(await page.getByText("modifié par odile").count(), 0);
+  assert.equal(await page.getByText("modifié par Odile Marchand").count(), 0);
 });
 
 if (isSweep)

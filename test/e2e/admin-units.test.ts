@@ -43,7 +43,7 @@ test("a group that stands on a person has its page: a title, members who come an
   await page.getByRole("heading", { name: "Personnel", level: 1 }).waitFor();
   await page.getByRole("combobox", { name: "Ajouter quelqu'un" }).fill("amel");
   await page.getByRole("option", { name: /Amélie/ }).click();
-  await page.getByRole("button", { name: "Ajouter amelie" }).click();
+  await page.getByRole("button", { name: "Ajouter Amélie" }).click();
   await page.getByText("1 personne ajoutée à Personnel.").waitFor();
   await page.getByRole("link", { name: "Amélie" }).waitFor();
   await picture("unit-group");

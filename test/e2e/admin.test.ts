@@ -159,7 +159,7 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.reload();
   await chooseRareAct(page, "Fermer ce compte");
   await page.getByLabel(/Tapez karim/).fill("karim");
-  await page.getByRole("button", { name: "Fermer karim" }).click();
+  await page.getByRole("button", { name: "Fermer Karim Benali" }).click();
   await page.getByText("Compte fermé", { exact: true }).waitFor();
   await picture("admin-account-closed");
   await accessible();

@@ -1,5 +1,6 @@
 // Signs in at a real box with the requests that its pages send, without the cost of Chromium.
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { type ApiAnswer, password, requestApi } from "../daemon/http/api-fixture.ts";
 import { FakeAuthenticator } from "../fakes/authenticator.ts";
 import type { TestBox } from "./box-process.ts";
@@ -24,6 +25,7 @@ export class ApiBrowser {
       host: new URL(this.#origin).host,
       cookie: [...this.#cookies.values()].join("; "),
       "quoin-csrf": this.#csrf,
+      "idempotency-key": randomUUID(),
     };
     const answer = await requestApi({ url: this.#url }, method, `/api/v1/${path}`, { body, headers });
     for (const line of [answer.headers["set-cookie"] ?? []].flat()) {

@@ -173,11 +173,13 @@ test("the page filters the changes, and the command line lists the same", {
   const { box } = await hall();
   const { page, picture, assertAccessible } = await openConsole(t, box, {}, "/admin/audit/changes");
   const sentence = "La ligne de commande a enregistré l'imprimante hall.";
-  await page.getByText("odile a ouvert une session d'administrateur.").waitFor();
+  await page.getByText("Odile Marchand a ouvert une session d'administrateur.").waitFor();
   await assertAccessible();
   await picture("audit-changes");
   await page.getByLabel("Sujet").selectOption("printers");
-  await page.getByText("odile a ouvert une session d'administrateur.").waitFor({ state: "detached" });
+  await page
+    .getByText("Odile Marchand a ouvert une session d'administrateur.")
+    .waitFor({ state: "detached" });
   await page.getByText(sentence).first().waitFor();
   const file = await page.getByRole("link", { name: "CSV" }).getAttribute("href");
   assert.equal(file, "/api/v1/audit/changes/file?thing=printers&as=csv");

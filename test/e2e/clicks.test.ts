@@ -170,7 +170,7 @@ test("a voucher, credit for somebody else, a refund and one's own data: three ac
       await tab(page, "portal.account").click();
       await type("pay.give.to", "hugo");
       await press("pay.give.act", { amount: "1,00 €" });
-      await page.getByText(/^1,00\s€ donnés? à hugo/).waitFor();
+      await page.getByText(/^1,00\s€ donnés? à Hugo/).waitFor();
     }),
   };
   await assertAccessible();

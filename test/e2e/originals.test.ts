@@ -88,7 +88,7 @@ test("the console says what originals risk and clears an overrun; portal and ter
   await send(driverFile());
   await waitForEndedJobs(box);
   const admin = await openConsole(t, box, { language: "en" }, "/admin/queues");
-  await admin.page.getByText(/pages for a file of amelie that had 2\./).waitFor();
+  await admin.page.getByText(/pages for a file of Amélie that had 2\./).waitFor();
   await admin.picture("originals-overrun");
   await admin.page.getByRole("button", { name: "Clear" }).click();
   await admin.page.getByText("More pages than counted").waitFor({ state: "detached" });

@@ -231,7 +231,11 @@ test("a class gets its card and loses a printer, one person is an exception, and
 
   await openConsolePage(page, "Modifications");
   const changes = main.getByRole("list", { name: "Modifications", exact: true });
-  for (const text of ["odile a choisi qui paie pour vera.", "Impression N&B : jamais", "Pages : aucun → 100"])
+  for (const text of [
+    "Odile Marchand a choisi qui paie pour Véra Blanc.",
+    "Impression N&B : jamais",
+    "Pages : aucun → 100",
+  ])
     await reads(changes, text);
   assert.equal(await changes.getByText("Lettres").count(), 0, "budgets are in the whole list only");
   await openConsolePage(page, "Prix");

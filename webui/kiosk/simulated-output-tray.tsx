@@ -19,7 +19,7 @@ interface Side {
 const maxShown = 12;
 
 export function OutputTray({ printers }: { readonly printers: SimulationView["printers"] }) {
-  const { say } = useWording();
+  const { say, printerName } = useWording();
   const [enlarged, setEnlarged] = useState<Side>();
   const sides = printers
     .flatMap(({ name, sides: printerSides }): Side[] =>
@@ -37,7 +37,10 @@ export function OutputTray({ printers }: { readonly printers: SimulationView["pr
             {...keepFocusProps}
             key={side.id}
             className={css.side}
-            aria-label={say("kiosk.simulation.side", { n: sides.length - index, printer: side.printer })}
+            aria-label={say("kiosk.simulation.side", {
+              n: sides.length - index,
+              printer: printerName(side.printer),
+            })}
             onClick={() => setEnlarged(side)}
           >
             <PageImage side={side} />

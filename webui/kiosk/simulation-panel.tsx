@@ -189,7 +189,7 @@ function SimulatedPrinters({ printers }: { readonly printers: readonly Printer[]
 }
 
 function PrinterFaultButtons({ printer: { name, trouble } }: { readonly printer: Printer }) {
-  const { say } = useWording();
+  const { say, printerName } = useWording();
   const client = useQueryClient();
   const { mutate } = useMutation({
     mutationFn: (newTrouble: Printer["trouble"]) =>
@@ -200,8 +200,8 @@ function PrinterFaultButtons({ printer: { name, trouble } }: { readonly printer:
     onSettled: () => client.invalidateQueries(),
   });
   return (
-    <fieldset className={css.printer} aria-label={name}>
-      <span className={css.name}>{name}</span>
+    <fieldset className={css.printer} aria-label={printerName(name)}>
+      <span className={css.name}>{printerName(name)}</span>
       {states.map(({ trouble: newTrouble, word, icon: Icon }) => (
         <UnstyledButton
           {...keepFocusProps}

@@ -238,12 +238,12 @@ function CsvDownloadButton({ name, file }: CsvDownloadButtonProps) {
 
 function StatementEntry({ row }: { readonly row: MyStatementRow }) {
   const { say, money, when, printerName } = useWords();
-  const { at, kind, amount, balance, reason, title, printer } = row;
+  const { at, kind, amount, balance, reason, transferNames = reason, title, printer } = row;
   const facts = [
     when(at),
     title === undefined ? undefined : title || say("portal.untitled"),
     printer && printerName(printer),
-    reason,
+    transferNames,
   ];
   return (
     <HistoryCard

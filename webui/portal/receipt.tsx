@@ -55,6 +55,7 @@ function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
     title,
     printer,
     by,
+    byName = by,
     reason,
     total,
     owed,
@@ -71,7 +72,7 @@ function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
     [say("portal.receipt.at"), date(at)],
     [say("portal.receipt.for"), name === login ? name : `${name} (${login})`],
     [say("portal.receipt.what"), description.filter((part) => part !== undefined).join(" · ")],
-    ...(kind === "top-up" ? [[say("portal.receipt.by"), by] as [string, string]] : []),
+    ...(kind === "top-up" ? [[say("portal.receipt.by"), byName] as [string, string]] : []),
   ];
   const sums: [string, number][] = [
     ...(vat

@@ -76,7 +76,10 @@ export function TransferForm() {
           <ProblemNotice error={transfer.error} />
           {transfer.isSuccess && (
             <Text role="status">
-              {say("pay.given", { amount: money(transfer.variables.amount), login: transfer.variables.to })}
+              {say("pay.given", {
+                amount: money(transfer.variables.amount),
+                login: transfer.data.toName ?? transfer.variables.to,
+              })}
             </Text>
           )}
         </Stack>

@@ -112,16 +112,16 @@ export function BudgetMembers({
     });
   const add = useAction(
     (login: string) => send("PUT", login),
-    (_, login) => {
+    ({ userName }, login) => {
       setTyped("");
-      showToast({ sentence: say("budget.member.added", { login, name: budget.title }) });
+      showToast({ sentence: say("budget.member.added", { login: userName ?? login, name: budget.title }) });
     },
   );
   const remove = useAction(
-    (login: string) => send("DELETE", login),
-    (_, login) =>
+    ({ login }: BudgetUseView["members"][number]) => send("DELETE", login),
+    (_, { login, name }) =>
       showToast({
-        sentence: say("budget.member.removed", { login, name: budget.title }),
+        sentence: say("budget.member.removed", { login: name, name: budget.title }),
         undo: () => add.mutateAsync(login),
       }),
   );
@@ -142,7 +142,7 @@ export function BudgetMembers({
                 aria-label={say("budget.member.remove", { name })}
                 title={say("budget.member.remove", { name })}
                 disabled={remove.isPending}
-                onClick={() => remove.mutate(login)}
+                onClick={() => remove.mutate({ login, name })}
               >
                 <IconX size={18} aria-hidden />
               </ActionIcon>

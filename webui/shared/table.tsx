@@ -51,6 +51,8 @@ export interface Column<Row> {
    * Marks a column that is hidden by default on small screens only, where it would push others out of view.
    */
   readonly spare?: true;
+  /** Marks a column that comes last in the CSV, so that the columns of earlier releases keep their place. */
+  readonly appended?: true;
 }
 
 export interface TableProps<Row> {
@@ -242,7 +244,9 @@ function Toolbar<Row>({
   const { say, language } = useWords();
   const exportCsv = async (): Promise<void> => {
     const all = partial ? await partial.all() : found;
-    const exportedColumns = columns.filter(({ act, key }) => !act && !view.hidden?.includes(key));
+    const exportedColumns = columns
+      .filter(({ act, key }) => !act && !view.hidden?.includes(key))
+      .toSorted((a, b) => Number(a.appended ?? false) - Number(b.appended ?? false));
     const lines = all.map((row) => exportedColumns.map(({ cell, text }) => (cell ?? text)(row)));
     downloadCsv(`${name}.csv`, toCsv(language, [exportedColumns.map(({ head }) => head), ...lines]));
   };

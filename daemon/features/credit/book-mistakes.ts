@@ -5,15 +5,18 @@ import { type BookMistake, buildBookCorrection, maxCorrectionsAtOnce } from "../
 import { defined } from "../../domain/defined.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import type { MistakeView } from "./routes/book-mistakes.ts";
 
-export function toMistakeView({ books }: Core, mistake: BookMistake): MistakeView {
+export function toMistakeView(core: Core, mistake: BookMistake): MistakeView {
   const { seq: number, vat, ...rest } = mistake;
-  const login = books.entry(mistake.row)?.row.login || undefined;
+  const row = core.books.entry(mistake.row)?.row;
+  const login = row?.login || undefined;
   return {
     ...rest,
     number,
     ...defined({ login, vat: vat && [...vat] }),
+    ...userNameOf(core, row ?? {}),
     correctable: buildBookCorrection(mistake) !== undefined,
   };
 }

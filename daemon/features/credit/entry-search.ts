@@ -10,12 +10,12 @@ import { userNameOf } from "../../http/person-names.ts";
 import { foldForSearch, type Language } from "../../words/index.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { EntryView, entryRoutes } from "./routes/entries.ts";
-import { actorName } from "./statement-view.ts";
+import { actorName, namesInRow } from "./statement-view.ts";
 
 const searchableTextOf = (
   { login, title = "", reason = title, by, purse }: MoneyRow,
-  userName = "",
-): string => foldForSearch(`${userName} ${login} ${reason} ${by.name} ${purse ?? ""}`);
+  names: readonly string[],
+): string => foldForSearch(`${names.join(" ")} ${login} ${reason} ${by.name} ${purse ?? ""}`);
 
 function toEntryView(language: Language, { seq, row }: Entry): EntryView {
   const [own] = row.legs;
@@ -57,9 +57,11 @@ export async function searchEntries(
       const moved = Math.abs(entry.row.legs[0]?.amount ?? 0);
       if (moved < least || moved > most) continue;
       const owner = userNameOf(core, entry.row);
-      if (!searchableTextOf(entry.row, owner.userName).includes(searchText)) continue;
+      const names = namesInRow(core, entry.row);
+      if (!searchableTextOf(entry.row, Object.values({ ...owner, ...names })).includes(searchText)) continue;
       if (found.length === limit) return { entries: found, next: found.at(-1)?.seq ?? 0 };
-      found.push({ ...toEntryView(language, entry), ...owner, by: actorName(core, entry.row.by.name) });
+      const by = actorName(core, entry.row.by.name);
+      found.push({ ...toEntryView(language, entry), ...owner, ...names, by });
     }
   }
   return { entries: found };

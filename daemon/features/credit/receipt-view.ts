@@ -6,6 +6,7 @@ import { type RowId, suspenseAccount, userAccount } from "../../domain/ids.ts";
 import { chargeIdOf } from "../../domain/refund-amount.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
+import { byNameOf } from "../../http/person-names.ts";
 import { refundRowOf } from "./job-refund-lookup.ts";
 import type { ReceiptView } from "./routes/receipts.ts";
 import { jobDetailsOf } from "./statement-view.ts";
@@ -28,6 +29,7 @@ export function findReceipt(core: Core, me: User, id: RowId): ReceiptView | Refu
     at,
     kind: found.row.kind,
     by: by.name,
+    ...byNameOf(core, { by: by.name, at }),
     name: me.name,
     login,
     ...defined({ issuer, reason }),

@@ -22,7 +22,7 @@ export function readStatementPage(
   const rows = core.books.statement(account, { limit: limit + 1, ...before });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
-  const displayRows = toStatementRows(language, page, account).map((row) => ({
+  const displayRows = toStatementRows(core, language, page, account).map((row) => ({
     ...row,
     by: actorName(core, row.by),
     ...jobDetailsOf(core, row),

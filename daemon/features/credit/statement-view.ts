@@ -4,13 +4,16 @@ import type { Core } from "../../core.ts";
 import { unpaidOriginOf } from "../../domain/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId, BoxId, JobId } from "../../domain/ids.ts";
-import type { MoneyRow } from "../../domain/ledger.ts";
+import { type MoneyRow, movementOfRow } from "../../domain/ledger.ts";
+import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
 import type { Language } from "../../words/index.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { StatementRow } from "./routes/ledger.ts";
+import { transferArrow } from "./transfers.ts";
 
 /** Extracts one account's movements from ledger rows. */
 export const toStatementRows = (
+  core: Pick<Core, "accounting">,
   language: Language,
   rows: readonly MoneyRow[],
   account: AccountId,
@@ -27,10 +30,24 @@ export const toStatementRows = (
         balance: leg.balance ?? 0,
         n: leg.n ?? 0,
         by: row.by.name,
+        ...namesInRow(core, row),
         ...defined({ reason: describeMovementReason(language, row), means: row.means, job: row.job }),
         ...defined({ origin: unpaidOriginOf(row) }),
       })),
   );
+
+/** Returns the names of the people whom a ledger row mentions by login: its author, and both sides of a transfer. */
+export function namesInRow(
+  core: Pick<Core, "accounting">,
+  row: MoneyRow,
+): Pick<StatementRow, "byName" | "transferNames"> {
+  const logins = movementOfRow(row) === "transfer" ? row.reason?.split(transferArrow) : undefined;
+  const names = logins?.map((login) => findNameByLogin(core, login, row.at) ?? login);
+  return {
+    ...(row.by.kind === "box" ? {} : byNameOf(core, { by: row.by.name, at: row.at })),
+    ...defined({ transferNames: names?.join(transferArrow) }),
+  };
+}
 
 /** Returns an actor's display name, replacing a box's id with its name. */
 export const actorName = ({ accounting }: Pick<Core, "accounting">, by: string): string =>

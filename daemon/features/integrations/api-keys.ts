@@ -5,6 +5,7 @@ import { type ApiKey, keyPrefix, keyStateOf, makerOf } from "../../domain/api-ke
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import type { ApiKeyView, apiKeyRoutes } from "./routes/api-keys.ts";
 
 export const listApiKeys = ({ accounting }: Core): ApiKey[] =>
@@ -28,6 +29,7 @@ export function buildApiKeyView({ accounting, clock }: Core, key: ApiKey): ApiKe
   const { name, scopes, createdAt, by, endsAt, seenAt, makerEndsAt } = key;
   const id = makerOf(key);
   const maker = (id && accounting.query({ name: "user", id })?.login) || undefined;
+  const makerName = userNameOf({ accounting }, { user: id, login: maker }).userName;
   const state = keyStateOf(key, clock.now());
   return {
     name,
@@ -35,6 +37,6 @@ export function buildApiKeyView({ accounting, clock }: Core, key: ApiKey): ApiKe
     createdAt,
     by,
     state,
-    ...defined({ endsAt, seenAt, maker, makerEndsAt }),
+    ...defined({ endsAt, seenAt, maker, makerName, makerEndsAt }),
   };
 }

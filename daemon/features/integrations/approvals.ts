@@ -10,6 +10,7 @@ import {
 import { defined } from "../../domain/defined.ts";
 import type { ActSize } from "../../http/approvals/request-size.ts";
 import type { Call } from "../../http/handler.ts";
+import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
 import type { approvalRoutes, LargeActView } from "./routes/approvals.ts";
 
 type RuleRequest = Call<(typeof approvalRoutes)["PUT /api/v1/approvals"]>["body"];
@@ -41,6 +42,7 @@ export const buildApprovalView = (
   id: act.id,
   kind: act.kind,
   by: act.by,
+  ...byNameOf({ accounting }, act),
   at: act.at,
   until: act.at + approvalTimeoutMs,
   people: act.people,
@@ -48,6 +50,7 @@ export const buildApprovalView = (
   ...defined({
     amount: act.amount,
     judge: act.judge,
+    judgeName: findNameByLogin({ accounting }, act.judge, act.at + approvalTimeoutMs),
     subject: act.subject,
     name: act.user && accounting.query({ name: "user", id: act.user })?.name,
     rule: act.rule && toRuleView(act.rule),

@@ -8,7 +8,7 @@ import type { JobField } from "../../domain/job-field.ts";
 import { type JobRow, stopperOf } from "../../domain/ledger.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Savings } from "../../domain/saving.ts";
-import { userNameOf } from "../../http/person-names.ts";
+import { userNameOf, byNameOf } from "../../http/person-names.ts";
 import type { EndedJob } from "../../state/job-index.ts";
 import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
@@ -153,7 +153,7 @@ const toEndedJobView = (
     reason: row.reason,
   }),
   ...userNameOf(core, row),
-  ...endedBy({ ...row, ended }),
+  ...endedBy(core, { ...row, ended, at }),
   ...(row.verified === false ? { unproven: true } : {}),
   ...pendingReviewOf(core, job, row.reservation, row.review),
 });
@@ -163,12 +163,14 @@ const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>
 
 /** Returns who deleted or stopped the job, or who released it on the owner's behalf. */
 function endedBy(
-  row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" | "stopper" | "login">,
-): Pick<JobView, "by"> {
+  core: Pick<Core, "accounting">,
+  row: Pick<JobRow, "ended" | "impressions" | "by" | "evidence" | "stopper" | "login" | "at">,
+): Pick<JobView, "by" | "byName"> {
   const { ended, impressions, by, login } = row;
   const releaser = by.kind === "user" && by.name !== login ? by : undefined;
   const actor = ended === "canceled" && impressions === 0 ? by : (stopperOf(row) ?? releaser);
-  return actor === undefined || actor.kind === "box" ? {} : { by: actor.name };
+  if (actor === undefined || actor.kind === "box") return {};
+  return { by: actor.name, ...byNameOf(core, { by: actor.name, at: row.at }) };
 }
 
 function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"> {

@@ -12,6 +12,7 @@ import { spanAt } from "../../domain/quota.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { describeBudgets } from "../../http/budget-standings.ts";
 import { noSuchUser } from "../../http/find-user.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import { toBudgetView } from "./budget-setup.ts";
 import type { BudgetUseView } from "./routes/budget-members.ts";
 import type { BudgetView } from "./routes/budgets.ts";
@@ -107,11 +108,14 @@ export async function setMember(
   core: Core,
   { login, ...owner }: BudgetOwner & { readonly login: string },
   change: { readonly by: Actor; readonly user?: UserId; readonly isMember: boolean },
-): Promise<{ done: true } | Refusal> {
+): Promise<{ done: true; userName?: string } | Refusal> {
   const standing = findBudget(core, owner, change.user);
   if (isRefusal(standing)) return standing;
   const member = core.accounting.query({ name: "user-by-login", login })?.id;
-  return member
-    ? core.accounting.execute({ name: "set-budget-member", owner, member, ...change })
-    : noSuchUser(login);
+  if (!member) return noSuchUser(login);
+  const outcome = await core.accounting.execute({ name: "set-budget-member", owner, member, ...change });
+  // Only members are named, so that removing a stranger does not reveal who has that login.
+  return isRefusal(outcome) || !change.isMember
+    ? outcome
+    : { ...outcome, ...userNameOf(core, { user: member, login }) };
 }

@@ -2,6 +2,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Rule } from "../../domain/print-rule.ts";
+import { findNameByLogin } from "../../http/person-names.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { ruleRoutes } from "./routes/rules.ts";
 
@@ -24,7 +25,7 @@ export async function tryRule({ accounting, books, zone, clock }: Core, rule: Ru
     number,
     title,
     at,
-    ...defined({ login }),
+    ...defined({ login, userName: findNameByLogin({ accounting }, login, at) }),
   }));
   return { ...trial, saved: { ...trial.saved }, jobs, unknown: [...trial.unknown] };
 }

@@ -11,6 +11,7 @@ import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { RuleBook } from "../../domain/print-rule.ts";
 import type { Quota, QuotaLine, QuotaOwner } from "../../domain/quota.ts";
+import { byNameOf } from "../../http/person-names.ts";
 import type { Language } from "../../words/index.ts";
 import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
 import type { RightsRow } from "./routes/rights.ts";
@@ -88,9 +89,11 @@ export function toRightsRow(group: string, row: GroupRights): RightsRow {
 }
 
 export const toRulesView = (
+  core: Pick<Core, "accounting">,
   { rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 },
 ): RulesView => ({
   rules: structuredClone(rules) as unknown as RulesView["rules"],
   version,
   ...defined({ at, by }),
+  ...byNameOf(core, { by, at }),
 });

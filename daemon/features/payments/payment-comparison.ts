@@ -7,6 +7,7 @@ import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain
 import { money } from "../../domain/money.ts";
 import type { Payment } from "../../domain/payment.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import { describeRefusedRows } from "../../http/refused-rows.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
 import type { Language } from "../../words/index.ts";
@@ -42,7 +43,7 @@ async function compareWithPayments(
   return compareStatement(lines, [...credited, ...others], context.zone).map((difference) => {
     const user = users.get(difference.payment);
     const login = user && context.accounting.query({ name: "user", id: user })?.login;
-    return { ...difference, ...(login ? { login } : {}) };
+    return { ...difference, ...(login ? { login } : {}), ...userNameOf(context, { user, login }) };
   });
 }
 

@@ -2,14 +2,15 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
+import { userNameOf } from "../../http/person-names.ts";
 import type { OverrunView } from "./routes/drivers.ts";
 
 /** Lists the overruns, the newest first. */
 export const listOverruns = ({ accounting }: Pick<Core, "accounting">): OverrunView[] =>
   accounting
     .query({ name: "overruns" })
-    .map(({ user, ...overrun }) => ({
-      ...overrun,
-      ...defined({ login: user && accounting.query({ name: "user", id: user })?.login }),
-    }))
+    .map(({ user, ...overrun }) => {
+      const login = user && accounting.query({ name: "user", id: user })?.login;
+      return { ...overrun, ...defined({ login }), ...userNameOf({ accounting }, { user, login }) };
+    })
     .reverse();

@@ -48,6 +48,8 @@ export interface PersonalDataSettings {
   readonly zone: string;
   /** The time of the export, in ms since 1970. */
   readonly now: number;
+  /** The printers' display titles, by printer name. */
+  readonly printerTitles?: Readonly<Record<string, string>>;
 }
 
 type Cells = readonly (string | number | undefined)[];
@@ -254,6 +256,8 @@ function ledgerTables(
   const amountOf = (amount: number): string => formatMoney(language, money(amount), currency);
   const costOf = ({ charged, purse }: JobRow): string =>
     purse ? `${amountOf(charged)} (${purseLabel(language, purse)})` : amountOf(charged);
+  const printerOf = ({ printer }: { readonly printer?: string }) =>
+    printer && (settings.printerTitles?.[printer] ?? printer);
   const stateOf = (row: JobRow): string =>
     say(
       language,
@@ -263,9 +267,9 @@ function ledgerTables(
     );
   const jobs = rows.flatMap((row): Cells[] =>
     row.kind === "job"
-      ? [[date(row.at), stateOf(row), row.title, row.printer, row.impressions, costOf(row)]]
+      ? [[date(row.at), stateOf(row), row.title, printerOf(row), row.impressions, costOf(row)]]
       : row.kind === "attempt"
-        ? [[date(row.at), say(language, "timeline.state.refused"), "", row.printer, 0, ""]]
+        ? [[date(row.at), say(language, "timeline.state.refused"), "", printerOf(row), 0, ""]]
         : [],
   );
   const moneyRows = rows

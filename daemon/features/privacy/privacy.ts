@@ -7,6 +7,7 @@ import { daysAfter } from "../../domain/personal-data-retention.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Permission } from "../../domain/role-permissions.ts";
 import type { User } from "../../domain/user.ts";
+import { printerTitles } from "../../http/printer-titles.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Language } from "../../words/index.ts";
@@ -114,6 +115,7 @@ export class Privacy {
       currency,
       zone,
       now: clock.now(),
+      printerTitles: printerTitles({ accounting }),
     });
   }
 

@@ -246,10 +246,10 @@ function buildStatement(core: Core, parts: TableParts, user: User): ReportTable 
   const rows = core.books.statement(account, { from, to: to - 1, limit: maxStatementEntries + 1 });
   if (rows.length > maxStatementEntries)
     return refuse("bad-input", { field: "from", detail: "too-big", n: maxStatementEntries });
-  const lines = toStatementRows(parts.language, rows, account).map((row) => ({
+  const lines = toStatementRows(core, parts.language, rows, account).map((row) => ({
     ...row,
     id: row.id as RowId,
-    about: jobDetailsOf(core, row).title ?? row.reason ?? "",
+    about: jobDetailsOf(core, row).title ?? row.transferNames ?? row.reason ?? "",
   }));
   const person = user.name === user.login ? user.login : `${user.name} (${user.login})`;
   return statementTable({ ...parts, person, dayOf: createDayMapper(core), upTo: 0 }, lines);

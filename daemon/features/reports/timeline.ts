@@ -5,7 +5,7 @@ import type { TimelineQuery, TimelineRow } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
 import { unpaidOriginOf } from "../../domain/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
-import { type JobId, userAccount, uuidTimeOf } from "../../domain/ids.ts";
+import { type JobId, userAccount } from "../../domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "../../domain/job.ts";
 import {
   type Actor,
@@ -19,6 +19,7 @@ import type { User } from "../../domain/user.ts";
 import type { TimelineEntry } from "../../http/schemas/timeline.ts";
 import { formatMoney } from "../../words/format.ts";
 import { missingCreditOf } from "../../domain/release-step.ts";
+import { byNameOf } from "../../http/person-names.ts";
 import { type Language, say } from "../../words/index.ts";
 import { reviewSentence, stopReasonsSentence } from "../../words/reasons.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
@@ -44,17 +45,11 @@ export async function readTimeline(
   return {
     login: user.login,
     name: user.name,
-    entries: [...live, ...ledgerEntries.map((entry) => addActorName(context, entry))].sort(
+    entries: [...live, ...ledgerEntries.map((entry) => ({ ...entry, ...byNameOf(context, entry) }))].sort(
       (a, b) => b.at - a.at,
     ),
     ...(rows.length > limit && last ? { next: last.seq } : {}),
   };
-}
-
-/** A login counts only from its user's creation on, because somebody else may have had it before. */
-function addActorName({ accounting }: Core, entry: TimelineEntry): TimelineEntry {
-  const actor = entry.by && accounting.query({ name: "user-by-login", login: entry.by });
-  return actor && uuidTimeOf(actor.id) <= entry.at ? { ...entry, byName: actor.name } : entry;
 }
 
 type TimelineFilter = Pick<TimelineQuery, "from" | "to" | "state" | "printer">;

@@ -5,6 +5,7 @@ import { defined } from "../../domain/defined.ts";
 import { currencyUnit } from "../../domain/money.ts";
 import type { NoticeEvent } from "../../domain/user-notification.ts";
 import { describeSetting, isObserver, isShared } from "../../http/change-settings.ts";
+import { byNameOf } from "../../http/person-names.ts";
 import type { SettingState } from "../../layered-settings.ts";
 import type { Language } from "../../words/index.ts";
 import { settingOptionText, settingValueText } from "../../words/settings.ts";
@@ -18,7 +19,10 @@ export async function buildSettingsView(core: Core, language: Language): Promise
     revision,
     waits,
     startedAt,
-    settings: core.settings.list().map((state) => buildSettingView(withClusterValue(core, state), language)),
+    settings: core.settings.list().map((state) => {
+      const { changed, ...view } = buildSettingView(withClusterValue(core, state), language);
+      return changed ? { ...view, changed: { ...changed, ...byNameOf(core, changed) } } : view;
+    }),
   };
 }
 

@@ -8,6 +8,7 @@ import { money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { payForms, type TillReceipt } from "../../domain/till.ts";
 import type { User } from "../../domain/user.ts";
+import { findNameByLogin } from "../../http/person-names.ts";
 import { formatDate, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { HandedReceiptView, TillReceiptView } from "./routes.ts";
@@ -44,7 +45,7 @@ export async function handOutReceipt(
     amount,
     form,
     at,
-    by: accounting.query({ name: "user-by-login", login: paid.by })?.name ?? paid.by,
+    by: findNameByLogin(core, paid.by, at) ?? paid.by,
     balance,
     ...defined({ issuer, vat, moreVat: moreVat && [...moreVat] }),
   };

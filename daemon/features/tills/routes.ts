@@ -3,7 +3,17 @@ import { z } from "zod";
 import { namePattern, type RowId, type TillName } from "../../domain/ids.ts";
 import { closingSpans, payForms, tillActs } from "../../domain/till.ts";
 import { defineRoutes } from "../../http/route.ts";
-import { amount, count, done, moneyOut, text, time, typedLogin, version } from "../../http/schemas/shapes.ts";
+import {
+  amount,
+  count,
+  done,
+  moneyOut,
+  text,
+  time,
+  typedLogin,
+  version,
+  byName,
+} from "../../http/schemas/shapes.ts";
 
 export const tillName = z
   .string()
@@ -129,6 +139,7 @@ const line = z
     id: z.string(),
     at: time,
     by: z.string(),
+    byName,
     line: z.int(),
     act: z.enum(tillActs),
     receipt: z.string().exactOptional(),

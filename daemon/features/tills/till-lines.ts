@@ -5,6 +5,7 @@ import { defined } from "../../domain/defined.ts";
 import type { RowId, TillName } from "../../domain/ids.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Call } from "../../http/handler.ts";
+import { byNameOf } from "../../http/person-names.ts";
 import type { routes, TillLineView } from "./routes.ts";
 import { refuseUnknownTill, toTillLineViews } from "./views.ts";
 
@@ -18,7 +19,7 @@ export function listTillLines(
   if (!core.accounting.query({ name: "till", till })) return refuseUnknownTill(till);
   const rows = core.books.tillRows(till, { closings, limit: limit + 1, ...defined({ before }) });
   const page = rows.slice(0, limit);
-  const lines = page.flatMap(toTillLineViews);
+  const lines = page.flatMap(toTillLineViews).map((line) => ({ ...line, ...byNameOf(core, line) }));
   return {
     lines: closings ? withDifferences(core, till, lines) : lines,
     ...(rows.length > limit ? defined({ next: page.at(-1)?.id }) : {}),

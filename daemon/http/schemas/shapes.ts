@@ -217,3 +217,6 @@ export const purseStanding = z.object({
   title: z.string().exactOptional(),
   spendable: moneyOut.exactOptional(),
 });
+
+/** The name of the person behind the login in `by`, if the reader may know it. */
+export const byName = z.string().exactOptional();

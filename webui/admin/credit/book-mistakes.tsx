@@ -85,7 +85,12 @@ function buildColumns({ say, money, moment }: Words): Column<MistakeView>[] {
       text: ({ kind, receipt = "", till = "" }) => say(`mistakes.${kind}`, { receipt, till }),
     },
     { key: "at", head: say("portal.receipt.at"), text: ({ at }) => moment(at), sort: ({ at }) => at },
-    { key: "login", head: say("admin.job.user"), text: ({ login = "" }) => login },
+    {
+      key: "login",
+      head: say("admin.job.user"),
+      text: ({ login = "", userName = login }) => userName,
+      cell: ({ login = "" }) => login,
+    },
     {
       key: "row",
       head: say("mistakes.row"),

@@ -172,8 +172,18 @@ function buildColumns({ say, money, date, language }: Words): Column<EntryView>[
           </Anchor>
         ),
     },
-    { key: "reason", head: say("admin.credit.reason"), text: ({ reason = "" }) => reason },
-    { key: "by", head: say("admin.statement.by"), text: ({ by }) => by },
+    {
+      key: "reason",
+      head: say("admin.credit.reason"),
+      text: ({ reason = "", transferNames = reason }) => transferNames,
+      cell: ({ reason = "" }) => reason,
+    },
+    {
+      key: "by",
+      head: say("admin.statement.by"),
+      text: ({ by, byName = by }) => byName,
+      cell: ({ by }) => by,
+    },
     {
       key: "amount",
       head: say("admin.statement.amount"),

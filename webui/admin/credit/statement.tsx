@@ -51,7 +51,7 @@ function buildColumns({ say, money, date, printerName }: Words): Column<Statemen
         [say(movementLabelOf(row)), reason, title, printerName(printer)]
           .filter((part) => part !== "")
           .join(" "),
-      show: ({ reason, job, title, printer, ...row }) => (
+      show: ({ reason, transferNames = reason, job, title, printer, ...row }) => (
         <div>
           <Text>{say(movementLabelOf(row))}</Text>
           {job !== undefined && title !== undefined && (
@@ -63,13 +63,18 @@ function buildColumns({ say, money, date, printerName }: Words): Column<Statemen
           )}
           {reason !== undefined && (
             <Text size="sm" c="dimmed" lineClamp={2} dir="auto">
-              {reason}
+              {transferNames}
             </Text>
           )}
         </div>
       ),
     },
-    { key: "by", head: say("admin.statement.by"), text: ({ by }) => by },
+    {
+      key: "by",
+      head: say("admin.statement.by"),
+      text: ({ by, byName = by }) => byName,
+      cell: ({ by }) => by,
+    },
     {
       key: "amount",
       head: say("admin.statement.amount"),

@@ -115,11 +115,11 @@ export function buildReleaseCommand(
   return {
     id: `release ${job.id} ${printer}`,
     name: say("admin.find.release.on", { number, printer: printerName(printer), price: money(price) }),
-    more: job.login,
+    more: job.userName ?? job.login,
     sentence: say("admin.find.release.sure", {
       number,
       title: formatJobTitle(words, job),
-      login: job.login,
+      login: job.userName ?? job.login,
       printer: printerName(printer),
       state,
       price: money(price),
@@ -147,11 +147,11 @@ export function buildDeleteCommand(words: Words, job: JobView, reason: string): 
   return {
     id: `delete ${job.id}`,
     name: say("admin.find.delete.it", { number }),
-    more: job.login ?? job.named,
+    more: job.userName ?? job.login ?? job.named,
     sentence: say("admin.find.delete.sure", {
       number,
       title: formatJobTitle(words, job),
-      login: job.login ?? job.named,
+      login: job.userName ?? job.login ?? job.named,
       reason,
     }),
     act: async () => {

@@ -142,7 +142,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
       found: filterMatches(terminals, ({ name }) => [name]).map(({ name, printers }) => ({
         at: terminalUrl(name),
         name,
-        more: printers.join(", "),
+        more: printers.map(words.printerName).join(", "),
       })),
     },
     {

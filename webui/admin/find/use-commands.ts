@@ -153,7 +153,9 @@ function matchReleaseCommands(
   if (commands.length > 0) return { deeds: commands };
   const [nearest] = matchingPlaces;
   if (nearest?.missing !== undefined && nearest.lacks?.code === "account-limit-reached")
-    return refuse(say("admin.find.short", { login, missing: money(nearest.missing), number }));
+    return refuse(
+      say("admin.find.short", { login: job.userName ?? login, missing: money(nearest.missing), number }),
+    );
   return refuse(nearest?.sentence ?? nearest?.lacks?.sentence ?? say("admin.find.nowhere", { number }));
 }
 

@@ -90,7 +90,8 @@ function buildColumns(
     {
       key: "maker",
       head: say("key.maker"),
-      text: ({ maker = "", state }) => (state === "works" ? maker : say(`key.state.${state}`)),
+      text: ({ maker = "", makerName = maker, state }) =>
+        state === "works" ? makerName : say(`key.state.${state}`),
     },
     {
       key: "remove",

@@ -53,7 +53,7 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
     <Section title={say(`approval.kind.${act.kind}`)}>
       <Text fw={550}>{act.rule ? <Thresholds {...act.rule} /> : size.join(" · ")}</Text>
       <Group gap={6}>
-        <Text>{act.by} ·</Text>
+        <Text>{act.byName ?? act.by} ·</Text>
         <RelativeTime at={act.at} />
       </Group>
       <Text size="sm" c="dimmed" role="status">
@@ -63,7 +63,7 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
               act.kind === "key" && act.state === "approved"
                 ? "approval.repeat"
                 : `approval.state.${act.state}`,
-              { at: moment(act.until), judge: act.judge ?? "" },
+              { at: moment(act.until), judge: act.judgeName ?? act.judge ?? "" },
             )}
       </Text>
       {act.state === "waiting" && (

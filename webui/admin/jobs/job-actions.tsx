@@ -15,6 +15,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { describeOutcome, describeUndoFailures } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { usePersonName } from "../parts/person-name.ts";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
 import { MoreMenu } from "../parts/record.tsx";
@@ -95,6 +96,9 @@ export function JobActions({ chosen, done, unclaimed = false }: Props) {
   );
 }
 
+/** An action with the name of the jobs' new owner, for the message that follows it. */
+type NamedJobAct = JobAct & { readonly ownerName?: string };
+
 /**
  * Runs an action on several jobs at once, and offers an undo where possible. A change of owner or queue can
  * be undone. A deletion can be undone for a few seconds. Releasing jobs for printing cannot be undone.
@@ -104,8 +108,8 @@ export function useJobAction(jobs: readonly JobView[], done: () => void) {
   const { say, money, printerName } = words;
   const showToast = useToast();
   return useIdempotentAction(
-    (action: JobAct, key) =>
-      callApi("POST /api/v1/jobs/acts", { body: { jobs: jobs.map(({ id }) => id), what: action }, key }),
+    ({ ownerName: _, ...what }: NamedJobAct, key) =>
+      callApi("POST /api/v1/jobs/acts", { body: { jobs: jobs.map(({ id }) => id), what }, key }),
     (result, action) => {
       const affectedJobs = jobs.filter(({ id }) => result.done.includes(id));
       const sentenceOf: Record<JobAct["act"], (n: number) => string> = {
@@ -117,7 +121,7 @@ export function useJobAction(jobs: readonly JobView[], done: () => void) {
             printer: action.act === "release" ? printerName(action.printer) : "",
             amount: money(result.reserved ?? 0),
           }),
-        assign: (n) => say("acts.jobs.assigned", { n, login: action.act === "assign" ? action.login : "" }),
+        assign: (n) => say("acts.jobs.assigned", { n, login: action.ownerName ?? "" }),
         move: (n) => say("acts.jobs.moved", { n, queue: action.act === "move" ? action.queue : "" }),
       };
       const undoRequests =
@@ -172,7 +176,7 @@ function buildReassignmentUndo(
 
 interface JobActControls {
   readonly act: {
-    mutate: (action: JobAct) => void;
+    mutate: (action: NamedJobAct) => void;
     readonly error: unknown;
     readonly isPending: boolean;
     readonly data?: BulkResultView | undefined;
@@ -203,11 +207,12 @@ function BulkAssignForm({ act }: JobActControls) {
   const { say } = useWords();
   const form = useForm({ initialValues: { login: undefined as string | undefined, reason: "" } });
   const { login, reason } = form.values;
+  const ownerName = usePersonName(login);
   const ready = login !== undefined && reason.trim() !== "";
   return (
     <form
       onSubmit={form.onSubmit(() => {
-        if (ready) act.mutate({ act: "assign", login, reason });
+        if (ready) act.mutate({ act: "assign", login, reason, ownerName });
       })}
     >
       <Stack>

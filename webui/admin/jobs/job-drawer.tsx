@@ -100,7 +100,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
             charged === undefined ? undefined : <ChargeBreakdown key="charged" amount={charged} job={job} />,
           ],
           [say("move.paid-by"), describePayer(words, job)],
-          [say("admin.job.by"), job.by],
+          [say("admin.job.by"), job.byName ?? job.by],
           [
             say("admin.job.given-back"),
             givenBack === undefined ? undefined : formatRefund({ say, money }, givenBack, job.pagesGivenBack),

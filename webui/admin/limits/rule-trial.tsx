@@ -32,7 +32,7 @@ export function RuleTrial({ rule }: { readonly rule: Rule }) {
         <List size="sm">
           {data.jobs.slice(0, maxShown).map((job) => (
             <List.Item key={job.number} style={{ overflowWrap: "anywhere" }}>
-              {job.title} ({[job.login, when(job.at)].filter(Boolean).join(", ")})
+              {job.title} ({[job.userName ?? job.login, when(job.at)].filter(Boolean).join(", ")})
             </List.Item>
           ))}
         </List>

@@ -180,7 +180,7 @@ function RuleHistory({
             {say("rule.version", {
               n: version.rules.length,
               at: version.at === undefined ? "" : when(version.at),
-              by: version.by ?? "",
+              by: version.byName ?? version.by ?? "",
             })}
           </Text>
           <Button size="compact-sm" variant="default" onClick={() => restore(version)}>

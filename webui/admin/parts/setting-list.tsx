@@ -64,7 +64,7 @@ function SettingRow({ setting, editAt }: { readonly setting: SettingView; readon
           {isFixedSetting(setting) && <FixedNote setting={setting} />}
           {source === "box" &&
             changed &&
-            say("settings.changed.by", { by: changed.by, at: when(changed.at) })}
+            say("settings.changed.by", { by: changed.byName ?? changed.by, at: when(changed.at) })}
         </Text>
       </div>
       {!isFixedSetting(setting) && (

@@ -135,10 +135,14 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
   const credit = isCredit
     ? { login: login.trim(), ...(isFixed || amount === undefined ? {} : { amount }) }
     : {};
+  const name = (login.trim() === finding.login && finding.userName) || login;
   const request = { params: { finding: finding.id }, body: { reason, ...credit } };
   const { mutate, error, isPending } = useAction(
     () => callApi("POST /api/v1/payment-findings/{finding}/settlement", request),
-    () => onSettled(isCredit ? say("payments.settle.credited", { login }) : say("payments.settle.dismissed")),
+    () =>
+      onSettled(
+        isCredit ? say("payments.settle.credited", { login: name }) : say("payments.settle.dismissed"),
+      ),
   );
   const isReady = reason.trim() !== "" && (!isCredit || (login.trim() !== "" && (amount ?? 0) > 0));
   return (

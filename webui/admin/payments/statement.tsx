@@ -107,11 +107,11 @@ function Comparison({ lines, total, differences, refused, others, inCents }: Sta
 
 const describeDifference = (
   { say, money }: Words,
-  { kind, payment, login, here, there }: PaymentDifferenceView,
+  { kind, payment, login, userName = login, here, there }: PaymentDifferenceView,
 ): string =>
   [
     say(`payments.difference.${kind}`),
-    login,
+    userName,
     payment,
     [here, there].flatMap((amount) => (amount === undefined ? [] : [money(amount)])).join(" ≠ "),
   ]

@@ -74,14 +74,18 @@ function RareActs({ user, changeCredit }: Props) {
           <Menu.Item onClick={() => changeCredit({ kind: "adjustment" })}>{say("person.correct")}</Menu.Item>
         )}
         {mayChange && (
-          <Menu.Item onClick={() => mutate({ what: "browsers", sentence: say("sessions.ended", { login }) })}>
+          <Menu.Item
+            onClick={() =>
+              mutate({ what: "browsers", sentence: say("sessions.ended", { login: user.name }) })
+            }
+          >
             {say("sessions.end")}
           </Menu.Item>
         )}
         {may("roles.give") && user.signInServices && (
           <Menu.Item
             onClick={() =>
-              mutate({ what: "sign-in-services", sentence: say("services.unlinked", { login }) })
+              mutate({ what: "sign-in-services", sentence: say("services.unlinked", { login: user.name }) })
             }
           >
             {say("services.unlink")}

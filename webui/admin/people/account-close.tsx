@@ -53,7 +53,7 @@ export function CloseAccountForm({ user }: { readonly user: UserView }) {
             loading={isPending}
             disabled={!ready}
           >
-            {say("admin.close.act", { login: user.login })}
+            {say("admin.close.act", { login: user.name })}
           </Button>
         </Group>
       </Stack>

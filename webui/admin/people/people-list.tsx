@@ -223,6 +223,7 @@ function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<
     {
       key: "state",
       unsorted: true,
+      appended: true,
       head: say("timeline.state"),
       text: (user) => say(`person.state.${findState(user)}`),
       show: (user) => <StandingBadge user={user} />,
@@ -230,6 +231,7 @@ function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<
     {
       key: "pages",
       unsorted: true,
+      appended: true,
       head: say("people.pages-left"),
       text: ({ standing }) => (standing?.pages ? count(standing.pages.left) : ""),
       show: ({ standing }) =>

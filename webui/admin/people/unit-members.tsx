@@ -14,6 +14,7 @@ import { useWords } from "../../shared/words.tsx";
 import { describeOutcome } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { usePersonName } from "../parts/person-name.ts";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { unitTitle } from "../parts/unit-kinds.ts";
 import { ActPreviewList, useActPreview } from "./act-preview.tsx";
@@ -75,6 +76,7 @@ function AddMemberForm({ unit }: { readonly unit: UnitView }) {
   const { say } = useWords();
   const [login, setLogin] = useState<string>();
   const { mutate, error, isPending } = useMembership(unit, () => setLogin(undefined));
+  const name = usePersonName(login);
   const add = async (memberLogin: string): Promise<void> => {
     const { id } = await callApi("GET /api/v1/users/{login}", { params: { login: memberLogin } });
     mutate({ act: "join", users: [id] });
@@ -90,7 +92,7 @@ function AddMemberForm({ unit }: { readonly unit: UnitView }) {
           disabled={login === undefined}
           onClick={() => login !== undefined && void add(login)}
         >
-          {say("unit.member.add.act", { name: login ?? "" })}
+          {say("unit.member.add.act", { name })}
         </Button>
       </Group>
       <ProblemNotice error={error} />

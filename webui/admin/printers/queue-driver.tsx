@@ -134,12 +134,14 @@ export function Overruns() {
       mb="md"
     >
       <Stack gap="xs">
-        {data.overruns.map(({ job, login, printer, counted, reserved }) => {
+        {data.overruns.map(({ job, login, userName = login, printer, counted, reserved }) => {
           const facts = { printer: printerName(printer), counted, reserved };
           return (
             <Group key={job} justify="space-between">
               <Text flex="1 1 16rem">
-                {login ? say("doctor.overrun", { ...facts, login }) : say("doctor.overrun-unowned", facts)}
+                {userName
+                  ? say("doctor.overrun", { ...facts, login: userName })
+                  : say("doctor.overrun-unowned", facts)}
               </Text>
               <Button variant="default" onClick={() => mutate(job)}>
                 {say("admin.overruns.clear")}

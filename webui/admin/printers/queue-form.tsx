@@ -216,7 +216,7 @@ function compareQueues(
   mine: ComparedQueue,
   theirs: ComparedQueue | undefined,
 ): ConflictField[] {
-  const { say } = words;
+  const { say, printerName } = words;
   const field = (label: string, show: (queue: ComparedQueue) => string): ConflictField => ({
     label,
     mine: show(mine),
@@ -225,7 +225,7 @@ function compareQueues(
   return [
     field(say("admin.queue.mode"), ({ mode }) => say(`mode.${mode}`)),
     field(say("queue.release"), ({ release }) => say(`queue.release.${release}`)),
-    field(say("admin.page.printers"), ({ printers }) => printers.join(", ")),
+    field(say("admin.page.printers"), ({ printers }) => printers.map(printerName).join(", ")),
     field(say("queue.who"), ({ least }) => say(`queue.who.${least}`)),
     field(say("queue.trusted"), ({ trustedComputers }) => trustedComputers.join(", ")),
     field(say("place.title"), ({ title = "" }) => title),

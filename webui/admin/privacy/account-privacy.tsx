@@ -95,7 +95,7 @@ function ErasureForm({ user }: { readonly user: UserView }) {
           loading={isPending}
           disabled={!isTyped}
         >
-          {say("privacy.erase.act", { login: user.login })}
+          {say("privacy.erase.act", { login: user.name || user.login })}
         </Button>
       </Group>
     </Stack>

@@ -107,7 +107,12 @@ function buildColumns({ say, money, count, moment, language }: Words): Column<Ti
           : `${say("till.act.counted")} · ${moment(at)}`,
       sort: ({ line }) => line,
     },
-    { key: "by", head: say("till.cashier"), text: ({ closing, by }) => (closing ? "" : by) },
+    {
+      key: "by",
+      head: say("till.cashier"),
+      text: ({ closing, by, byName = by }) => (closing ? "" : byName),
+      cell: ({ closing, by }) => (closing ? "" : by),
+    },
     {
       key: "receipts",
       head: say("till.receipts.count"),

@@ -150,7 +150,12 @@ function buildColumns(
 ): Column<VoucherBatchView>[] {
   return [
     { key: "title", head: say("voucher.purpose"), text: ({ title }) => title },
-    { key: "origin", head: say("voucher.origin"), text: ({ creditAs }) => say(`voucher.origin.${creditAs}`) },
+    {
+      key: "origin",
+      appended: true,
+      head: say("voucher.origin"),
+      text: ({ creditAs }) => say(`voucher.origin.${creditAs}`),
+    },
     {
       key: "amount",
       head: say("voucher.value"),

@@ -13,6 +13,7 @@ const mistake = z
     number: z.int(),
     at: time,
     login: z.string().exactOptional(),
+    userName: z.string().exactOptional(),
     amount: moneyOut.exactOptional(),
     /** VAT that the correcting entry adds, by rate; negative if it removes VAT. */
     vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })).exactOptional(),

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { unpaidOrigins } from "../../../domain/credit-origin.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { count, moneyOut, time, purse } from "../../../http/schemas/shapes.ts";
+import { count, moneyOut, time, purse, byName } from "../../../http/schemas/shapes.ts";
 
 const kind = z.enum(["charge", "refund", "top-up", "adjustment"]);
 
@@ -23,7 +23,10 @@ const entry = z
     amount: moneyOut,
     balance: moneyOut,
     by: z.string(),
+    byName,
     reason: z.string().exactOptional(),
+    /** For a transfer, `reason` with names in place of the two logins. */
+    transferNames: z.string().exactOptional(),
     job: z.string().exactOptional(),
   })
   .meta({ id: "Entry" });

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { unpaidOrigins } from "../../../domain/credit-origin.ts";
 import { paymentMeans } from "../../../domain/movement.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { count, moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { count, moneyOut, time, typedLogin, byName } from "../../../http/schemas/shapes.ts";
 
 const ledgerRow = z.looseObject({ id: z.string(), at: time, kind: z.string() }).meta({ id: "Row" });
 
@@ -16,7 +16,10 @@ export const statementRow = z
     balance: moneyOut,
     n: z.int(),
     by: z.string(),
+    byName,
     reason: z.string().exactOptional(),
+    /** For a transfer, `reason` with names in place of the two logins. */
+    transferNames: z.string().exactOptional(),
     /** The means of payment, if it is not the usual one for this kind of ledger row. */
     means: z.enum(paymentMeans).exactOptional(),
     /** Set if the row moves free credit, or a balance from another product. */

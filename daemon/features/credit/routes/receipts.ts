@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { RowId } from "../../../domain/ids.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { priceBreakdownFields } from "../../../http/schemas/price-line.ts";
-import { moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { moneyOut, time, byName } from "../../../http/schemas/shapes.ts";
 
 const vat = {
   /** VAT rate in thousandths of the net amount: 200 is 20 %. */
@@ -27,6 +27,7 @@ const receiptView = z
     printer: z.string().exactOptional(),
     /** Who booked the row, such as the cashier who took a top-up. */
     by: z.string(),
+    byName,
     reason: z.string().exactOptional(),
     total: moneyOut,
     /** The part of the total that the user's balance did not cover, and that they therefore owe. */

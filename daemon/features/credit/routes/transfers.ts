@@ -13,7 +13,7 @@ export const transferRoutes = defineRoutes({
     approval: "never",
     repeat: "by-key",
     body: z.strictObject({ to: typedLogin, amount }),
-    answer: z.object({ balance: moneyOut }),
+    answer: z.object({ balance: moneyOut, toName: z.string().exactOptional() }),
   },
   "GET /api/v1/transfers": {
     summary: {

@@ -17,6 +17,7 @@ const apiKey = z
     endsAt: time.exactOptional(),
     /** Login of the administrator with whose rights the key ends. Absent for a key of the token or socket. */
     maker: z.string().exactOptional(),
+    makerName: z.string().exactOptional(),
     /** When the maker's rights end or ended. */
     makerEndsAt: time.exactOptional(),
     /** `ended`: it ended with its maker's rights. `orphaned`: its maker left under an earlier version. */

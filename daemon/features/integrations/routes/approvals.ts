@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { largeActs } from "../../../domain/approval.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
-import { amount, moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { amount, moneyOut, time, byName } from "../../../http/schemas/shapes.ts";
 
 const rule = z.object({ amount: moneyOut, people: z.int() });
 
@@ -12,6 +12,9 @@ const largeAct = z
     id: z.string(),
     kind: z.enum(largeActs),
     by: z.string(),
+    byName,
+    /** The name of the person behind the login in `judge`. */
+    judgeName: z.string().exactOptional(),
     at: time,
     /** Deadline for the approval. */
     until: time,

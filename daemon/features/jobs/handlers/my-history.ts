@@ -29,7 +29,7 @@ export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {
     const rows = core.books.statement(userAccount(me.id), query);
     const lines = new Map(rows.map((row) => [row.id as string, row.lines ?? []]));
     return {
-      rows: toStatementRows(language, rows, userAccount(me.id)).map((row) => ({
+      rows: toStatementRows(core, language, rows, userAccount(me.id)).map((row) => ({
         ...row,
         lines: [...(lines.get(row.id) ?? [])],
         ...jobDetailsOf(core, row),

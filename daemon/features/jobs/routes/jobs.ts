@@ -21,6 +21,7 @@ import {
   typedLogin,
   undoSeconds,
   purse,
+  byName,
 } from "../../../http/schemas/shapes.ts";
 import { jobMoney, movedCharge } from "../../credit/routes.ts";
 import { jobFieldValues } from "./job-fields.ts";
@@ -98,6 +99,7 @@ export const jobView = z
     reason: z.string().exactOptional(),
     /** Who deleted or stopped the job, or who released it on the owner's behalf. */
     by: z.string().exactOptional(),
+    byName,
     /** True if the job will be deleted in a few seconds, unless that is undone. */
     deleting: z.literal(true).exactOptional(),
     /** True if the printer's report did not prove how many pages were printed. */

@@ -8,14 +8,14 @@ import { toRulesView } from "../views.ts";
 
 export const ruleHandlers: Handlers<typeof ruleRoutes> = {
   "GET /api/v1/rules": (core) => ({
-    now: toRulesView(core.accounting.query({ name: "rules" })),
-    before: core.accounting.query({ name: "former-rules" }).map(toRulesView),
+    now: toRulesView(core, core.accounting.query({ name: "rules" })),
+    before: core.accounting.query({ name: "former-rules" }).map((book) => toRulesView(core, book)),
   }),
 
   "POST /api/v1/rules/trial": (core, { body }) => tryRule(core, body.rule),
 
   "PUT /api/v1/rules": async (core, { body, by }) => {
     const outcome = await core.accounting.execute({ name: "set-rules", by, zone: core.zone, ...body });
-    return isRefusal(outcome) ? outcome : toRulesView(outcome);
+    return isRefusal(outcome) ? outcome : toRulesView(core, outcome);
   },
 };

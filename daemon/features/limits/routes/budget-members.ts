@@ -1,7 +1,7 @@
 // API routes for a budget's members and what they spent: for operators, and for the budget's head.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { done, moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
+import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { budgetParams, budgetView } from "./budgets.ts";
 
 const memberParams = budgetParams.extend({ login: typedLogin });
@@ -31,6 +31,8 @@ const budgetUse = z
   .meta({ id: "BudgetUse" });
 export type BudgetUseView = z.output<typeof budgetUse>;
 
+const changedMember = z.object({ done: z.literal(true), userName: z.string().exactOptional() });
+
 export const budgetMemberRoutes = defineRoutes({
   "GET /api/v1/budgets/{kind}/{name}/use": {
     summary: {
@@ -55,7 +57,7 @@ export const budgetMemberRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: memberParams,
-    answer: done,
+    answer: changedMember,
   },
   "DELETE /api/v1/budgets/{kind}/{name}/members/{login}": {
     summary: {
@@ -69,7 +71,7 @@ export const budgetMemberRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: memberParams,
-    answer: done,
+    answer: changedMember,
   },
   "GET /api/v1/me/budgets": {
     summary: { en: "The budgets of which I am the head", fr: "Les budgets dont je suis responsable" },
@@ -104,7 +106,7 @@ export const budgetMemberRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: memberParams,
-    answer: done,
+    answer: changedMember,
   },
   "DELETE /api/v1/me/budgets/{kind}/{name}/members/{login}": {
     summary: { en: "Remove a member from my budget", fr: "Retirer un membre de mon budget" },
@@ -115,6 +117,6 @@ export const budgetMemberRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: memberParams,
-    answer: done,
+    answer: changedMember,
   },
 });

@@ -15,6 +15,7 @@ import {
   text,
   time,
   version,
+  byName,
 } from "../../../http/schemas/shapes.ts";
 
 const count = z.int().min(0).max(1_000_000);
@@ -94,7 +95,13 @@ export const ruleView = z.object({
   action: actionSchema(z.string()),
 });
 const rulesView = z
-  .object({ rules: z.array(ruleView), version, at: time.exactOptional(), by: z.string().exactOptional() })
+  .object({
+    rules: z.array(ruleView),
+    version,
+    at: time.exactOptional(),
+    by: z.string().exactOptional(),
+    byName,
+  })
   .meta({ id: "PrintRules" });
 export type RulesView = z.output<typeof rulesView>;
 
@@ -120,7 +127,13 @@ export const ruleRoutes = defineRoutes({
       unknown: z.array(z.enum(unrecordedFacts)),
       /** The newest prints that the rule matched. */
       jobs: z.array(
-        z.object({ number: z.int(), title: z.string(), at: time, login: z.string().exactOptional() }),
+        z.object({
+          number: z.int(),
+          title: z.string(),
+          at: time,
+          login: z.string().exactOptional(),
+          userName: z.string().exactOptional(),
+        }),
       ),
     }),
   },

@@ -49,6 +49,7 @@ const differenceView = z
     kind: z.enum(differenceKinds),
     payment: z.string(),
     login: z.string().exactOptional(),
+    userName: z.string().exactOptional(),
     here: moneyOut.exactOptional(),
     there: moneyOut.exactOptional(),
   })

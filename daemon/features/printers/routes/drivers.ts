@@ -53,6 +53,7 @@ const overrun = z
   .object({
     job: z.string(),
     login: z.string().exactOptional(),
+    userName: z.string().exactOptional(),
     printer: z.string(),
     counted: z.int(),
     reserved: z.int(),

@@ -10,12 +10,14 @@ import {
   listConcerned,
   splitSubject,
 } from "../../../domain/audit-entry.ts";
-import { userAccount } from "../../../domain/ids.ts";
+import { type PrinterName, userAccount } from "../../../domain/ids.ts";
 import type { AuditRow, JobRow, MoneyRow, TillRow } from "../../../domain/ledger.ts";
 import { money } from "../../../domain/money.ts";
 import { findMovement } from "../../../domain/movement.ts";
 import { budgetOwnerOf, budgetAccount } from "../../../domain/purse.ts";
 import { describeSetting } from "../../../http/change-settings.ts";
+import { findNameByLogin, userNameOf } from "../../../http/person-names.ts";
+import { printerDisplayName } from "../../../http/printer-titles.ts";
 import { stripUrlCredentials } from "../../../runtime/log.ts";
 import { formatMoney } from "../../../words/format.ts";
 import { fill, type Language, say } from "../../../words/say.ts";
@@ -34,16 +36,19 @@ interface Names {
   readonly person: string;
 }
 
-/** Names an audit row's subject, where the row holds a keyword or an id for it. */
-function nameSubject({ settings }: Sources, row: AuditRow, { language, person }: Names): string {
+/** Names an audit row's subject, where the row holds a keyword, a login or an id for it. */
+function nameSubject(sources: Sources, row: AuditRow, { language, person }: Names): string {
   const { subject } = splitSubject(row);
-  if (findActEntry(row)?.person === "id") return person;
   if (row.act === "price set")
     return subject === defaultPriceName ? say(language, "audit.default-price") : subject;
+  const place = findActEntry(row)?.person;
+  if (place === "id" || place === "subject" || place === "both") return person;
+  if (row.act.startsWith("printer ")) return printerDisplayName(sources, subject as PrinterName);
   if (row.act === "right set" && subject === "*") return say(language, "audit.everybody-else");
   if (row.act === "approval asked" || row.act === "act approved" || row.act === "act refused")
     return findText(language, `approval.kind.${subject}`) ?? subject;
-  const setting = row.act === "setting changed" && settings.list().find(({ name }) => name === subject);
+  const setting =
+    row.act === "setting changed" && sources.settings.list().find(({ name }) => name === subject);
   return setting ? describeSetting(setting, language).label : stripUrlCredentials(subject);
 }
 
@@ -52,10 +57,13 @@ function describeAuditRow(sources: Sources, row: AuditRow, names: Names): Descri
   const { language, by } = names;
   const erased = say(language, "audit.erased");
   const subject = nameSubject(sources, row, names) || erased;
+  const typed = splitSubject(row).other;
+  const isPerson = listConcerned(row).some(({ login }) => login === typed);
+  const other = (isPerson && findNameByLogin(sources, typed, row.at)) || typed || erased;
   return {
     act,
     sentence: isAuditAct(act)
-      ? fill(language, `audit.act.${act}`, { by, subject, other: splitSubject(row).other || erased })
+      ? fill(language, `audit.act.${act}`, { by, subject, other })
       : say(language, "audit.unknown-act", { by, act }),
     details: describeAuditDetails(row, { currency: sources.currency, zone: sources.zone, language }),
   };
@@ -118,18 +126,18 @@ function describeTillRow(
   };
 }
 
-function describeJobRow(row: JobRow, { language, by, person }: Names): Description {
+function describeJobRow(sources: Sources, row: JobRow, { language, by, person }: Names): Description {
   const act = findJobAct(row)?.act ?? "deleted";
   return {
     act: `job ${act}`,
     sentence: say(language, `audit.job.${act}`, { by, person, job: `${row.number}` }),
-    details: row.printer === undefined ? [] : [row.printer],
+    details: row.printer === undefined ? [] : [printerDisplayName(sources, row.printer)],
   };
 }
 
 function describeRow(sources: Sources, row: ChangeRow, names: Names): Description {
   if (row.kind === "audit") return describeAuditRow(sources, row, names);
-  if (row.kind === "job") return describeJobRow(row, names);
+  if (row.kind === "job") return describeJobRow(sources, row, names);
   return row.kind === "till" ? describeTillRow(sources, row, names) : describeMoneyRow(sources, row, names);
 }
 
@@ -139,13 +147,19 @@ function findConcernedLogin({ accounting }: Sources, row: ChangeRow): string {
   return login ?? (id && accounting.query({ name: "user", id })?.login) ?? "";
 }
 
+function findConcernedName(sources: Sources, row: ChangeRow): string | undefined {
+  const [{ id } = {}] = listConcerned(row);
+  const login = findConcernedLogin(sources, row);
+  return id ? userNameOf(sources, { user: id, login }).userName : findNameByLogin(sources, login, row.at);
+}
+
 export function describeChange(sources: Sources, row: ChangeRow, language: Language): AuditEntry {
   const author = authorOf(row);
   const about = findConcernedLogin(sources, row);
   const names = {
     language,
-    by: nameAuthor(author, language),
-    person: about || say(language, "audit.erased"),
+    by: nameAuthor(sources, author, row.at, language),
+    person: findConcernedName(sources, row) || about || say(language, "audit.erased"),
   };
   const { details, ...description } = describeRow(sources, row, names);
   // The reason of a job that reached a printer is the printer's keyword, not something that a person typed.

@@ -1,18 +1,25 @@
 // Names the authors and keywords of changes and security events in the reader's language.
+import type { Core } from "../../../core.ts";
 import type { Actor } from "../../../domain/actor.ts";
 import { keyOfActor } from "../../../domain/api-key.ts";
+import { findNameByLogin } from "../../../http/person-names.ts";
 import { fill, isKey, type Language, say } from "../../../words/say.ts";
 
 const programs = ["cli", "api", "kiosk", "anonymous", "backup"] as const;
 
 /** Names who did something, as the beginning of a sentence. */
-export function nameAuthor({ kind, name }: Actor, language: Language): string {
+export function nameAuthor(
+  core: Pick<Core, "accounting">,
+  { kind, name }: Actor,
+  at: number,
+  language: Language,
+): string {
   if (kind === "box") return say(language, "audit.by.box");
   if (!name) return say(language, "audit.by.erased");
   const key = keyOfActor(name);
   if (key !== undefined) return say(language, "audit.by.key", { name: key });
   const program = kind === "operator" ? programs.find((each) => each === name) : undefined;
-  return program ? say(language, `audit.by.${program}`) : name;
+  return program ? say(language, `audit.by.${program}`) : (findNameByLogin(core, name, at) ?? name);
 }
 
 /** Returns the text of the first key that the catalogue has. */

@@ -1,6 +1,7 @@
 // Turns a security event of the log into a sentence in the reader's language.
 import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
+import { findNameByLogin } from "../../../http/person-names.ts";
 import type { LogFileLine } from "../../../runtime/log-line.ts";
 import {
   type SecurityEventKind,
@@ -42,14 +43,15 @@ function listDetails(facts: Facts, zone: string, language: Language): string[] {
 }
 
 export function describeSecurityEvent(
-  { zone }: Pick<Core, "zone">,
+  core: Pick<Core, "accounting" | "zone">,
   { at, level, event, facts }: LogFileLine,
   language: Language,
 ): Omit<AuditEntry, "id"> {
   const { kind = "", login, by, address, several } = facts;
-  const author = by === undefined ? login : nameAuthor({ kind: "operator", name: by }, language);
+  const person = findNameByLogin(core, login, at) ?? login;
+  const author = by === undefined ? person : nameAuthor(core, { kind: "operator", name: by }, at, language);
   const names = {
-    who: login ?? author ?? say(language, several ? "audit.by.several" : "audit.by.unknown"),
+    who: person ?? author ?? say(language, several ? "audit.by.several" : "audit.by.unknown"),
     by: author ?? say(language, "audit.by.box"),
   };
   return {
@@ -58,7 +60,7 @@ export function describeSecurityEvent(
     by: by ?? login ?? "",
     about: login ?? "",
     sentence: isKind(kind) ? fill(language, `audit.event.${kind}`, names) : event,
-    details: listDetails(facts, zone, language),
+    details: listDetails(facts, core.zone, language),
     ...defined({ address: address || undefined, failed: level === "info" ? undefined : (true as const) }),
   };
 }

@@ -11,6 +11,7 @@ import {
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { ReportFormat } from "../../../domain/report.ts";
 import type { FileAnswer } from "../../../http/handler.ts";
+import { findNameByLogin } from "../../../http/person-names.ts";
 import { formatDate, formatMonth } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { reportMediaTypes, streamReportFile } from "../files.ts";
@@ -33,7 +34,12 @@ export async function exportStatement(
   if (isRefusal(closed)) return unknown;
   const [statement] = closed.statements;
   if (!statement) return unknown;
-  const table = buildStatementTable(closed, statement, { as, language });
+  // Spreadsheets keep the logins, by which other programs know people.
+  const lines = statement.lines.map((line) => {
+    const name = as === "pdf" ? findNameByLogin(core, line.login, closed.closedAt) : undefined;
+    return name === undefined || name === line.login ? line : { ...line, login: `${name} (${line.login})` };
+  });
+  const table = buildStatementTable(closed, { ...statement, lines }, { as, language });
   return {
     name: `statement-${statement.number}.${as}`,
     type: reportMediaTypes[as],

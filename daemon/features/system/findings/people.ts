@@ -8,6 +8,7 @@ import { newCodeDigits, requiredCodeDigits } from "../../../domain/sign-in-code-
 import { parseTimestamp } from "../../../runtime/clock.ts";
 import { formatDay } from "../../../words/format.ts";
 import { isMetadataExpired } from "../../../domain/identity-provider.ts";
+import { findNameByLogin } from "../../../http/person-names.ts";
 import { describeMetadataProblem } from "../../../words/metadata-problem.ts";
 import type { Language } from "../../../words/say.ts";
 import { describeSourceProblem, listEndingSecrets } from "../../directories/index.ts";
@@ -55,12 +56,12 @@ export function* checkShortCodes(core: Core): Iterable<FindingFacts> {
   const facts = {
     n: people.length,
     logins,
-    login: people[0]?.login ?? "",
+    login: shownNames[0] ?? "",
     users,
     digits: requiredCodeDigits(users),
     asked: newCodeDigits(users),
   };
-  yield { level: "needs", code: "codes-short", subject: facts.login, facts };
+  yield { level: "needs", code: "codes-short", subject: people[0]?.login ?? "", facts };
 }
 
 /** Reports user directories and lists whose sync waits for a decision, has failed or soon will. */
@@ -90,12 +91,18 @@ export function* checkUserSources(
 }
 
 /** Reports the powers and delegations that are on hold because somebody with fewer rights set a credential. */
-export function* checkCredentials({ accounting }: Core): Iterable<FindingFacts> {
+export function* checkCredentials({ accounting, clock }: Core): Iterable<FindingFacts> {
+  const nameOf = (login: string): string => findNameByLogin({ accounting }, login, clock.now()) ?? login;
   const { holders, delegates } = accounting.query({ name: "untrusted-users" });
-  for (const { login: name } of holders.slice(0, maxNamesShown))
-    yield { level: "advice", code: "credentials-untrusted", subject: name, facts: { name } };
-  for (const facts of delegates.slice(0, maxNamesShown))
-    yield { level: "advice", code: "delegate-untrusted", subject: facts.name, facts };
+  for (const { login, name } of holders.slice(0, maxNamesShown))
+    yield { level: "advice", code: "credentials-untrusted", subject: login, facts: { name: name || login } };
+  for (const { name, owner } of delegates.slice(0, maxNamesShown))
+    yield {
+      level: "advice",
+      code: "delegate-untrusted",
+      subject: name,
+      facts: { name: nameOf(name), owner: nameOf(owner) },
+    };
 }
 
 /**

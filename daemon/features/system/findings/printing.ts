@@ -28,15 +28,13 @@ const reviewWindowMs = 7 * 24 * 60 * 60_000;
  * pages than the box had reserved credit for.
  */
 export function* checkOverruns(core: Core): Iterable<FindingFacts> {
-  for (const { job, login, printer, counted, reserved } of listOverruns(core)) {
+  for (const { job, login, userName = login, printer, counted, reserved } of listOverruns(core)) {
     const facts = {
       job,
       counted,
       reserved,
       printer: printerDisplayName(core, printer as PrinterName),
-      ...defined({
-        login: login && (core.accounting.query({ name: "user-by-login", login })?.name || login),
-      }),
+      ...defined({ login: userName }),
     };
     yield { level: "needs", code: login === undefined ? "overrun-unowned" : "overrun", subject: job, facts };
   }
@@ -78,7 +76,7 @@ export function* checkBasicSetup(core: Core): Iterable<FindingFacts> {
         level: "needs",
         code: "price-missing",
         subject: printer.name,
-        facts: { name: printer.name, price: printer.price },
+        facts: { name: printer.title ?? printer.name, price: printer.price },
       };
     }
   }
@@ -202,12 +200,13 @@ export async function checkUnexplainedPages(
   const [worst] = found;
   if (worst === undefined) return [];
   const sum = (field: "pages" | "amount"): number => found.reduce((total, each) => total + each[field], 0);
+  const titleOf = (printer: string): string => printerDisplayName(context, printer as PrinterName);
   const shownNames = found
     .slice(0, maxNamesShown)
-    .map(({ printer, pages }) => `${printer} ${formatCount(language, pages)}`);
+    .map(({ printer, pages }) => `${titleOf(printer)} ${formatCount(language, pages)}`);
   const names =
     found.length === 1
-      ? worst.printer
+      ? titleOf(worst.printer)
       : [...shownNames, ...(found.length > shownNames.length ? ["…"] : [])].join(", ");
   const amount = formatMoney(language, money(sum("amount")), context.currency);
   return [
@@ -215,7 +214,7 @@ export async function checkUnexplainedPages(
       level: "advice",
       code: "unexplained",
       subject: worst.printer,
-      facts: { n: sum("pages"), names, name: worst.printer, amount },
+      facts: { n: sum("pages"), names, name: titleOf(worst.printer), amount },
     },
   ];
 }

@@ -2,7 +2,7 @@
 // data that scripts use.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { time } from "../../../http/schemas/shapes.ts";
+import { time, byName } from "../../../http/schemas/shapes.ts";
 
 /** Length limit of a value, enough for a list of a hundred terminals. */
 const maxValueLength = 60_000;
@@ -42,7 +42,7 @@ export const settingView = z
     where: z.string().exactOptional(),
     /** The setting was changed, and takes effect at the next restart. */
     waits: z.boolean(),
-    changed: z.object({ at: time, by: z.string() }).exactOptional(),
+    changed: z.object({ at: time, by: z.string(), byName }).exactOptional(),
   })
   .meta({ id: "Setting" });
 export type SettingView = z.output<typeof settingView>;

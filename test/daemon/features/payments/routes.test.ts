@@ -236,7 +236,7 @@ test("credit is given to others where that is allowed", async () => {
     (await requestApi(it.socket, "PUT", "/api/v1/transfers", { body: { open: true } })).status,
     200,
   );
-  assert.deepEqual((await give("gift-number-2")).json, { balance: 30_000 });
+  assert.deepEqual((await give("gift-number-2")).json, { balance: 30_000, toName: "hugo" });
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/users/hugo")).json.balance, 20_000);
 });
 
