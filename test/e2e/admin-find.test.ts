@@ -108,7 +108,7 @@ test("jobs are released and deleted by their number, and everything else is foun
   await type(page, `liberer ${report?.number} hall`);
   await page.getByRole("option", { name: /Libérer l'impression \d+ sur hall pour 0,30/ }).waitFor();
   await page.keyboard.press("Enter");
-  await waitForStatus(page, /de amelie, «.Rapport.», sort sur hall \(prête\)\. amelie paie 0,30/);
+  await waitForStatus(page, /de Amélie, «.Rapport.», sort sur hall \(prête\)\. Amélie paie 0,30/);
   await picture("find-release");
   if (isSweep) await accessible();
   await page.keyboard.press("Enter");
@@ -119,7 +119,7 @@ test("jobs are released and deleted by their number, and everything else is foun
   await type(page, `supprimer ${talk?.number} en double`);
   await page.getByRole("option", { name: `Supprimer l'impression ${talk?.number}` }).waitFor();
   await page.keyboard.press("Enter");
-  await waitForStatus(page, /de amelie, «.Exposé.»|«.Exposé.», de amelie est supprimée\. Motif.: en double/);
+  await waitForStatus(page, /«.Exposé.», de Amélie est supprimée\. Motif.: en double/);
   await page.keyboard.press("Enter");
   await waitForStatus(page, "1 impression est supprimée.");
   assert.deepEqual(
@@ -173,4 +173,41 @@ test("jobs are released and deleted by their number, and everything else is foun
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("offerts à Samir Haddad").first().waitFor({ state: "detached" });
   assert.equal((await fetchUser(box, "samir")).balance, 50_000);
+});
+
+test("a word such as badge asks whose, and opens that act on the person's record", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const { page, picture } = await consoleOn();
+  await type(page, "badge");
+  await page.getByRole("option", { name: /Donner ou retirer une carte/ }).waitFor();
+  await picture("find-badge");
+  await page.keyboard.press("Enter");
+  await waitForStatus(page, "Pour qui ?");
+  await page.keyboard.insertText("amé");
+  await page.getByRole("option", { name: /Amélie/ }).waitFor();
+  await picture("find-whose");
+  await page.keyboard.press("Enter");
+  await page.locator("form input:focus").waitFor();
+  await picture("find-card");
+  await page.keyboard.insertText("04D5E6F7");
+  await page.keyboard.press("Enter");
+  await page
+    .getByText(/finit par F7/)
+    .first()
+    .waitFor();
+  assert.equal((await fetchUser(box)).cards, 2);
+  await type(page, "mot de passe d'amélie");
+  await page.getByRole("option", { name: /Amélie/ }).click();
+  await page.locator("input[type=password]:focus").waitFor();
+  await type(page, "supprimer un élève");
+  await page.getByRole("option", { name: /Fermer un compte/ }).click();
+  await page.keyboard.insertText("amelie");
+  await page.getByRole("option", { name: /Amélie/ }).click();
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: /Amélie/ })
+    .waitFor();
 });

@@ -16,8 +16,13 @@ const { settingLinks, findRefusalLink } = await loadConsoleModule<{
   settingLinks: Record<string, string>;
   findRefusalLink: (code: string, facts: object) => string | undefined;
 }>("parts/setting-links.ts");
-const { findPlaces } = await loadConsoleModule<{
+const { findPlaces, findPersonQuestion } = await loadConsoleModule<{
   findPlaces: (text: string, language: string, reachable: object) => { at: string }[];
+  findPersonQuestion: (
+    text: string,
+    language: string,
+    may: () => boolean,
+  ) => { act: { opens: string }; who: string } | undefined;
 }>("find/places.ts");
 const vocabulary = await loadConsoleModule<{ otherNames: Record<string, string>; acts: { at: string }[] }>(
   "find/vocabulary.ts",
@@ -110,19 +115,36 @@ const find = (text: string, language = "fr"): string[] =>
 /** What people type, by the address that must come first. */
 const firstResults: Readonly<Record<string, string>> = {
   quotas: "quota, QUOTAS, pages offertes, free pages",
-  accounts: "badge, badges, carte perdue, mot de passe, mots de passe, password, élèves, eleve, teachers",
-  "accounts?add=1": "ajouter un élève, ajouter des eleves, nouvel élève, add a pupil, créer un compte",
+  accounts: "élèves, eleve, teachers, profs, liste des élèves, identifiants, staff",
+  "?edit=cards": "badge, badges, carte perdue, nouveau badge, lost card",
+  "?edit=password": "mot de passe, mots de passe, mot de passe oublié, mdp, password, reset password",
+  "?edit=code": "code oublié, forgotten code",
+  "?edit=groups": "changer de classe, change class",
+  "?edit=close": "départ, radiation, supprimer un élève, delete a pupil",
+  "?tab=statement": "solde, balance",
+  "?tab=limits": "pages restantes, more pages",
+  "?tab=settings&edit=name": "renommer, rename",
+  "school-year": "rentrée, passage de classe, school year",
+  locks: "compte bloqué, locked",
+  "closed-months": "facture, invoices",
+  jobs: "annuler une impression, cancel a print",
+  "reports/departments?report=costs": "statistiques, dépenses, spending",
+  "reports/departments?report=transactions": "recettes, takings",
+  "reports/people?report=largest-users": "gros consommateurs, who prints most",
+  "reports/savings?report=environment": "arbres, CO2",
+  "accounts?add=1":
+    "inscription, ajouter un élève, ajouter des eleves, nouvel élève, add a pupil, créer un compte",
   "printers?add=1": "ajouter une imprimante, add printer",
   mail: "messagerie, messager, courriel, smtp, e-mails",
   refunds: "rembourser, remboursements, refund",
-  printers: "toner, toners, cartouches, bourrage, ink",
+  printers: "toner, toners, cartouches, bourrage, ink, imprimante en panne, paper jam",
   backup: "sauvegarde, sauvegardes, restaurer, backup",
   establishment: "logo, blason",
   prices: "tarifs, prix, prices",
   sources: "ldap, annuaire, active directory",
   certificate: "certificat, https",
   privacy: "rgpd, gdpr",
-  "cash-desk": "espèces, caisse, cash",
+  "cash-desk": "espèces, caisse, cash, reçu, chèque, receipt",
   copiers: "photocopies",
   system: "mises à jour, updates",
   "settings/advanced?group=guests": "invités, visitors",
@@ -140,8 +162,28 @@ test("the words that people use find their page, setting or act first, in either
   assert.deepEqual(wrong, []);
 });
 
+test("an act on a person comes with the pages that set it up", () => {
+  assert.ok(find("badge").includes("terminals"));
+  for (const page of ["sign-in", "locks"]) assert.ok(find("mot de passe").includes(page), page);
+});
+
+test("the search takes what follows an act for a name", () => {
+  const read = (text: string, may = true) => {
+    const question = findPersonQuestion(text, "en", () => may);
+    return question && [question.act.opens, question.who];
+  };
+  assert.deepEqual(read("Change a password:"), ["edit=password", ""]);
+  assert.deepEqual(read("Change a password: Amélie R"), ["edit=password", "Amélie R"]);
+  assert.deepEqual(read("badge perdu de Hugo"), ["edit=cards", "Hugo"]);
+  assert.deepEqual(read("mot de passe d'Amélie"), ["edit=password", "Amélie"]);
+  for (const text of ["badge", "de Hugo", "Amélie Roux"]) assert.equal(read(text), undefined, text);
+  assert.equal(read("badge Hugo", false), undefined);
+});
+
 test("the search offers nothing for noise, and nothing that the user may not open", () => {
   for (const text of ["", "de la", "zzzz", "(*["]) assert.deepEqual(find(text), []);
   assert.deepEqual(findPlaces("ajouter un élève", "fr", { pages, settings: [], may: () => false }), []);
   assert.deepEqual(findPlaces("sauvegarde", "fr", { pages: [], settings: [], may: () => true }), []);
+  for (const text of ["arbres", "mdp"])
+    assert.deepEqual(findPlaces(text, "fr", { pages: [], settings: [], may: () => false }), []);
 });

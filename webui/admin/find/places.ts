@@ -1,22 +1,26 @@
-// Ranks pages, settings and actions by how well they match the words typed into the console's search.
+// Ranks pages, reports, settings and actions by how well they match the words typed into the console's search.
 import { type Key, type Language, say } from "../../../daemon/words/index.ts";
 import { toSearchWords } from "../../help/find.ts";
+import type { Permission } from "../parts/permissions.tsx";
 import { findSettingGroup, settingGroupNames } from "../parts/setting-groups.ts";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
-import { acts, otherNames } from "./vocabulary.ts";
+import { isAboutDevices, listReportsOf, reportUrl, tabNames } from "../reports/report-address.ts";
+import { acts, otherNames, type PersonAct, personActs, reportNames } from "./vocabulary.ts";
 
 export interface Place {
   readonly at: string;
   readonly name: string;
   /** The text beside the name: "page", "action", or the group that a setting belongs to. */
   readonly more: string;
+  /** Set for an action on a person's record, which opens only once the user has said whose. */
+  readonly asksWhose?: true;
 }
 
 /** What the signed-in user may open. */
 export interface Reachable {
   readonly pages: readonly { readonly at: string; readonly title: Extract<Key, `admin.page.${string}`> }[];
   readonly settings: readonly { readonly name: string; readonly label: string }[];
-  readonly may: (permission: (typeof acts)[number]["permission"]) => boolean;
+  readonly may: (permission: Permission) => boolean;
 }
 
 const maxPlaces = 8;
@@ -37,6 +41,46 @@ function scoreName(typed: readonly string[], name: string): number {
   const stems = toStems(name);
   if (typed.every((word) => stems.includes(word))) return stems.length === typed.length ? 3 : 2;
   return typed.every((word) => stems.some((stem) => stem.startsWith(word))) ? 1 : 0;
+}
+
+const listPersonActs = (may: Reachable["may"]): PersonAct[] =>
+  personActs.filter(({ permissions }) => may("people.see") && permissions.every(may));
+
+export interface PersonQuestion {
+  readonly act: PersonAct;
+  /** What the user typed after the action, which may be part of a name. */
+  readonly who: string;
+  /** Set if the user chose the action from the list, so that the rest can only be a name. */
+  readonly isChosen: boolean;
+}
+
+/** Recognises an action that is followed by a person, as in "badge amelie" or "Change a password: amelie". */
+export function findPersonQuestion(
+  text: string,
+  language: Language,
+  may: Reachable["may"],
+): PersonQuestion | undefined {
+  const allowed = listPersonActs(may);
+  for (const act of allowed) {
+    const question = say(language, "find.whose", { act: say(language, act.name) });
+    if (text.startsWith(question)) return { act, who: text.slice(question.length).trim(), isChosen: true };
+  }
+  const typed = text.split(/\s+/);
+  // The longest beginning wins, so that "badge perdu amelie" does not look for "perdu amelie".
+  for (let length = typed.length - 1; length > 0; length -= 1) {
+    const stems = toStems(typed.slice(0, length).join(" "));
+    const act = allowed.find(({ words }) => words.split(", ").some((name) => scoreName(stems, name) === 3));
+    if (act)
+      return {
+        act,
+        who: typed
+          .slice(length)
+          .join(" ")
+          .replace(/^d['’]/i, ""),
+        isChosen: false,
+      };
+  }
+  return undefined;
 }
 
 export function findPlaces(text: string, language: Language, reachable: Reachable): Place[] {
@@ -71,6 +115,21 @@ function listCandidates(
         name: say(language, name),
         more: say(language, "find.act"),
         words,
+      })),
+    ...listPersonActs(may).map(({ name, opens, words }) => ({
+      at: `?${opens}`,
+      name: say(language, name),
+      more: say(language, "find.act"),
+      asksWhose: true as const,
+      words,
+    })),
+    ...[...new Set(tabNames.flatMap(listReportsOf))]
+      .filter((name) => may("reports.see") || (isAboutDevices(name) && may("reports.devices")))
+      .map((name) => ({
+        at: reportUrl(name),
+        name: say(language, `report.${name}`),
+        more: say(language, "find.report"),
+        words: reportNames[name],
       })),
     ...(settings.length === 0 ? [] : settingGroupNames).map((group) =>
       describe(settingGroupUrl(group), say(language, `settings.group.${group}`), ofSettings),

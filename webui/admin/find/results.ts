@@ -13,7 +13,7 @@ import { accountUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/
 import { queuesQuery } from "../printers/queries.ts";
 import type { PaletteCommand } from "./commands.ts";
 import { jobNumberPattern, type Verbs } from "./parse.ts";
-import { findPlaces } from "./places.ts";
+import { findPersonQuestion, findPlaces } from "./places.ts";
 import { commandKinds, useCommandMatches, useVerbs } from "./use-commands.ts";
 
 export type SearchResult = { readonly name: string; readonly more?: string | undefined } & (
@@ -42,8 +42,13 @@ const minSearchLength = 3;
 export function useSearchResults(typed: string): SearchResults {
   const { say } = useWords();
   const matches = useCommandMatches(typed);
-  const recordGroups = useRecordResults(matches ? "" : typed.trim());
-  if (!matches) return { groups: recordGroups };
+  const personAct = usePersonAct(typed.trim());
+  // "Delete a pupil" begins like the command that deletes a job, but names no job.
+  const isCommand = matches !== undefined && !matches.mayBeWords;
+  const recordGroups = useRecordResults(isCommand || personAct.isChosen ? "" : typed.trim());
+  if (personAct.isChosen) return personAct;
+  const groups = [...personAct.groups, ...recordGroups];
+  if (!matches || (!isCommand && groups.length > 0)) return { groups };
   const people = matches.people?.map(({ login, name }) => ({
     at: accountUrl(login),
     name: say("admin.find.why.of", { name }),
@@ -52,6 +57,28 @@ export function useSearchResults(typed: string): SearchResults {
   if (people) return { groups: [{ title: say("timeline.title"), found: people }] };
   const found = matches.deeds.map((command) => ({ name: command.name, more: command.more, deed: command }));
   return { groups: found.length > 0 ? [{ title: say("admin.find.acts"), found }] : [], says: matches.says };
+}
+
+/** Lists the people who fit the name after an action such as "badge". Each leads to that action on their record. */
+function usePersonAct(text: string): SearchResults & { readonly isChosen: boolean } {
+  const { say, language } = useWords();
+  const { act, who = "", isChosen = false } = findPersonQuestion(text, language, usePermissions()) ?? {};
+  const [search] = useDebouncedValue(who.slice(0, 64), 120);
+  const { data } = useQuery({
+    queryKey: ["users", "find", search],
+    queryFn: ({ signal }) => callApi("GET /api/v1/users", { query: { search, limit: maxResults }, signal }),
+    enabled: search !== "",
+  });
+  // Offer nobody until the answer for this very name has come, so that Enter cannot open the wrong record.
+  const users = who !== "" && search === who.slice(0, 64) ? data?.users : undefined;
+  if (!act || !users?.length)
+    return { groups: [], isChosen, says: users ? say("admin.find.nobody", { who }) : say("find.who") };
+  const found = users.map(({ login, name }) => ({
+    at: `${accountUrl(login)}?${act.opens}`,
+    name,
+    more: login,
+  }));
+  return { groups: [{ title: say(act.name), found }], isChosen };
 }
 
 const headingsQuery = (language: string) =>
@@ -161,7 +188,9 @@ function useRecordResults(text: string): readonly ResultGroup[] {
               pages,
               may,
               settings: searchWords.length > 0 ? settings : [],
-            }),
+            }).map(({ asksWhose, at, ...place }) =>
+              asksWhose ? { ...place, type: `${say("find.whose", { act: place.name })} ` } : { ...place, at },
+            ),
     },
     {
       title: say("admin.find.help"),

@@ -28,6 +28,8 @@ export interface CommandMatches {
   readonly people?: readonly UserView[];
   /** Hint that says what the command still lacks or why it cannot be run. */
   readonly says?: string;
+  /** Set if the text only begins like a command, and may be meant as words to search for. */
+  readonly mayBeWords?: boolean;
 }
 
 export const commandKinds: readonly CommandKind[] = ["top-up", "grant", "release", "delete", "why"];
@@ -85,7 +87,12 @@ export function useCommandMatches(typed: string): CommandMatches | undefined {
     retry: false,
   });
   if (parsed === undefined) return undefined;
-  if ("lacks" in parsed) return { deeds: [], says: describeMissingPart(words, parsed) };
+  if ("lacks" in parsed)
+    return {
+      deeds: [],
+      says: describeMissingPart(words, parsed),
+      mayBeWords: parsed.lacks === "number-wrong",
+    };
   if ("who" in parsed) {
     // Offer nothing until the results for this exact name arrive, so that a stale result cannot select the
     // wrong user.

@@ -3,31 +3,41 @@
 import type { Key } from "../../../daemon/words/index.ts";
 import type { Permission } from "../parts/permissions.tsx";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
+import type { ReportName } from "../reports/report-address.ts";
 
 /** Other names of pages and settings, by address. Earlier names in a line rank higher. */
 export const otherNames: Readonly<Record<string, string>> = {
   "/admin": "tableau de bord, à faire, dashboard, inbox",
-  "/admin/jobs": "document en attente, libérer, job, release",
+  "/admin/jobs":
+    "document en attente, libérer, annuler une impression, impression bloquée, job, release, cancel a print, stuck print",
   "/admin/jobs/ended": "historique, qui a imprimé, history",
-  "/admin/printers": "toner, encre, cartouche, bourrage, panne, papier, ink, cartridge, jam, printer",
+  "/admin/printers":
+    "toner, encre, cartouche, bourrage, panne, papier, imprimante en panne, n'imprime pas, paper, paper jam, not printing, broken, ink, cartridge, jam, printer",
   "/admin/queues": "file d'attente, pilote, airprint, queue, driver",
-  "/admin/terminals": "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, kiosk",
+  "/admin/terminals":
+    "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk",
   "/admin/copiers": "photocopie, photocopieuse, photocopieur, photocopy, copier",
   "/admin/scans": "scanner, scan, numériser, fax",
   "/admin/orders": "reliure, tirage, commande, print room, binding",
   "/admin/accounts":
-    "élève, étudiant, professeur, enseignant, personne, utilisateur, pupil, student, teacher, user, people",
+    "élève, étudiant, professeur, enseignant, personne, utilisateur, pupil, student, teacher, user, people, prof, personnel, staff, liste des élèves, exporter les élèves, identifiant, fiche de connexion, slip, pupil list",
   "/admin/groups": "classe, groupe, class, group",
   "/admin/departments": "discipline, matière, department",
   "/admin/sources": "annuaire, ldap, active directory, entra, scim, synchroniser, directory, sync",
-  "/admin/school-year": "année scolaire, passage de classe, school year",
-  "/admin/sign-in": "connexion, sso, ent, saml, cas, openid, authentification, sign in, login",
-  "/admin/locks": "bloqué, débloquer, verrouillé, locked, unlock",
+  "/admin/school-year":
+    "année scolaire, rentrée, passage de classe, fin d'année, school year, new year, back to school",
+  "/admin/sign-in":
+    "connexion, mot de passe des annuaires, school password, sso, ent, saml, cas, openid, authentification, sign in, login",
+  "/admin/locks":
+    "bloqué, débloquer, compte bloqué, verrouillé, mauvais mot de passe, wrong password, locked, locked account, blocked, unlock",
   "/admin/who-may-what": "couleur, interdire, autoriser, limite, quota, colour, color, forbid, limit",
   "/admin/quotas": "quota, pages offertes, pages gratuites, plafond, free pages, allowance",
   "/admin/prices": "prix, tarif, coût par page, price, tariff",
   "/admin/rules": "recto verso, règle, duplex, rule",
-  "/admin/cash-desk": "caisse, espèces, encaisser, recharger, crédit, till, cash, top up, credit",
+  "/admin/cash-desk":
+    "caisse, espèces, encaisser, recharger, crédit, reçu, chèque, monnaie, argent, till, cash, receipt, cheque, money, top up, credit",
+  "/admin/cash-desk/closings": "clôture de caisse, compter la caisse, régie, count the till",
+  "/admin/closed-months": "facture, facturation, refacturer, invoice, billing",
   "/admin/budgets": "budget, enveloppe, dotation",
   "/admin/vouchers": "bon, coupon, carte prépayée, voucher",
   "/admin/payments/contracts": "paiement en ligne, carte bancaire, stripe, payfip, online payment, bank card",
@@ -48,11 +58,23 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/privacy": "rgpd, vie privée, effacer, conservation, gdpr, privacy, erase",
   "/admin/log": "journal, erreur, log, error",
   "/admin/api/keys": "jeton, clé, token, key",
-  [settingGroupUrl("guests")]: "invité, visiteur, guest, visitor",
+  [settingGroupUrl("guests")]: "invité, visiteur, parent, guest, visitor",
   [settingUrl("people.secondFactor")]: "double authentification, deux étapes, 2fa, mfa, two factor",
   [settingUrl("spool.holdHours")]: "expiration, durée de conservation, expiry",
   [settingUrl("language")]: "langue, language",
   [settingUrl("currency")]: "devise, euro, currency",
+};
+
+/** Other names of the detailed reports. */
+export const reportNames: Readonly<Partial<Record<ReportName, string>>> = {
+  costs: "coût, dépense, bilan, rapport, statistique, cost, spending, report, statistic",
+  users: "consommation, pages imprimées, usage",
+  groups: "consommation par classe, usage by class",
+  "largest-users": "gros consommateur, classement, qui imprime le plus, top, who prints most",
+  comparison: "comparer, année dernière, évolution, compare, last year",
+  transactions: "recette, encaissement, takings, income",
+  environment: "arbre, co2, écologie, feuille, tree, sheet",
+  operations: "maintenance, consommable, supplies",
 };
 
 export interface Act {
@@ -66,38 +88,28 @@ export interface Act {
 const people =
   "élève, étudiant, professeur, enseignant, personne, utilisateur, compte, pupil, student, teacher, person, user";
 
-/** Combines the verbs for adding with each noun, as in "ajouter élève". */
-const adding = (nouns: string): string =>
-  "ajouter créer inscrire installer nouveau nouvel nouvelle add create install new"
+/** Combines each verb with each noun, as in "ajouter élève". */
+const combine = (verbs: string, nouns: string): string =>
+  verbs
     .split(" ")
     .flatMap((verb) => nouns.split(", ").map((noun) => `${verb} ${noun}`))
     .join(", ");
+
+const adding = (nouns: string): string =>
+  combine("ajouter créer inscrire installer nouveau nouvel nouvelle add create install new", nouns);
 
 export const acts: readonly Act[] = [
   {
     name: "find.act.add-person",
     at: "/admin/accounts?add=1",
     permission: "people.change",
-    words: adding(people),
+    words: `${adding(people)}, inscription, enrol`,
   },
   {
     name: "find.act.import",
     at: "/admin/accounts",
     permission: "people.import",
     words: "importer liste élève, csv, excel, siècle, pronote, import list pupil",
-  },
-  {
-    name: "find.act.card",
-    at: "/admin/accounts",
-    permission: "people.see",
-    words: "badge, carte, badge perdu, carte perdue, card, lost card",
-  },
-  {
-    name: "find.act.password",
-    at: "/admin/accounts",
-    permission: "people.change",
-    words:
-      "mot de passe, password, mot de passe oublié, réinitialiser mot de passe, code pin, reset forgot password",
   },
   {
     name: "find.act.add-printer",
@@ -122,5 +134,78 @@ export const acts: readonly Act[] = [
     at: "/admin/vouchers?add=1",
     permission: "settings.change",
     words: adding("bon, voucher"),
+  },
+];
+
+/** An action on one person's record. The search asks whose record it is. */
+export interface PersonAct {
+  readonly name: Extract<Key, `find.act.${string}`>;
+  /** The query that opens the action on the record. */
+  readonly opens: string;
+  readonly permissions: readonly Permission[];
+  readonly words: string;
+}
+
+export const personActs: readonly PersonAct[] = [
+  {
+    name: "find.act.card",
+    opens: "edit=cards",
+    permissions: ["cards.change"],
+    words:
+      "badge, carte, card, badge perdu, carte perdue, lost card, lost badge, nouveau badge, nouvelle carte, new card, new badge",
+  },
+  {
+    name: "find.act.password",
+    opens: "edit=password",
+    permissions: ["cards.change", "people.change"],
+    words:
+      "mot de passe, password, mdp, mot de passe oublié, mot de passe perdu, réinitialiser mot de passe, reset password, forgot password, forgotten password, identifiant oublié",
+  },
+  {
+    name: "find.act.code",
+    opens: "edit=code",
+    permissions: ["cards.change"],
+    words: "code, code oublié, code perdu, forgot code, forgotten code",
+  },
+  {
+    name: "find.act.pin",
+    opens: "edit=pin",
+    permissions: ["cards.change"],
+    words: "pin, code pin, pin code",
+  },
+  {
+    name: "find.act.groups",
+    opens: "edit=groups",
+    permissions: ["people.change"],
+    words:
+      "changer de classe, changement de classe, changer de groupe, change class, change group, move pupil",
+  },
+  {
+    name: "find.act.rename",
+    opens: "tab=settings&edit=name",
+    permissions: ["people.change"],
+    words: "renommer, changer de nom, corriger le nom, rename, change name",
+  },
+  {
+    name: "find.act.limits",
+    opens: "tab=limits",
+    permissions: [],
+    words:
+      "pages restantes, ajouter des pages, augmenter le quota, quota épuisé, pages left, more pages, raise quota",
+  },
+  {
+    name: "find.act.statement",
+    opens: "tab=statement",
+    permissions: ["money.see"],
+    words: "solde, relevé de compte, balance, account statement",
+  },
+  {
+    name: "find.act.close",
+    opens: "edit=close",
+    permissions: ["people.change"],
+    words: [
+      "départ, radiation, radier, désinscrire, élève parti, pupil left",
+      combine("fermer clôturer retirer supprimer close remove delete", people),
+    ].join(", "),
   },
 ];

@@ -45,6 +45,9 @@ export function EditableFact({ name, value, edit, startsOpen = false }: Editable
   const [stage, setStage] = useState<"read" | "open" | "closed">(startsOpen ? "open" : "read");
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
+    if (startsOpen) setStage("open");
+  }, [startsOpen]);
+  useEffect(() => {
     if (stage === "closed") button.current?.focus();
   }, [stage]);
   const isOpen = stage === "open" && !!edit;

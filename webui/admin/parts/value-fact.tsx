@@ -1,6 +1,7 @@
 // Shows one field of a record, with a form that saves only this field.
 import { Input } from "@mantine/core";
 import { type ReactNode, useRef, useState } from "react";
+import { useSearchParams } from "wouter";
 import { useWords } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "./conflict.tsx";
 import { EditableFact, FactForm } from "./facts.tsx";
@@ -15,15 +16,19 @@ interface Props<Value> {
   readonly version: number;
   /** Undefined if the reader may not change the value. */
   readonly save: ((value: Value, version: number) => Promise<unknown>) | undefined;
+  /** Opens the form at once if the address has this value in `?edit=`. */
+  readonly editKey?: string;
   readonly isValid?: (value: Value) => boolean;
   readonly children: (value: Value, change: (value: Value) => void) => ReactNode;
 }
 
 export function ValueFact<Value>(props: Props<Value>) {
-  const { label, value, format, shown, save } = props;
+  const { label, value, format, shown, save, editKey } = props;
+  const [search] = useSearchParams();
   return (
     <EditableFact
       name={label}
+      startsOpen={search.get("edit") === editKey}
       value={shown ?? (format(value) || "–")}
       edit={save && ((close) => <ValueForm {...props} close={close} />)}
     />

@@ -1,7 +1,7 @@
 // The buttons in the header of a user's page, and the menu of rare or destructive actions.
 import { Button, Menu } from "@mantine/core";
-import { useDisclosure } from "@mantine/hooks";
 import { IconCashRegister, IconGift } from "@tabler/icons-react";
+import { useSearchParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -58,7 +58,12 @@ function RareActs({ user, changeCredit }: Props) {
   const may = usePermissions();
   const session = useSession();
   const showToast = useToast();
-  const [isClosing, closing] = useDisclosure(false);
+  const [search, setSearch] = useSearchParams();
+  const isClosing = search.get("edit") === "close";
+  const setClosing = (isOpen: boolean): void =>
+    setSearch([...[...search].filter(([key]) => key !== "edit"), ...(isOpen ? [["edit", "close"]] : [])], {
+      replace: true,
+    });
   const { login } = user;
   const { mutate, error } = useAction(
     ({ what }: { what: "browsers" | "second-factor" | "sign-in-services"; sentence: string }) =>
@@ -66,6 +71,8 @@ function RareActs({ user, changeCredit }: Props) {
     (_, { sentence }) => showToast({ sentence }),
   );
   const mayChange = may("people.change");
+  // Administrators cannot close their own account, because that would shut them out.
+  const mayClose = mayChange && login !== session.login;
   if (!mayChange && !may("money.correct")) return null;
   return (
     <>
@@ -101,15 +108,14 @@ function RareActs({ user, changeCredit }: Props) {
             {say("factor.remove")}
           </Menu.Item>
         )}
-        {/* Administrators cannot close their own account, because that would shut them out. */}
-        {mayChange && login !== session.login && (
-          <Menu.Item c="var(--quoin-danger)" onClick={closing.open}>
+        {mayClose && (
+          <Menu.Item c="var(--quoin-danger)" onClick={() => setClosing(true)}>
             {say("admin.close")}
           </Menu.Item>
         )}
       </MoreMenu>
       <ProblemNotice error={error} />
-      <Aside title={say("admin.close")} opened={isClosing} close={closing.close}>
+      <Aside title={say("admin.close")} opened={isClosing && mayClose} close={() => setClosing(false)}>
         <CloseAccountForm user={user} />
       </Aside>
     </>

@@ -3,6 +3,7 @@ import { ActionIcon, Button, Group, Stack, Text, TextInput } from "@mantine/core
 import { useForm } from "@mantine/form";
 import { IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { useSearchParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -13,6 +14,7 @@ import { EditableFact } from "../parts/facts.tsx";
 
 export function CardsFact({ user }: { readonly user: UserView }) {
   const { say, when } = useWords();
+  const [search] = useSearchParams();
   const params = { login: user.login };
   const { data } = useQuery({
     queryKey: ["user", user.login, "cards", user.cards],
@@ -32,6 +34,7 @@ export function CardsFact({ user }: { readonly user: UserView }) {
     <EditableFact
       name={say("person.cards")}
       value={summary}
+      startsOpen={search.get("edit") === "cards"}
       edit={(close) => (
         <Stack gap="xs">
           {cards.map(({ id, ends = "", text }) => (
@@ -73,6 +76,7 @@ function AddCardForm({ login, close }: { readonly login: string; readonly close:
           label={say("admin.secrets.card")}
           {...form.getInputProps("number")}
           maxLength={64}
+          autoFocus
           autoComplete="off"
           spellCheck={false}
         />

@@ -56,6 +56,7 @@ function useField(user: UserView, field: keyof UserView) {
       format,
       shown: shown || undefined,
       version: user.version,
+      editKey: field,
       save: mayChange ? save : undefined,
     };
   };

@@ -58,6 +58,7 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
   return (
     <ValueFact<string>
       label={say(`person.secret.${kind}`)}
+      editKey={kind}
       value=""
       format={() => (slipEnd === undefined ? state : say("slips.waiting", { day: date(slipEnd) }))}
       version={user.version}
