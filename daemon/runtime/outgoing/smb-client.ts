@@ -38,6 +38,8 @@ export type FolderOutcome =
 
 /** Kills smbclient after this long without progress, as when a server hangs mid-transfer. */
 const idleTimeoutMs = 60_000;
+/** An error message of smbclient fits in this many bytes. */
+const maxErrorBytes = 500;
 /** The most files with the same base name that one folder may hold. */
 const maxSameNameFiles = 99;
 
@@ -102,8 +104,15 @@ export async function readFromFolder(
   clock: Clock,
 ): Promise<ScanProblem | undefined> {
   const commands = [`get "${toSafeFileName(name)}" -`];
-  const output = await runIfInstalled({ account, commands, clock, received });
-  if (output === undefined) return "folder-program";
+  // smbclient prints some errors, such as a refused password, to stdout, where the file's content goes too.
+  let ending = "";
+  const receive = (piece: Buffer): void => {
+    ending = (ending + piece.subarray(-maxErrorBytes).toString("latin1")).slice(-maxErrorBytes);
+    received(piece);
+  };
+  const errors = await runIfInstalled({ account, commands, clock, received: receive });
+  if (errors === undefined) return "folder-program";
+  const output = `${errors}\n${/NT_STATUS_\w+/.exec(ending)?.[0] ?? ""}`;
   return /NT_STATUS|no answer/.test(output) ? toFailure(output).problem : undefined;
 }
 

@@ -1,0 +1,202 @@
+// Tests each service's test against a server that works, that refuses, and that is down.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { mkdir, readdir } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { test } from "node:test";
+import { startStripe, stripeKey, stripeWebhookSecret } from "../../daemon/demo/payments/stripe-server.ts";
+import type { ServiceName } from "../../daemon/features/system/routes/services.ts";
+import { startCasServer } from "../fakes/cas-server.ts";
+import { startDovecot } from "../fakes/dovecot.ts";
+import { startOidcProvider } from "../fakes/oidc-provider.ts";
+import { startSamlProvider } from "../fakes/saml-provider.ts";
+import { baseOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
+import { startFileServer } from "../fakes/smbd.ts";
+import { isSweep } from "../runner/sweeps.ts";
+import { needs } from "../setup/tools.ts";
+import { ApiBrowser } from "./api-browser.ts";
+import { hallConfig, newDirectory, removeDirectory, type TestBox } from "./box-process.ts";
+import { startBoxes, until } from "./boxes.ts";
+import { addAdministrator } from "./console.ts";
+import { shareHall, startHall } from "./hall.ts";
+
+const shared = shareHall();
+const set = (box: TestBox, values: Record<string, string>) =>
+  box.client.call("PATCH /api/v1/settings", { body: { values } });
+
+/** Runs a service's test, and returns its result as "passed: sentence" or "failed: sentence". */
+async function run(box: TestBox, name: ServiceName): Promise<string> {
+  const { state, test: result } = await box.client.call("POST /api/v1/services/{name}/test", {
+    params: { name },
+  });
+  if (!result?.passed) assert.equal(state, "needs");
+  return `${result?.passed ? "passed" : "failed"}: ${result?.sentence}`;
+}
+
+test("the directory's test signs in and reads", { skip: needs("slapd", "openssl") }, async () => {
+  const { box } = await shared();
+  const save = async (address: string, password: string) => {
+    const directory = {
+      preset: "openldap",
+      address,
+      account: readerOf("lycee"),
+      base: baseOf("lycee"),
+    } as const;
+    await box.client.call("PUT /api/v1/sources/{source}", {
+      params: { source: "lycee" as never },
+      body: { title: "Lycée", directory: { ...directory, authority: certificate }, password },
+    });
+  };
+  let certificate = "";
+  {
+    await using server = await startSlapd({ lycee: { people: [{ uid: "zoe", name: "Zoé Lang" }] } });
+    certificate = server.certificate;
+    await save(server.secure, "not-the-password");
+    assert.match(await run(box, "directory"), /^failed: Lycée.*password/);
+    await save(server.secure, readerPassword);
+    assert.match(await run(box, "directory"), /^passed/);
+  }
+  assert.match(await run(box, "directory"), /^failed: Lycée/);
+});
+
+test("the sign-in test asks every offered provider, and names the one that is down", async () => {
+  const { box } = await shared();
+  await set(box, { names: "[localhost]" });
+  const [cas, oidc, saml] = await Promise.all([
+    startCasServer({}),
+    startOidcProvider({}),
+    startSamlProvider({}),
+  ]);
+  const providers = [
+    [cas, { kind: "cas", address: cas.address }],
+    [oidc, { kind: "oidc", address: oidc.issuer, client: oidc.client, secret: oidc.secret }],
+    [saml, { kind: "saml", metadata: saml.metadata }],
+  ] as const;
+  const save = ([, body]: (typeof providers)[number], offered: boolean) =>
+    box.client.call("PUT /api/v1/sign-in-services/{service}", {
+      params: { service: body.kind },
+      body: { ...body, title: `The ${body.kind}`, offered },
+    });
+  const results: string[] = [];
+  try {
+    for (const provider of providers) await save(provider, true);
+    results.push(await run(box, "sign-in"));
+    for (const [server, { kind }] of providers) {
+      await server.close();
+      results.push(await run(box, "sign-in"));
+      await box.client.call("DELETE /api/v1/sign-in-services/{service}", { params: { service: kind } });
+    }
+  } finally {
+    await Promise.allSettled(providers.map(([server]) => server.close()));
+  }
+  assert.match(results.join("\n"), /^passed.*\nfailed: The cas.*\nfailed: The oidc.*\nfailed: The saml.*$/);
+});
+
+test("the payment test orders a page with the contract's key", async () => {
+  const { box } = await shared();
+  // Without a name the box expects no notifications, so the provider need not list an address for them.
+  await set(box, { names: "[]" });
+  {
+    await using stripe = await startStripe();
+    const save = (key: string) =>
+      box.client.call("PUT /api/v1/payment-contracts/{contract}", {
+        params: { contract: "cards" },
+        body: {
+          provider: "stripe",
+          title: "Cards",
+          offered: true,
+          fields: { key, endpoint: stripeWebhookSecret, address: stripe.address },
+        },
+      });
+    await save(`${stripeKey}x`);
+    assert.match(await run(box, "payment"), /^failed: Cards refused/);
+    await save(stripeKey);
+    assert.match(await run(box, "payment"), /^passed/);
+  }
+  assert.match(await run(box, "payment"), /^failed: Cards doesn't answer/);
+});
+
+test("the network test checks that the box's name leads to the box", async () => {
+  const { box } = await shared();
+  await set(box, { names: "[localhost]" });
+  assert.match(await run(box, "network"), /^failed: localhost leads to .*not one of your boxes/);
+  if (!isSweep) return;
+  // A loopback address counts as the box's own only where a cluster knows the box by it.
+  await using boxes = await startBoxes(1, ["names: [localhost]\n"]);
+  await boxes.at(0).quoin("cluster", "init");
+  assert.match(await run(boxes.at(0), "network"), /^passed/);
+});
+
+test("the mailbox test signs in, and takes no mail", { skip: needs("dovecot", "root") }, async () => {
+  const { box } = await shared();
+  {
+    await using mailbox = await startDovecot();
+    await set(box, {
+      "mailToPrint.address": "documents@school.example",
+      "mailToPrint.server": "127.0.0.1",
+      "mailToPrint.port": String(mailbox.port),
+      "mailToPrint.encryption": "none",
+      "mailToPrint.user": mailbox.user,
+      "mailToPrint.password": "not-the-password",
+    });
+    assert.match(await run(box, "mail-to-print"), /^failed.*password/);
+    await set(box, { "mailToPrint.password": mailbox.password });
+    assert.match(await run(box, "mail-to-print"), /^passed/);
+  }
+  assert.match(await run(box, "mail-to-print"), /^failed/);
+});
+
+test("the tests of scans and of backups write to and read from the file server", {
+  skip: needs("smbd", "smbclient", "root"),
+}, async () => {
+  const { box } = await shared();
+  await using server = await startFileServer({ password: "secret" });
+  for (const folder of ["odile", "quoin"]) await mkdir(join(server.folder, folder));
+  const account = { user: server.user, password: "secret" };
+  await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
+    params: { scanner: "copier" },
+    body: { address: "127.0.0.1", password: "scan-secret" },
+  });
+  await box.client.call("PUT /api/v1/scanning", {
+    body: { to: "folder", folder: { path: `${server.share}/{login}`, ...account } },
+  });
+  await box.client.call("PUT /api/v1/nightly-backup", {
+    body: { folder: `${server.share}/quoin`, ...account },
+  });
+  await until(async () => (await box.client.call("GET /api/v1/nightly-backup", {})).last, "the first backup");
+  // The scans' test writes into the folder of the person who asks for it.
+  await addAdministrator(box);
+  const odile = new ApiBrowser(box);
+  await odile.signIn("odile");
+  const runBoth = async (): Promise<string> => {
+    const scans = (await odile.send("POST", "services/scans/test")).json;
+    return `${scans.test.passed} ${scans.test.sentence}\n${await run(box, "backup")}`;
+  };
+  assert.match(await runBoth(), /^true.*\npassed/);
+  assert.equal((await readdir(join(server.folder, "odile"))).length, 1);
+  server.setPassword("another");
+  assert.match(await runBoth(), /^false.*mot de passe.*\nfailed.*password/);
+  await server.stop();
+  assert.match(await runBoth(), /^false.*ne répond pas.*\nfailed.*doesn't answer/);
+});
+
+test("the updates' test reads the offered version, and takes no error page for one", async (t) => {
+  let answer = { status: 200, text: 'quoin update 1\n{"version":"9.1.0"}\nsignature\n' };
+  const server = createServer((_, response) => response.writeHead(answer.status).end(answer.text));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => server.close());
+  const directory = await newDirectory();
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/quoin.update`;
+  const config = `${hallConfig}updates: { directory: ${directory}, server: "${address}" }\n`;
+  const { box } = await startHall(t, { box: { config } });
+  t.after(() => removeDirectory(directory));
+  assert.match(await run(box, "updates"), /^passed.*9\.1\.0/);
+  answer = { ...answer, status: 403 };
+  assert.match(await run(box, "updates"), /^failed/);
+  answer = { status: 200, text: "<html>Please sign in</html>" };
+  assert.match(await run(box, "updates"), /^failed/);
+  server.close().closeAllConnections();
+  assert.match(await run(box, "updates"), /^failed/);
+});
