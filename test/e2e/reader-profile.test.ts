@@ -5,8 +5,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { test } from "node:test";
+import { fill, type Key } from "../../daemon/words/index.ts";
+import { needs } from "../setup/tools.ts";
 import { addPerson } from "./box-process.ts";
 import { until } from "./boxes.ts";
+import { browserTestMs } from "./browser.ts";
+import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
 
 const params = { terminal: "hall" as never };
@@ -64,4 +68,38 @@ test("a reader on the network writes bytes the other way round: learnt from a kn
   await closed;
   await box.quoin("reader", "remove", "office");
   assert.deepEqual(await client.call("GET /api/v1/reader-profiles", {}), { profiles: [] });
+});
+
+test("in the console, a reader's profile is learnt from a card and put to use", {
+  skip: needs("chromium-headless-shell"),
+  timeout: browserTestMs,
+}, async (t) => {
+  const { box } = await startHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
+  await box.client.call("PUT /api/v1/terminals/{terminal}", {
+    params,
+    body: { printers: ["hall" as never] },
+  });
+  await addPerson(box, { login: "zoe", name: "Zoé", card: "04A1B2C3" });
+  const reader = createServer();
+  await once(reader.listen(0, "127.0.0.1"), "listening");
+  t.after(() => reader.close());
+  const connected = once(reader, "connection");
+  await box.quoin("reader", "connect", "hall", `127.0.0.1:${(reader.address() as AddressInfo).port}`);
+  const [socket] = (await connected) as [Socket];
+  t.after(() => socket.destroy());
+  const { page, picture } = await openConsole(t, box, {}, "/admin/terminals?open=hall");
+  const press = (key: Key) => page.getByRole("button", { name: fill("fr", key, {}) }).click();
+  await press("admin.reader.learn");
+  await press("admin.reader.learn.start");
+  const name = page.getByLabel(fill("fr", "admin.reader.learn.name", {}));
+  await until(async () => {
+    socket.write("C3B2A104\r\n");
+    return name.isVisible();
+  }, "the card was read twice");
+  await name.fill("office");
+  await picture("reader-profile");
+  await press("admin.reader.learn.save");
+  await name.waitFor({ state: "detached" });
+  const { terminals } = await box.client.call("GET /api/v1/terminals", {});
+  assert.equal(terminals[0]?.devices[0]?.profile, "office");
 });

@@ -5,6 +5,7 @@ import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { noSums } from "../../../../daemon/domain/report.ts";
 import type { ReportMail } from "../../../../daemon/domain/report-mail.ts";
 import { sendDueReports, sendReportNow } from "../../../../daemon/features/reports/report-mails.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
@@ -47,6 +48,19 @@ test("the report of a month goes out once when it is over, and a department's he
   const second = await server.mail(({ to }) => to.includes(email));
   assert.equal(server.mails.length, 2);
   for (const { text } of [first, second]) assert.match(text, /departments-2026-11-01-2026-11-30\.csv/);
+});
+
+test("the costs are mailed only once every box can write that report", () => {
+  const { world } = fakeBox(new ManualClock(Date.UTC(2026, 10, 20, 12)));
+  const meta = world.get(keys.meta) as object;
+  const save = (report: ReportMail["report"], level: number) => {
+    world.apply(new Map([[keys.meta, { ...meta, level }]]));
+    const mail = { ...monthly, report, id: report, language: "fr", zone: "UTC" } as const;
+    return world.must({ name: "set-report-mail", by, mail }).report;
+  };
+  assert.throws(() => save("costs", 2), /upgrade-under-way/);
+  assert.equal(save("departments", 2), "departments");
+  assert.equal(save("costs", 3), "costs");
 });
 
 test("a head's address from somebody with fewer rights gets no report until it is saved again", async () => {

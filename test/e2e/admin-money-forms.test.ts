@@ -1,0 +1,89 @@
+// Tests the console's forms for moving a charge, for VAT and for leavers' pay-outs, and what the reports say of
+// budgets and of saved paper after real prints.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fill, say } from "../../daemon/words/index.ts";
+import { pagesPdf } from "../fixtures/pdf-documents.ts";
+import { needs } from "../setup/tools.ts";
+import { addPerson, printJob, until } from "./box-process.ts";
+import { browserTestMs as timeout } from "./browser.ts";
+import { fetchUser, shareHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
+import { shareConsole } from "./shared-console.ts";
+
+const skip = needs("chromium-headless-shell");
+const shared = shareHall();
+const consoleOn = shareConsole(shared);
+
+/** Returns the figures of a report's total, by the heads of its columns. */
+async function readTotal(report: "costs" | "savings", ...heads: readonly string[]): Promise<unknown[]> {
+  const { box } = await shared();
+  const { columns, total } = await box.client.call("GET /api/v1/reports/{report}", { params: { report } });
+  return heads.map((wanted) => total.values[columns.findIndex(({ head }) => head === wanted) - 1]);
+}
+
+test("a charge that is moved to a budget is spent there, and saved sheets stand by their cause", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  await box.quoin("user", "change", "amelie", "--department", "Maths");
+  await box.quoin("budget", "set", "department:Maths");
+  await box.quoin("budget", "allocate", "department:Maths", "2.00", "--reason", "this year");
+  const rules = [{ id: "both", when: { pagesOver: 3 }, action: { do: "two-sided" } }];
+  await box.client.call("PUT /api/v1/rules", { body: { rules, version: 0 } as never });
+  const send = async (pages: number): Promise<string> => {
+    await printJob(box.ready.ipp, await pagesPdf(Array.from({ length: pages }, () => ({ kind: "text" }))));
+    return (await waitForPricedJobs(box, 1))[0]?.id ?? "";
+  };
+  await box.quoin("job", "release", await send(4), "--printer", "hall", "--purse", "department:Maths");
+  await waitForEndedJobs(box, 1);
+  const own = await send(2);
+  await box.quoin("job", "release", own, "--printer", "hall", "--purse", "credit");
+  await waitForEndedJobs(box, 2);
+  await box.client.call("DELETE /api/v1/jobs/{job}", { params: { job: await send(3) }, query: {} });
+  await waitForEndedJobs(box, 3);
+  assert.deepEqual(await readTotal("costs", "Budget", "Spent", "Left"), [20_000, 0.1, 18_000]);
+  assert.deepEqual(
+    await readTotal("savings", "Sheets saved", "Sheets never printed", "Sheets saved two-sided"),
+    [5, 3, 2],
+  );
+
+  const { page, picture } = await consoleOn(`/admin/jobs/ended?open=${own}`);
+  await page.getByRole("button", { name: say("fr", "move.open") }).click();
+  const form = page.getByRole("form", { name: say("fr", "move.open") });
+  await form.getByLabel(say("fr", "admin.credit.reason")).fill("Pour le cours");
+  await picture("charge-move");
+  await form.getByRole("button", { name: /0,10/ }).click();
+  await form.waitFor({ state: "detached" });
+  assert.equal((await fetchUser(box)).balance, 50_000);
+  assert.deepEqual(await readTotal("costs", "Budget", "Spent", "Left"), [20_000, 0.15, 17_000]);
+});
+
+test("VAT is made due on payments, at a rate with a decimal", { skip, timeout }, async () => {
+  const { box } = await shared();
+  const { page, picture } = await consoleOn("/admin/vat");
+  await page.getByRole("radio", { name: say("fr", "vat.with-payment") }).check();
+  await page.getByLabel(say("fr", "vat.rate"), { exact: true }).fill("");
+  await page.keyboard.type("5,5");
+  await picture("vat-rule");
+  await page.getByRole("button", { name: say("fr", "page.save") }).click();
+  const rule = await until("the rule", async () => {
+    const saved = await box.client.call("GET /api/v1/ledger/vat-rule", {});
+    return saved.due === "payment" ? saved : undefined;
+  });
+  assert.equal(rule.permille, 55);
+});
+
+test("a leaver's credit is recorded as paid out", { skip, timeout }, async () => {
+  const { box } = await shared();
+  await addPerson(box, { login: "hugo", name: "Hugo Petit", card: "04A1B2" });
+  await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "hugo" }, query: {} });
+  const { page, picture } = await consoleOn("/admin/refunds/leavers");
+  await page.getByRole("checkbox", { name: /Hugo Petit/ }).check();
+  await page.getByLabel(say("fr", "payouts.reference")).fill("SEPA 118");
+  await picture("pay-outs");
+  await page.keyboard.press("Enter");
+  await page.getByRole("status").filter({ hasText: /5,00/ }).waitFor();
+  assert.deepEqual(await box.client.call("GET /api/v1/pay-outs", {}), { people: [], total: 0 });
+  await page.getByText(fill("fr", "payouts.none", {})).waitFor();
+});
