@@ -9,7 +9,7 @@ import { freePort } from "../fakes/free-port.ts";
 import { baseOf, type Realm, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { openConsole, openConsolePage } from "./console.ts";
+import { openConsole } from "./console.ts";
 import { fetchUser, startHall } from "./hall.ts";
 
 const realm = "lycee";
@@ -39,8 +39,7 @@ test("a directory is connected, read and watched from its page", {
 }, async (t) => {
   const { box } = await startHall(t);
   await using server = await startSlapd(buildRealms(80));
-  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
-  await openConsolePage(page, "Personnes", "Annuaires");
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/sources");
   await page.getByText("Aucun annuaire").waitFor();
   await page.getByRole("button", { name: "Ajouter un annuaire" }).click();
   const form = page.getByRole("dialog");
@@ -103,8 +102,7 @@ test("a client certificate is chosen and a second server trusted, which reads wh
   const { cert, key } = createSelfSigned("ec", ["reader"]);
   await using server = await startSlapd(buildRealms(1), { clientCertificate: cert });
   const gone = `ldaps://localhost:${await freePort()}`;
-  const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
-  await openConsolePage(page, "Personnes", "Annuaires");
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/sources");
   await page.getByRole("button", { name: "Ajouter un annuaire" }).click();
   const form = page.getByRole("dialog");
   await form.getByLabel("Nom", { exact: true }).fill("Lycée");

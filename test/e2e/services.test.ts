@@ -20,11 +20,21 @@ const set = async (values: Record<string, string>) =>
 
 test("what is not set up is off, and has no test", async () => {
   const { names } = await (await call()).call("GET /api/v1/unused-services", {});
-  for (const name of ["directory", "payment", "scans", "print-room"] as const) {
+  for (const name of ["directory", "payment", "scans", "print-room", "vouchers", "copiers"] as const) {
     assert.ok(names.includes(name), name);
     assert.equal((await read(name))?.state, "off");
     await assert.rejects(run(name), /nothing to test|rien à tester/);
   }
+});
+
+test("vouchers are on from the first batch", async () => {
+  await (await call()).call("POST /api/v1/vouchers", {
+    body: { title: "Prize", amount: 20_000 as never, count: 3 },
+  });
+  assert.deepEqual(
+    (await read("vouchers"))?.facts.map(({ text }) => text),
+    ["1", "0", "€6.00"],
+  );
 });
 
 test("the mail test sends a mail, and its result stays until the setup changes", async () => {

@@ -45,9 +45,11 @@ export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
       <AddCreditSection />
       <MyBudgets />
       <MyQuotas />
-      <CollapsibleSection title={say("voucher.use")} open>
-        <VoucherForm />
-      </CollapsibleSection>
+      {me?.vouchers && (
+        <CollapsibleSection title={say("voucher.use")} open>
+          <VoucherForm />
+        </CollapsibleSection>
+      )}
       <MyBudgetStatements />
       <Usage />
       {me ? (

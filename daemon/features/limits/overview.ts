@@ -23,7 +23,9 @@ export async function showOverview(core: Core, signal: AbortSignal): Promise<Ove
   );
   return {
     cards,
-    rules: toRulesView({ accounting }, accounting.query({ name: "rules" })).rules.filter(({ id }) => shownRules.has(id)),
+    rules: toRulesView({ accounting }, accounting.query({ name: "rules" })).rules.filter(({ id }) =>
+      shownRules.has(id),
+    ),
     prices: accounting
       .query({ name: "prices" })
       .filter(({ name }) => shownPrices.has(name))

@@ -28,6 +28,7 @@ export function buildMeView(context: PeopleContext, user: User): MeView {
     cards: user.cards.length,
     code: user.code !== undefined,
     pin: user.pin !== undefined,
+    vouchers: context.accounting.query({ name: "has-voucher-batches" }),
     documentBytes: context.config.spool.maxDocumentBytes,
     documentFormats: [...context.documentFormats],
     balance: userCredit?.balance ?? 0,

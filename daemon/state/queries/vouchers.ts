@@ -10,6 +10,7 @@ export interface VoucherQueries {
   /** Newest first. */
   "voucher-batches": { input: object; answer: LongWork<readonly VoucherBatchView[]> };
   "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
+  "has-voucher-batches": { input: object; answer: boolean };
   /** Says whether a voucher exists, redeemed or not. `voucher` is the hash of its code. */
   "has-voucher": { input: { voucher: string }; answer: boolean };
 }
@@ -24,6 +25,13 @@ export interface VoucherBatchView {
 export const voucherQueries: QueryTable<VoucherQueries> = {
   "voucher-batches": { answer: listVoucherBatches, scope: "unscoped" },
   "voucher-batch": { answer: (state, query) => state.get(keys.voucherBatch(query.batch)), scope: "unscoped" },
+  "has-voucher-batches": {
+    answer(state) {
+      for (const _ of state.scan("/q/voucher-batch/")) return true;
+      return false;
+    },
+    scope: "unscoped",
+  },
   "has-voucher": {
     answer: (state, query) => state.get(keys.voucher(query.voucher)) !== undefined,
     scope: "unscoped",

@@ -11,6 +11,8 @@ export const copierPages: readonly ConsolePage[] = [
     title: "admin.page.copiers",
     label: "admin.page.copiers",
     permissions: ["queues.change"],
+    service: "copiers",
+    setUpWith: "queues.change",
     help: "copiers",
     fixes: [
       {

@@ -13,6 +13,8 @@ export const directoryPages: readonly ConsolePage[] = [
     title: "admin.page.sources",
     label: "admin.page.sources",
     permissions: ["people.import"],
+    service: "directory",
+    setUpWith: "people.import",
     help: "directories#sources",
     fixes: [
       {

@@ -4,12 +4,11 @@ import { type ReactNode, useState } from "react";
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
 import { findPlace } from "../pages.tsx";
-import type { MenuTab } from "../parts/console-page.ts";
+import type { ConsolePage, MenuTab } from "../parts/console-page.ts";
 import { Crumbs, HeadSlotContext } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { useIsServiceOn } from "../parts/services-on.ts";
 import { TabLinks } from "../parts/tabs.tsx";
-import { useQuery } from "@tanstack/react-query";
-import { callApi } from "../../shared/api.ts";
 
 const addressOf = (tab: MenuTab | undefined): string => tab?.pages[0]?.at ?? "/admin";
 
@@ -17,15 +16,14 @@ export function PageTop({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
   const [path] = useLocation();
   const [element, setElement] = useState<HTMLElement | null>(null);
-  const place = findPlace(path, usePermissions());
-  const { data: unused } = useQuery({
-    queryKey: ["unused-services"],
-    queryFn: () => callApi("GET /api/v1/unused-services"),
-  });
+  const may = usePermissions();
+  const place = findPlace(path, may);
+  const isOn = useIsServiceOn();
+  // Somebody who may set a service up, but cannot open the list of services, needs its tab to do so.
+  const hasTab = ({ service, setUpWith }: ConsolePage): boolean =>
+    !service || isOn(service) || (setUpWith !== undefined && may(setUpWith) && !may("settings.change"));
   const tabs = (place?.head.tabs ?? []).filter(
-    ({ key, pages }) =>
-      key === place?.tab.key ||
-      pages.some(({ service }) => !service || unused?.names.includes(service) === false),
+    ({ key, pages }) => key === place?.tab.key || pages.some(hasTab),
   );
   // The page of a record, such as a user or a printer, renders its own title and breadcrumbs.
   if (place?.page.at !== path) return children;

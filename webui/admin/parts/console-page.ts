@@ -29,6 +29,8 @@ export interface ConsolePage extends RecordPage {
   readonly fixes: readonly PageFix[];
   /** The page has no tab while this service is off. Its address still opens it. */
   readonly service?: ServiceName;
+  /** The permission that sets the service up, if it is not `settings.change`. */
+  readonly setUpWith?: Permission;
 }
 
 /** A tab under an entry of the main menu. It opens its first page, which has buttons for the other pages. */

@@ -10,6 +10,7 @@ import { downloadBlob } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "./drawer.tsx";
+import { useIsServiceOn } from "./services-on.ts";
 
 const maxShownNames = 8;
 /** More people than a class are not reset one by one. */
@@ -52,6 +53,7 @@ export function SlipsButton({
 export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
   const { say } = useWords();
   const [by, setBy] = useState<"paper" | "mail">("paper");
+  const isMailOn = useIsServiceOn()("mail");
   const [codes, setCodes] = useState(true);
   const [again, setAgain] = useState(false);
   const [reset, setReset] = useState<string[]>([]);
@@ -81,12 +83,14 @@ export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
   return (
     <Stack>
       <Text>{say("slips.intro")}</Text>
-      <SegmentedControl
-        aria-label={say("slips.by")}
-        value={by}
-        onChange={(value) => setBy(value === "mail" ? "mail" : "paper")}
-        data={(["paper", "mail"] as const).map((value) => ({ value, label: say(`slips.by.${value}`) }))}
-      />
+      {isMailOn && (
+        <SegmentedControl
+          aria-label={say("slips.by")}
+          value={by}
+          onChange={(value) => setBy(value === "mail" ? "mail" : "paper")}
+          data={(["paper", "mail"] as const).map((value) => ({ value, label: say(`slips.by.${value}`) }))}
+        />
+      )}
       {by === "paper" && (
         <Checkbox label={say("slips.codes")} checked={codes} onChange={() => setCodes(!codes)} />
       )}

@@ -58,6 +58,7 @@ const scheduledMailsPage: ConsolePage = {
   title: "admin.page.report-mails",
   label: "admin.page.report-mails",
   permissions: ["settings.change"],
+  service: "mail",
   help: "reports#mail",
   fixes: [],
   Page: ScheduledMailsPage,

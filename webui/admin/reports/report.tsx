@@ -13,6 +13,7 @@ import { useWords } from "../../shared/words.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { useIsServiceOn } from "../parts/services-on.ts";
 import { ReportOptions } from "./choices.tsx";
 import { ExportMenu, ReportFiles } from "./files.tsx";
 import { PeriodPicker, usePeriodPresets } from "./period-picker.tsx";
@@ -169,6 +170,7 @@ interface ReportActionsProps extends ReportProps {
 function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) {
   const { say } = useWords();
   const [search, setSearch] = useSearchParams();
+  const isMailOn = useIsServiceOn()("mail");
   // The filters of one report may not fit another, so only the period is carried over.
   const switchReport = (report: string): void =>
     setSearch([["report", report], ...[...search].filter(([key]) => ["from", "to", "period"].includes(key))]);
@@ -185,7 +187,7 @@ function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) 
       {data && (
         <ExportMenu name={name} query={query} isLong={data.left !== undefined && !isAboutDevices(name)} />
       )}
-      {name !== "statement" && (
+      {name !== "statement" && isMailOn && (
         <Allowed to="settings.change">
           <Button
             component={Link}

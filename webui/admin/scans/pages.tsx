@@ -8,6 +8,7 @@ export const scanPages: readonly ConsolePage[] = [
   {
     at: "/admin/scans",
     service: "scans",
+    setUpWith: "queues.change",
     title: "admin.page.scans",
     label: "admin.page.scans",
     permissions: ["queues.change"],

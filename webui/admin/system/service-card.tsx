@@ -4,6 +4,7 @@ import {
   IconAddressBook,
   IconArchive,
   IconBook2,
+  IconCopy,
   IconCreditCard,
   IconIdBadge2,
   IconKey,
@@ -12,6 +13,7 @@ import {
   IconMailForward,
   IconRefresh,
   IconScan,
+  IconTicket,
 } from "@tabler/icons-react";
 import { Link } from "wouter";
 import type { ServiceName, ServiceView } from "../../../daemon/features/system/routes/services.ts";
@@ -44,6 +46,8 @@ export const servicePlaces: Readonly<Record<ServiceName, ServicePlace>> = {
   network: { Icon: IconLock, at: "/admin/network" },
   "mail-to-print": { Icon: IconMailForward, at: settingGroupUrl("mail-to-print") },
   guests: { Icon: IconIdBadge2, at: settingGroupUrl("guests"), turnOnAt: settingUrl("visits.open") },
+  vouchers: { Icon: IconTicket, at: "/admin/vouchers", turnOnAt: "/admin/vouchers?add=1" },
+  copiers: { Icon: IconCopy, at: "/admin/copiers", turnOnAt: "/admin/copiers?add=1" },
   scans: { Icon: IconScan, at: "/admin/scans", turnOnAt: "/admin/scans?add=1" },
   "print-room": { Icon: IconBook2, at: "/admin/orders", turnOnAt: "/admin/orders?add=1" },
   updates: { Icon: IconRefresh, at: thisBoxUrl },
@@ -84,7 +88,7 @@ export function ServiceCard({
             {say("service.fix")}
           </Button>
         )}
-        {canTest && name !== "print-room" && (
+        {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
           <Button size="xs" variant="default" loading={isPending} onClick={() => mutate()}>
             {say(`service.${name}.test`)}
           </Button>

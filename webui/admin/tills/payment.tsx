@@ -22,6 +22,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
+import { useIsServiceOn } from "../parts/services-on.ts";
 import { VoucherCodeForm } from "../vouchers/voucher-code.tsx";
 import classes from "./desk.module.css";
 import { PayOutForm } from "./pay-out.tsx";
@@ -144,7 +145,8 @@ type Operation = (typeof operations)[number];
 function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
   const { say, money } = useWords();
   const [operation, setOperation] = useState<Operation>("pay");
-  const availableOperations = operations.filter((each) => each !== "pay-out" || till.paysOut);
+  const isAvailable = { pay: true, voucher: useIsServiceOn()("vouchers"), "pay-out": till.paysOut };
+  const availableOperations = operations.filter((each) => isAvailable[each]);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape goes back from any field inside
     <div onKeyDown={(event) => event.key === "Escape" && back()}>

@@ -16,6 +16,7 @@ import { Aside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
+import { useIsServiceOn } from "../parts/services-on.ts";
 import slip from "../parts/slip.module.css";
 import classes from "./desk.module.css";
 
@@ -42,6 +43,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
     (payment: string) => callApi("POST /api/v1/tills/{till}/receipts", { params, body: { payment } }),
     setIssuedReceipt,
   );
+  const isMailOn = useIsServiceOn()("mail");
   const mail = useAction((payment: string) =>
     callApi("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }),
   );
@@ -62,7 +64,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
             key={receipt.id}
             receipt={receipt}
             give={() => issue.mutate(receipt.id)}
-            mail={receipt.email ? () => mail.mutate(receipt.id) : undefined}
+            mail={receipt.email && isMailOn ? () => mail.mutate(receipt.id) : undefined}
             undo={
               receipt.undo
                 ? () => undo.mutate({ payment: receipt.id })

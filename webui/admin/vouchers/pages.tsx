@@ -10,6 +10,7 @@ export const voucherPages: readonly ConsolePage[] = [
     title: "admin.page.vouchers",
     label: "admin.page.vouchers",
     permissions: ["settings.change"],
+    service: "vouchers",
     help: "vouchers",
     fixes: [],
     Page: VouchersPage,

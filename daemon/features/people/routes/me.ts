@@ -40,6 +40,8 @@ export const meView = z
     cards: z.int(),
     code: z.boolean(),
     pin: z.boolean(),
+    /** Whether the site has ever made vouchers. */
+    vouchers: z.boolean(),
     /** Size of the largest document that the user may send. */
     documentBytes: z.int(),
     /** Formats that this box can print, as media types. */

@@ -12,6 +12,8 @@ export const serviceNames = [
   "network",
   "mail-to-print",
   "guests",
+  "vouchers",
+  "copiers",
   "scans",
   "print-room",
   "updates",

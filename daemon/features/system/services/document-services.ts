@@ -1,4 +1,4 @@
-// The services that carry messages and documents: mail, printing by mail, scans and the print room.
+// The services that carry messages and documents: mail, printing by mail, copiers, scans and the print room.
 import { refuse } from "../../../domain/refusal.ts";
 import { formatCount } from "../../../words/format.ts";
 import { refusalSentence } from "../../../words/refusal-sentence.ts";
@@ -52,6 +52,21 @@ export const mailToPrint: ServiceEntry = {
         );
       },
     },
+};
+
+export const copiers: ServiceEntry = {
+  findings: /^copier-/,
+  isOn: ({ accounting }) => accounting.query({ name: "copiers" }).length > 0,
+  listFacts({ accounting }, language) {
+    const all = accounting.query({ name: "copiers" });
+    const withTerminal = all.filter(({ terminal }) => terminal !== undefined).length;
+    return [
+      ["service.fact.copiers", joinTitles(all)],
+      ["service.fact.number", formatCount(language, all.length)],
+      ["service.fact.with-terminal", formatCount(language, withTerminal)],
+    ];
+  },
+  planTest: () => undefined,
 };
 
 export const scans: ServiceEntry = {

@@ -1,7 +1,9 @@
-// Describes and tests the services for directories, sign-in, guests and online payment.
+// Describes and tests the services for directories, sign-in, guests, vouchers and online payment.
 import type { IdentityProvider } from "../../../domain/identity-provider.ts";
+import { money } from "../../../domain/money.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Source } from "../../../domain/user-source.ts";
+import { finishInTurns } from "../../../runtime/event-loop.ts";
 import { formatCount, formatMoney } from "../../../words/format.ts";
 import { formatRecent } from "../../../words/recent.ts";
 import { refusalSentence } from "../../../words/refusal-sentence.ts";
@@ -20,9 +22,11 @@ async function tryEach<T extends { readonly name: string; readonly title?: strin
   for (const record of records) {
     const describe = await findProblem(record);
     if (describe)
-      return fail((language) =>
-        say(language, "service.test.of", { name: joinTitles([record]), problem: describe(language) }),
-      );
+      return fail((language) => {
+        const name = joinTitles([record]);
+        const problem = describe(language);
+        return problem.startsWith(`${name} `) ? problem : say(language, "service.test.of", { name, problem });
+      });
   }
   return pass(passed);
 }
@@ -151,6 +155,20 @@ export const payment: ServiceEntry = {
         ),
     };
   },
+};
+
+export const vouchers: ServiceEntry = {
+  isOn: ({ accounting }) => accounting.query({ name: "has-voucher-batches" }),
+  async listFacts({ accounting, currency }, language) {
+    const batches = await finishInTurns(accounting.query({ name: "voucher-batches" }));
+    const sum = (field: "used" | "open"): number => batches.reduce((total, each) => total + each[field], 0);
+    return [
+      ["service.fact.batches", formatCount(language, batches.length)],
+      ["service.fact.redeemed", formatCount(language, sum("used"))],
+      ["service.fact.unredeemed", formatMoney(language, money(sum("open")), currency)],
+    ];
+  },
+  planTest: () => undefined,
 };
 
 export const guests: ServiceEntry = {

@@ -8,8 +8,8 @@ import { type ServiceName, type ServiceView, serviceNames } from "../routes/serv
 import type { FindingView } from "../routes/status.ts";
 import type { SystemContext } from "../service.ts";
 import { backup, network, updates } from "./box-services.ts";
-import { mail, mailToPrint, printRoom, scans } from "./document-services.ts";
-import { directory, guests, payment, signIn } from "./people-services.ts";
+import { copiers, mail, mailToPrint, printRoom, scans } from "./document-services.ts";
+import { directory, guests, payment, signIn, vouchers } from "./people-services.ts";
 import { fail, type ServiceEntry } from "./service-entry.ts";
 
 const entries: Readonly<Record<ServiceName, ServiceEntry>> = {
@@ -21,6 +21,8 @@ const entries: Readonly<Record<ServiceName, ServiceEntry>> = {
   network,
   "mail-to-print": mailToPrint,
   guests,
+  vouchers,
+  copiers,
   scans,
   "print-room": printRoom,
   updates,
