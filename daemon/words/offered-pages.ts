@@ -28,13 +28,16 @@ export const priceOrOfferedText = ({ language, currency }: Reader, job: OfferedJ
     : formatMoney(language, money(job.price ?? 0), currency);
 
 /** Names what is left, such as "62 pages, 12 of them in colour". */
-function remainderText({ language, currency }: Reader, { left, use, beyond }: Offer): string {
-  const { pages, sheets, color, amount } = left;
+export function describeRemainder(
+  { language, currency }: Reader,
+  { pages, sheets, color, amount }: Readonly<Partial<Record<keyof Offer["left"], number>>>,
+  isColorOfInterest = true,
+): string {
   const paper = [
     ...(pages === undefined ? [] : [say(language, "offer.left.pages", { n: pages })]),
     ...(sheets === undefined ? [] : [say(language, "offer.left.sheets", { n: sheets })]),
   ];
-  const showsColor = color !== undefined && (paper.length === 0 || use.color > 0 || beyond !== undefined);
+  const showsColor = color !== undefined && (paper.length === 0 || isColorOfInterest);
   const colorKey = pages === undefined ? "offer.left.color" : "offer.left.of-which-color";
   return [
     ...paper,
@@ -42,6 +45,9 @@ function remainderText({ language, currency }: Reader, { left, use, beyond }: Of
     ...(amount === undefined ? [] : [formatMoney(language, money(amount), currency)]),
   ].join(", ");
 }
+
+const remainderText = (reader: Reader, { left, use, beyond }: Offer): string =>
+  describeRemainder(reader, left, use.color > 0 || beyond !== undefined);
 
 /** Says what is offered of a job and what is to pay. Empty if no offering quota counts the job. */
 export function offerSentences(reader: Reader, job: OfferedJob): readonly string[] {

@@ -120,13 +120,14 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   const { box } = await shared();
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("link", { name: "Amélie" }).waitFor();
-  await page.getByRole("button", { name: "Ajouter un utilisateur" }).click();
+  await page.getByRole("button", { name: "Ajouter une personne" }).click();
   await page.getByLabel("Identifiant").fill("karim");
-  await page.getByLabel("Nom", { exact: true }).fill("Karim Benali");
+  await page.getByLabel("Prénom").fill("Karim");
+  await page.getByLabel("Nom", { exact: true }).fill("Benali");
   await page.getByRole("combobox", { name: "Département" }).fill("Terminale B");
   await picture("admin-account-add");
   await accessible();
-  await page.getByRole("dialog").getByRole("button", { name: "Ajouter un utilisateur" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Ajouter sans fiche" }).click();
   await page.getByRole("heading", { name: "Karim Benali" }).waitFor();
   assert.match(page.url(), /\/admin\/accounts\/karim$/);
 
@@ -149,7 +150,7 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByLabel("Numéro de carte").fill("04A1B2C3D4");
   await page.getByRole("button", { name: "Ajouter", exact: true }).click();
   await page.getByText("Carte qui finit par D4").waitFor();
-  await editFact(page, "Code");
+  await editFact(page, "Code à l'imprimante");
   await page.getByLabel("Code à la place de la carte").fill("48291375");
   await saveFact(page);
   await page.getByText("Enregistré.").waitFor();

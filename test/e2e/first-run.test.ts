@@ -17,6 +17,7 @@ import { watchAdministrator } from "./act-counter.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
 import { openBrowser, openWindow, sizes, browserTestMs as timeout, type Window } from "./browser.ts";
 import { takesPictures } from "./shared-browser.ts";
+import { addLatePupils } from "./late-pupils.ts";
 import { readText } from "./slip-reader.ts";
 
 const skip = needs("chromium-headless-shell");
@@ -238,22 +239,25 @@ test(`from an empty box to a school that prints, in at most ${maxActs} acts`, {
   t.diagnostic(`${seen.acts.length} acts`);
   assert.ok(seen.acts.length <= maxActs, seen.acts.join("\n"));
   assert.equal(seen.showedText(), false, "the box restarted for its time zone without a warning");
+  await addLatePupils(window, box);
   await page.close();
 
   const printThree = /^Imprimer 3 pages/;
-  for (const [slips, login] of [
-    [pupilSlips, "noe.abadie"],
-    [staffSlips, "leonie.vidal"],
+  for (const [slips, login, whatPays] of [
+    [pupilSlips, "noe.abadie", /^Pages offertes\s*100$/],
+    [staffSlips, "leonie.vidal", /^Budget Lettres\s*250,00/],
   ] as const) {
     const before = printer.paper.length;
     const sender = await sendWithSlip(t, browser, box, slips, login);
+    await sender.page.getByRole("banner").getByRole("link", { name: whatPays }).waitFor();
+    await sender.page.getByText("3 pages · dont 1 en couleur").waitFor();
     await press(sender.page, printThree);
     await until("the paper", async () => printer.paper.length === before + 3 || undefined);
     await sender.page.close();
   }
   const youngest = await sendWithSlip(t, browser, box, pupilSlips, "leonie.abadie");
   await youngest.page
-    .getByText(/pas ce droit.*Impression couleur/)
+    .getByText(/pas droit à la couleur\. Changer d'imprimante/)
     .first()
     .waitFor();
   await youngest.picture("first-run-youngest");

@@ -108,7 +108,7 @@ test("where colour is refused, the same document is offered in black", { skip, t
   await printJob(box.ready.ipp, buildCalibrationPdf("Affiche"), "amelie", "Affiche");
   const { page, picture, assertAccessible: accessible } = await openPortalAsAmelie(t, box, { size: "phone" });
   const card = page.getByRole("article", { name: "Affiche" });
-  await card.getByText(/pas ce droit.*Impression couleur/).waitFor();
+  await card.getByText(/pas droit à la couleur\. Changer d'imprimante/).waitFor();
   await picture("portal-in-black");
   await accessible();
   await card.getByRole("button", { name: /^Choisir le noir/ }).click();

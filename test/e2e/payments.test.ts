@@ -89,7 +89,7 @@ test("on a phone: ten euros by card at a box that the provider cannot reach; the
   await form.getByRole("button", { name: /Rembourser/ }).click();
   await desk.page.getByText(/remboursés/).waitFor();
   await page
-    .getByText(/remboursés\s: vu au guichet/)
+    .getByText(/remboursés en crédit\s: vu au guichet/)
     .first()
     .waitFor();
   await picture("pay-refunded");

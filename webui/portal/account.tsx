@@ -31,6 +31,10 @@ const MyQuotas = lazySection(() => import("./quotas.tsx").then((file) => file.My
 const VoucherForm = lazySection(() => import("./voucher.tsx").then((file) => file.VoucherForm), 160);
 const MyDelegations = lazySection(() => import("./delegations.tsx").then((file) => file.MyDelegations), 160);
 
+/** An empty credit is no news to somebody for whom it never pays. */
+const hasNoUseForCredit = ({ balance, payer, offered }: MeView): boolean =>
+  balance === 0 && (payer !== undefined || offered?.beyond === "refuse");
+
 export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
   const { name } = useSession();
@@ -41,10 +45,11 @@ export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
         {name}
       </Title>
       {me?.untrusted && <MyRightsOnHold untrusted={me.untrusted} />}
-      <CreditSummary me={me} />
+      {me?.offered && <MyQuotas />}
+      {!(me && hasNoUseForCredit(me)) && <CreditSummary me={me} />}
       <AddCreditSection />
       <MyBudgets />
-      <MyQuotas />
+      {!me?.offered && <MyQuotas />}
       {me?.vouchers && (
         <CollapsibleSection title={say("voucher.use")} open>
           <VoucherForm />

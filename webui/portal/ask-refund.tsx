@@ -3,13 +3,15 @@ import { Anchor, Button, Group, Input, NumberInput, Stack, Text, TextInput } fro
 import { useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { describeDecision, isGranted } from "../../daemon/words/refunds.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function RefundRequest({ job, printed }: { readonly job: string; readonly printed: number }) {
-  const { say, money } = useWords();
+  const words = useWords();
+  const { say } = words;
   const [isOpen, setOpen] = useState(false);
   const { data } = useQuery({
     queryKey: ["me", "refund-requests"],
@@ -20,12 +22,12 @@ export function RefundRequest({ job, printed }: { readonly job: string; readonly
     const { decision, pages } = request;
     const statusText = !decision
       ? say("pay.refund.asked", { n: pages })
-      : decision.amount > 0
-        ? say("pay.refund.given", { amount: money(decision.amount), reason: decision.reason })
-        : say(decision.granted ? "pay.refund.given-pages" : "pay.refund.refused", {
-            n: decision.pages ?? pages,
+      : isGranted(decision)
+        ? say("pay.refund.given", {
+            refund: describeDecision(words, request),
             reason: decision.reason,
-          });
+          })
+        : say("pay.refund.refused", { reason: decision.reason });
     return (
       <Text size="sm" className="figures">
         {statusText}

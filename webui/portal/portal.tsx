@@ -1,4 +1,4 @@
-// Layout of the portal, designed for phones: credit and notifications in the header, four tabs at the bottom.
+// Layout of the portal, designed for phones: what pays and notifications in the header, four tabs at the bottom.
 import { Box, Indicator, MantineThemeProvider, UnstyledButton } from "@mantine/core";
 import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -16,6 +16,7 @@ import { helpByTab } from "./help.ts";
 import { Messages, useMessages } from "./messages.tsx";
 import classes from "./portal.module.css";
 import { WaitingJobs } from "./waiting-jobs.tsx";
+import { describeWhatPays } from "./what-pays.tsx";
 import { meQuery } from "./me-query.ts";
 
 const MyAccountPage = lazySection(() => import("./account.tsx").then((file) => file.MyAccountPage));
@@ -106,8 +107,9 @@ interface PortalHeaderProps {
 }
 
 function PortalHeader({ me, isReading, read }: PortalHeaderProps) {
-  const { say, money } = useWords();
+  const words = useWords();
   const [path] = useLocation();
+  const [payer, figure] = me ? describeWhatPays(words, me) : [];
   return (
     <header className={classes.head}>
       <div className={classes.mark}>
@@ -115,8 +117,8 @@ function PortalHeader({ me, isReading, read }: PortalHeaderProps) {
       </div>
       {me && (
         <UnstyledButton component={Link} href="/my/account" className={classes.credit}>
-          <span>{say("portal.credit")}</span>
-          <b className="figures">{me.limited ? money(me.spendable) : say("portal.unlimited")}</b>
+          <span>{payer}</span>
+          <b className="figures">{figure}</b>
         </UnstyledButton>
       )}
       <Bell isOpen={isReading} toggle={read} />

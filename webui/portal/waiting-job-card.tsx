@@ -187,13 +187,16 @@ function OptionsToggle({ is, set }: { readonly is: boolean; readonly set: (is: b
 
 function JobSummary({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
-  const { impressions: pages, copies = 1 } = job;
+  const { impressions: pages, impressionsColor = 0, copies = 1 } = job;
+  const isInColor = job.colored && job.color !== "monochrome";
   const facts =
     pages === undefined
       ? []
       : [
           say("portal.pages", { n: pages }),
-          say(job.colored && job.color !== "monochrome" ? "portal.in-color" : "portal.in-black"),
+          isInColor && impressionsColor > 0 && impressionsColor < pages
+            ? say("portal.color-pages", { n: impressionsColor })
+            : say(isInColor ? "portal.in-color" : "portal.in-black"),
           copies > 1 ? say("portal.copies-of", { n: copies }) : "",
           job.pages === "" ? "" : say("portal.only-pages", { pages: job.pages }),
         ];

@@ -17,6 +17,7 @@ import { queueUploads, useUploads } from "./upload-queue.ts";
 import classes from "./waiting.module.css";
 
 const UploadCards = lazySection(() => import("./upload-cards.tsx").then((file) => file.UploadCards), 64);
+import { OfferedRemainder } from "./what-pays.tsx";
 
 const MyScansSection = lazySection(() => import("./scans.tsx").then((file) => file.MyScansSection), 0);
 const CloudFiles = lazySection(() => import("./cloud-files.tsx").then((file) => file.CloudFiles), 0);
@@ -57,6 +58,7 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
         </Title>
         {data?.jobs.length !== 0 && <UploadButton choice={picker} />}
       </Group>
+      {me && <OfferedRemainder me={me} />}
       {picker.field}
       <ApprovalsLink />
       {(uploads.refused > 0 || uploads.all.some(({ state }) => state.is !== "done")) && <UploadCards />}

@@ -8,17 +8,22 @@ import type { Money } from "../../domain/money.ts";
 import { orderOfCharge, priceOfPages } from "../../domain/refund-amount.ts";
 import type { RefundRequest } from "../../domain/refund-request.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
-import { chargesOfJob } from "./job-refund-lookup.ts";
+import { chargesOfJob, withCurrentPayer } from "./job-refund-lookup.ts";
 import type { MyRefundRequestView, RefundRequestView } from "./routes/refund-requests.ts";
 
-export const toMyRequestView = (
-  { books }: Core,
+export function toMyRequestView(
+  core: Core,
   { user: _user, decision, ...request }: RefundRequest,
-): MyRefundRequestView => ({
-  ...request,
-  title: books.endedJob(request.job as Parameters<typeof books.endedJob>[0])?.title ?? "",
-  ...(decision ? { decision } : {}),
-});
+): MyRefundRequestView {
+  const job = core.books.endedJob(request.job as JobId);
+  const { purse, offered } = job ? withCurrentPayer(core, job) : {};
+  return {
+    ...request,
+    title: job?.title ?? "",
+    ...defined({ purse, decision }),
+    ...(offered ? { offered: true } : {}),
+  };
+}
 
 /**
  * Adds the user's login and name to a refund request. Returns undefined if the caller may not see that user.

@@ -2,6 +2,7 @@
 
 import type { Handlers } from "../../http/handler.ts";
 import { importHandlers } from "./handlers/imports.ts";
+import { newcomerHandlers } from "./handlers/newcomers.ts";
 import { schoolYearHandlers } from "./handlers/school-year.ts";
 import { scimHandlers } from "./handlers/scim.ts";
 import { sourceHandlers } from "./handlers/sources.ts";
@@ -10,6 +11,7 @@ import type { DirectoriesContext } from "./service.ts";
 
 export const handlers: Handlers<typeof routes, DirectoriesContext> = {
   ...importHandlers,
+  ...newcomerHandlers,
   ...schoolYearHandlers,
   ...sourceHandlers,
   ...scimHandlers,

@@ -21,6 +21,7 @@ import type { PrinterCondition } from "../../printing/printers/printer-monitor.t
 import { formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
+import { describeColorElsewhere, lacksColorRight } from "./color-elsewhere.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 
 /**
@@ -44,17 +45,25 @@ export function printersForJob(
     return explanation && !certainRefusalOf(explanation) ? explanation.quote : undefined;
   };
   const states = mapPrinterStates(conditions);
+  const quotes = explanations.map(({ quote, refusal }) => quote ?? (refusal as Refusal));
+  const colorAdvice = quotes.some(lacksColorRight)
+    ? describeColorElsewhere(
+        language,
+        quotes.map((quote, n) => ({ quote, title: printerDisplayName(core, printers[n] as PrinterName) })),
+      )
+    : undefined;
   return printers
     .map((printer, n): JobPlace => {
       const explanation = explanations[n] as Explanation;
-      const quote = explanation.quote ?? (explanation.refusal as Refusal);
+      const quote = quotes[n] as Quote | Refusal;
       const state = states.get(printer) ?? "unknown";
       const named = { printer, ...printerTitleOf(core, printer) };
       return isRefusal(quote)
         ? {
             ...named,
             state,
-            sentence: refusalSentence(language, quote, core.currency),
+            sentence:
+              (lacksColorRight(quote) && colorAdvice) || refusalSentence(language, quote, core.currency),
             ...monochromePriceOf(core, job, printer, quote),
           }
         : {

@@ -87,7 +87,7 @@ export const limits = {
   "quota.none": "No limit.",
   "quota.reset": "Start again from 0",
   "quota.left": "{left} of {limit} left",
-  "quota.next": "Starts again on {day}",
+  "quota.next": "Back to {limit} on {day}",
   "quota.aside": "{amount} set aside for {box}",
   "quota.aside.cut-off": "{amount} set aside for {box}, which is cut off",
   "quota.pages": "Pages",

@@ -89,7 +89,7 @@ export const limits: Translation<typeof english> = {
   "quota.none": "Aucune limite.",
   "quota.reset": "Repartir de zéro",
   "quota.left": "Reste {left} sur {limit}",
-  "quota.next": "Remis à zéro le {day}",
+  "quota.next": "Revient à {limit} le {day}",
   "quota.aside": "{amount} réservés pour {box}",
   "quota.aside.cut-off": "{amount} réservés pour {box}, isolé",
   "quota.pages": "Pages",

@@ -35,7 +35,24 @@ export function buildMeView(context: PeopleContext, user: User): MeView {
     reserved: userCredit?.reserved ?? 0,
     spendable: userCredit?.spendable ?? 0,
     ...buildCreditBreakdown(userCredit),
+    ...describePayer(context, user),
   };
+}
+
+/** Says what pays for a user's prints before their credit does. */
+function describePayer({ accounting }: Core, { id }: User): Pick<MeView, "payer" | "offered"> {
+  const purses = accounting.query({ name: "purses", user: id });
+  const payer = purses?.choices.find(({ purse }) => purse === purses.preset.purse);
+  if (payer && payer.purse !== "credit") return { payer };
+  const lines = accounting
+    .query({ name: "quota-lines", owner: { kind: "user", name: id } })
+    .filter(({ beyond }) => beyond !== undefined);
+  if (lines.length === 0) return {};
+  const left: NonNullable<MeView["offered"]>["left"] = {};
+  // Offered pages that are set aside for a box are still the user's.
+  for (const { unit, limit, used } of lines)
+    left[unit] = Math.min(left[unit] ?? limit, Math.max(0, limit - used));
+  return { offered: { left, beyond: lines.some(({ beyond }) => beyond === "credit") ? "credit" : "refuse" } };
 }
 
 export function ownPrices(

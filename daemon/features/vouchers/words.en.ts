@@ -35,7 +35,7 @@ export const vouchers = {
   "voucher.acts": "Actions",
   "voucher.end": "End",
   "voucher.use": "Use a voucher",
-  "voucher.code": "Code on the card",
+  "voucher.code": "Voucher code",
   "voucher.redeem": "Add to my credit",
   "voucher.redeemed": "{amount} added. Credit now: {balance}.",
   "cli.help.voucher": "Vouchers: cards that add credit once",

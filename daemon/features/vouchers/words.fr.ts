@@ -39,7 +39,7 @@ export const vouchers: Translation<typeof english> = {
   "voucher.acts": "Actions",
   "voucher.end": "Terminer",
   "voucher.use": "Utiliser un bon",
-  "voucher.code": "Code de la carte",
+  "voucher.code": "Code du bon",
   "voucher.redeem": "Ajouter à mon crédit",
   "voucher.redeemed": "{amount} ajoutés. Crédit : {balance}.",
   "cli.help.voucher": "Bons : des cartes qui ajoutent du crédit une fois",

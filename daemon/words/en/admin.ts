@@ -7,7 +7,7 @@ export const admin = {
   "admin.page.queues": "Queues",
   "admin.page.terminals": "Terminals",
   "admin.page.prices": "Prices",
-  "admin.page.accounts": "Users",
+  "admin.page.accounts": "People",
   "admin.page.jobs": "Waiting jobs",
   "admin.page.printing": "Printing jobs",
   "admin.page.unclaimed": "Jobs without an owner",

@@ -67,6 +67,8 @@ export const pages = {
   "portal.pages-of": { one: "{n} of {of} pages", other: "{n} of {of} pages" },
   "portal.copies-of": { one: "{n} copy", other: "{n} copies" },
   "portal.in-color": "in colour",
+  "portal.color.elsewhere": "This account can't print in colour here. It can at: {printers}.",
+  "portal.color.nowhere": "This account can't print in colour. Another printer won't help.",
   "portal.in-black": "in black",
   "portal.change": "Print options",
   "portal.delete": "Delete",

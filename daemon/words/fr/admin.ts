@@ -9,7 +9,7 @@ export const admin: Translation<typeof english> = {
   "admin.page.queues": "Files",
   "admin.page.terminals": "Terminaux",
   "admin.page.prices": "Tarifs",
-  "admin.page.accounts": "Utilisateurs",
+  "admin.page.accounts": "Personnes",
   "admin.page.jobs": "Impressions en attente",
   "admin.page.printing": "Impressions en cours",
   "admin.page.unclaimed": "Impressions sans propriétaire",

@@ -69,6 +69,8 @@ export const pages: Translation<typeof english> = {
   "portal.pages-of": { one: "{n} page sur {of}", other: "{n} pages sur {of}" },
   "portal.copies-of": { one: "{n} exemplaire", other: "{n} exemplaires" },
   "portal.in-color": "en couleur",
+  "portal.color.elsewhere": "Ce compte n'a pas droit à la couleur ici. Elle est permise sur : {printers}.",
+  "portal.color.nowhere": "Ce compte n'a pas droit à la couleur. Changer d'imprimante n'y fera rien.",
   "portal.in-black": "en noir et blanc",
   "portal.change": "Options d'impression",
   "portal.delete": "Supprimer",

@@ -6,6 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link } from "wouter";
 import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
+import { describeDecision, isGranted } from "../../../daemon/words/refunds.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
@@ -74,7 +75,7 @@ function TransfersSwitch() {
 }
 
 const buildColumns = (
-  { say, money, date, when }: Words,
+  { say, money, date, when, language }: Words,
   addressOf: AsideControls["addressOf"],
 ): Column<RefundRequestView>[] => [
   {
@@ -104,11 +105,9 @@ const buildColumns = (
   {
     key: "state",
     head: say("payments.state"),
-    text: ({ decision }) => describeDecision({ say, money }, decision),
-    show: ({ decision }) => (
-      <StatusBadge tone={!decision ? "needs" : decision.amount > 0 || decision.granted ? "ready" : "unknown"}>
-        {describeDecision({ say, money }, decision)}
-      </StatusBadge>
+    text: (request) => describeDecision({ language, money }, request),
+    show: (request) => (
+      <StatusBadge tone={toneOf(request)}>{describeDecision({ language, money }, request)}</StatusBadge>
     ),
   },
   {
@@ -121,15 +120,8 @@ const buildColumns = (
   },
 ];
 
-const describeDecision = (
-  { say, money }: Pick<Words, "say" | "money">,
-  decision: RefundRequestView["decision"],
-): string =>
-  !decision
-    ? say("refunds.waiting")
-    : decision.amount > 0
-      ? say("refunds.given", { amount: money(decision.amount) })
-      : say(decision.granted ? "refunds.given-pages" : "refunds.refused", { n: decision.pages ?? 0 });
+const toneOf = ({ decision }: RefundRequestView) =>
+  !decision ? "needs" : isGranted(decision) ? "ready" : "unknown";
 
 function DecisionForm({ request, done }: { readonly request: RefundRequestView; readonly done: () => void }) {
   const words = useWords();
@@ -161,7 +153,7 @@ function DecisionForm({ request, done }: { readonly request: RefundRequestView; 
           [say("pay.refund.pages"), say("refunds.pages", { n: requestedPages, printed })],
           [say("payments.amount"), money(price)],
           [say("refunds.reason"), requestReason],
-          [say("payments.state"), describeDecision(words, decision)],
+          [say("payments.state"), describeDecision(words, request)],
           [say("refunds.decide.reason"), decision?.reason],
         ]}
       />

@@ -53,6 +53,8 @@ export function ListedSlips({
                 <dd>{login}</dd>
                 <dt>{say("slips.paper.password")}</dt>
                 <dd>••••••••</dd>
+                <dt>{say("slips.paper.code")}</dt>
+                <dd>••••••</dd>
               </dl>
             </div>
             <IconQrcode size={48} stroke={1.25} style={{ flex: "none" }} aria-hidden />

@@ -9,6 +9,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { consolePages, mayOpenPage } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
+import { useUnitNames } from "../parts/unit-input.tsx";
 import { accountUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
 import { queuesQuery } from "../printers/queries.ts";
 import type { PaletteCommand } from "./commands.ts";
@@ -124,6 +125,7 @@ function useLists(search: string) {
 }
 
 function useRecordResults(text: string): readonly ResultGroup[] {
+  const { titleOf } = useUnitNames("department");
   const words = useWords();
   const { say, language } = words;
   const may = usePermissions();
@@ -141,7 +143,13 @@ function useRecordResults(text: string): readonly ResultGroup[] {
     {
       title: say("admin.page.accounts"),
       found:
-        text === "" ? [] : users.map(({ login, name }) => ({ at: accountUrl(login), name, more: login })),
+        text === ""
+          ? []
+          : users.map(({ login, name, department }) => ({
+              at: accountUrl(login),
+              name,
+              more: department ? `${titleOf(department)} · ${login}` : login,
+            })),
     },
     {
       title: say("admin.page.printers"),

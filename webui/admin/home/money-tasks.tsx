@@ -4,6 +4,7 @@ import { Button } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconArrowBackUp, IconCashRegister } from "@tabler/icons-react";
 import { lazy, Suspense } from "react";
+import { describeDecision } from "../../../daemon/words/refunds.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -18,14 +19,16 @@ const ReasonForm = lazy(() => import("./reason-form.tsx").then((file) => ({ defa
  * A refund is granted with one click. To refuse it, the operator types an answer for the person who asked.
  */
 export function RefundLine({ task: { reservation, name, pages, amount, reason, at } }: TaskOf<"refund">) {
-  const { say, money } = useWords();
+  const words = useWords();
+  const { say, money } = words;
   const showToast = useToast();
   const [isRefusing, refusal] = useDisclosure(false);
   const decide = (body: { reason: string } & ({ pages: number } | { amount: 0 })) =>
     callApi("PUT /api/v1/refund-requests/{reservation}", { params: { reservation }, body });
   const grant = useAction(
     () => decide({ pages, reason: say("home.refund.granted") }),
-    () => showToast({ sentence: say("home.refund.done", { name }) }),
+    (request) =>
+      showToast({ sentence: say("home.refund.done", { name, refund: describeDecision(words, request) }) }),
   );
   const refusalForm = isRefusing && (
     <Suspense>

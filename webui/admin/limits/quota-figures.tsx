@@ -6,7 +6,7 @@ import { formatDay } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Bar } from "../parts/marks.tsx";
+import { isRunningOut, QuotaLeftBar } from "../../shared/quota-bar.tsx";
 import { Figure } from "../parts/record.tsx";
 
 export interface QuotaOwnerProps {
@@ -20,14 +20,6 @@ export const useQuotaLines = ({ kind, name }: QuotaOwnerProps): readonly QuotaLi
     queryKey: ["quota", kind, name],
     queryFn: () => callApi("GET /api/v1/quotas/{kind}/{name}", { params: { kind, name } }),
   }).data?.lines;
-
-type Rest = Pick<QuotaLineView, "left" | "limit">;
-
-const isRunningOut = ({ left, limit }: Rest): boolean => limit > 0 && left <= 0.15 * limit;
-
-export const QuotaLeftBar = (rest: Rest) => (
-  <Bar value={rest.left} of={rest.limit} isRunningOut={isRunningOut(rest)} />
-);
 
 /** Where several quotas count the same unit, the one with the least left is shown. */
 export function QuotaFigures(owner: QuotaOwnerProps) {
@@ -54,7 +46,7 @@ export function QuotaFigures(owner: QuotaOwnerProps) {
         <Box py={7}>
           <QuotaLeftBar left={left} limit={limit} />
         </Box>
-        {say("quota.next", { day: formatDay(language, Date.parse(next), "UTC") })}
+        {say("quota.next", { limit: format(limit), day: formatDay(language, Date.parse(next), "UTC") })}
       </Figure>
     );
   });

@@ -3,7 +3,6 @@ import {
   Button,
   Group,
   NumberInput,
-  Box,
   Radio,
   Select,
   SimpleGrid,
@@ -14,18 +13,18 @@ import {
 } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
-import type { QuotaLineView, QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
+import type { QuotaView } from "../../../daemon/features/limits/routes/quotas.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { QuotaBar } from "../../shared/quota-bar.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { QuotaLeftBar, type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
+import { type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
 import { describeLimits } from "./quota-words.ts";
 
 export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
@@ -101,37 +100,6 @@ function QuotaUsage({ kind, name }: QuotaOwnerProps) {
       )}
       <ProblemNotice error={error} />
     </Stack>
-  );
-}
-
-/** Shows what is left of one limit, as a figure and as a bar. */
-export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readonly isOwn: boolean }) {
-  const { say, money, language, count } = useWords();
-  const format = (n: number): string => (line.unit === "amount" ? money(n) : count(n));
-  const label = say(line.beyond ? `quota.offered.${line.unit}` : `quota.unit.${line.unit}`);
-  return (
-    <div>
-      <Group justify="space-between" gap="xs">
-        <Text size="sm" fw={550}>
-          {isOwn ? label : `${line.name} · ${label}`}
-        </Text>
-        <Text size="sm" className="figures">
-          {say("quota.left", { left: format(line.left), limit: format(line.limit) })}
-        </Text>
-      </Group>
-      <Box my={4}>
-        <QuotaLeftBar left={line.left} limit={line.limit} />
-      </Box>
-      <Text size="xs" c="dimmed">
-        {[
-          say("quota.next", { day: formatDay(language, Date.parse(line.next), "UTC") }),
-          ...(line.beyond ? [say(`quota.beyond.${line.beyond}`)] : []),
-          ...line.aside.map(({ box, amount: n, cutOff }) =>
-            say(cutOff ? "quota.aside.cut-off" : "quota.aside", { amount: format(n), box }),
-          ),
-        ].join(" · ")}
-      </Text>
-    </div>
   );
 }
 

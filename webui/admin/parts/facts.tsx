@@ -1,9 +1,9 @@
 // Shows the fields of a record ("facts") as plain text. The user opens one at a time to edit it.
-import { Button, Group, UnstyledButton } from "@mantine/core";
+import { Button, Group, UnstyledButton, VisuallyHidden } from "@mantine/core";
 import { type UseFormInput, type UseFormReturnType, useForm } from "@mantine/form";
 import { IconPencil } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { refetchAll, useAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -51,15 +51,21 @@ export function EditableFact({ name, value, edit, startsOpen = false }: Editable
     if (stage === "closed") button.current?.focus();
   }, [stage]);
   const isOpen = stage === "open" && !!edit;
+  // A form whose field is labelled with the fact's name would show that name twice.
+  const form = useRef<HTMLElement>(null);
+  const [isNamedInForm, setNamedInForm] = useState(false);
+  useLayoutEffect(() => {
+    if (isOpen) setNamedInForm(form.current?.querySelector("label")?.textContent === name);
+  }, [isOpen, name]);
   return (
     <div
       className={classes.fact}
       data-editable={(edit && !isOpen) || undefined}
       data-open={isOpen || undefined}
     >
-      <dt>{name}</dt>
+      <dt>{isOpen && isNamedInForm ? <VisuallyHidden>{name}</VisuallyHidden> : name}</dt>
       {isOpen ? (
-        <dd>{edit(() => setStage("closed"))}</dd>
+        <dd ref={form}>{edit(() => setStage("closed"))}</dd>
       ) : (
         <dd>
           <div className={classes.value} dir="auto">
@@ -73,7 +79,7 @@ export function EditableFact({ name, value, edit, startsOpen = false }: Editable
               onClick={() => setStage("open")}
             >
               <IconPencil size={16} stroke={1.6} aria-hidden />
-              {say("page.edit")}
+              <span>{say("page.edit")}</span>
             </UnstyledButton>
           )}
         </dd>

@@ -1,4 +1,4 @@
-// Small graphics shown beside a text: a person's initials, an icon on a tinted background, a count, a bar.
+// Small graphics shown beside a text: a person's initials, an icon on a tinted background, a count.
 import type { Icon } from "@tabler/icons-react";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -33,31 +33,6 @@ export function Count({ value, isStrong }: { readonly value: number; readonly is
   return (
     <span className={classes.count} data-strong={isStrong || undefined}>
       {count(value)}
-    </span>
-  );
-}
-
-interface BarProps {
-  readonly value: number;
-  /** The value of a full bar. */
-  readonly of: number;
-  /** Makes the bar amber, for something that will run out. */
-  readonly isRunningOut?: boolean;
-  /** Leaves out the track, for bars that compare rows instead of showing a part of a whole. */
-  readonly isOpen?: boolean;
-}
-
-/** Draws a share as a bar. Screen readers skip it, so its number has to stand beside it. */
-export function Bar({ value, of, isRunningOut, isOpen }: BarProps) {
-  const share = of > 0 ? Math.min(Math.max(value / of, 0), 1) : 0;
-  return (
-    <span
-      className={classes.bar}
-      data-running-out={isRunningOut || undefined}
-      data-open={isOpen || undefined}
-      aria-hidden
-    >
-      <span style={{ width: `${share * 100}%` }} />
     </span>
   );
 }

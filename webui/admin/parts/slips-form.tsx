@@ -5,7 +5,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { SkippedSlip, SlipResult } from "../../../daemon/features/people/routes/slips.ts";
 import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { callApi, Problem } from "../../shared/api.ts";
 import { downloadBlob } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -16,17 +16,23 @@ const maxShownNames = 8;
 /** More people than a class are not reset one by one. */
 const maxOfferedResets = 50;
 
-const downloadSlips = (name: string, pdf: string): void =>
-  downloadBlob(
-    `${name}.pdf`,
-    new Blob([Uint8Array.from(atob(pdf), (byte) => byte.charCodeAt(0))], { type: "application/pdf" }),
-  );
+function downloadSlips({ title, pdf }: SlipResult): void {
+  if (pdf === undefined) return;
+  const bytes = Uint8Array.from(atob(pdf), (byte) => byte.charCodeAt(0));
+  downloadBlob(`${title}.pdf`, new Blob([bytes], { type: "application/pdf" }));
+}
 
-/** Makes slips for those who may have one, and downloads them as a file of this name. */
-export async function giveSlips(logins: readonly string[], name: string): Promise<SlipResult> {
-  const result = await callApi("POST /api/v1/slips", { body: { logins: [...logins] } });
-  if (result.pdf !== undefined) downloadSlips(name, result.pdf);
+/** Makes slips for those who may have one, and downloads them. */
+export async function giveSlips(logins: readonly string[], again = false): Promise<SlipResult> {
+  const result = await callApi("POST /api/v1/slips", { body: { logins: [...logins], again } });
+  downloadSlips(result);
   return result;
+}
+
+/** Makes one person's slip, in place of an unused one, and downloads it. Throws the reason if they get none. */
+export async function giveOneSlip(login: string): Promise<void> {
+  const [skipped] = (await giveSlips([login], true)).skipped;
+  if (skipped) throw new Problem({ code: skipped.why, status: 409, detail: skipped.sentence });
 }
 
 export function SlipsButton({
@@ -55,7 +61,8 @@ export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
   const [by, setBy] = useState<"paper" | "mail">("paper");
   const isMailOn = useIsServiceOn()("mail");
   const [codes, setCodes] = useState(true);
-  const [again, setAgain] = useState(false);
+  // Whoever asks for the slip of a single person wants the earlier one replaced.
+  const [again, setAgain] = useState(logins.length === 1);
   const [reset, setReset] = useState<string[]>([]);
   const {
     mutate,
@@ -64,7 +71,7 @@ export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
     data: result,
   } = useAction(
     () => callApi("POST /api/v1/slips", { body: { logins: [...logins], by, codes, again, reset } }),
-    ({ pdf }) => pdf !== undefined && downloadSlips(say("slips.title"), pdf),
+    downloadSlips,
   );
   const preview = useQuery({
     queryKey: ["slips", by, logins],
@@ -155,7 +162,8 @@ function SkippedPeople({ skipped }: { readonly skipped: readonly SkippedSlip[] }
   ));
 }
 
-export function SlipsGiven({ given, skipped, pdf }: SlipResult) {
+export function SlipsGiven(result: SlipResult) {
+  const { given, skipped, pdf } = result;
   const { say } = useWords();
   const sentence = given === 0 ? "slips.none" : pdf === undefined ? "slips.mailed" : "slips.made";
   return (
@@ -166,7 +174,7 @@ export function SlipsGiven({ given, skipped, pdf }: SlipResult) {
       <SkippedPeople skipped={skipped} />
       {pdf !== undefined && (
         <Group>
-          <Button variant="default" onClick={() => downloadSlips(say("slips.title"), pdf)}>
+          <Button variant="default" onClick={() => downloadSlips(result)}>
             {say("slips.download")}
           </Button>
         </Group>

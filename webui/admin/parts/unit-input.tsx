@@ -1,6 +1,7 @@
 // Inputs for the organisational units that a user belongs to (site, department, groups, activities). The
 // administrator picks an existing unit by its title, or types a new name.
 import { Autocomplete, type AutocompleteProps, TagsInput } from "@mantine/core";
+import { useDisclosure } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -121,6 +122,7 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   const toUnitName = (displayName: string): string =>
     kind === "activity" && displayName === everyActivityLabel ? everyActivity : wordOf(displayName);
   const classes = useClassChoices(kind === "group");
+  const [isOpen, list] = useDisclosure(false);
   const update = (labels: readonly string[]): void => {
     const others = labels.slice(0, -1).map(toUnitName);
     if (!classes.pick(labels.at(-1) ?? "", (group) => change([...others, group])))
@@ -137,6 +139,12 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
         label={say(kind === "group" ? "admin.account.groups" : "admin.page.activities")}
         value={words.map((unitName) => (unitName === everyActivity ? everyActivityLabel : shownOf(unitName)))}
         onChange={update}
+        // The list closes after a choice, since it would cover the buttons of the form.
+        dropdownOpened={isOpen}
+        onDropdownOpen={list.open}
+        onDropdownClose={list.close}
+        onOptionSubmit={list.close}
+        onClick={list.open}
         data={
           kind === "activity" && choices.length > 0
             ? [everyActivityLabel, ...choices]

@@ -14,6 +14,7 @@ import { Aside } from "../parts/drawer.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { CloseAccountForm } from "./account-close.tsx";
+import { usePayer } from "./account-figures.tsx";
 
 interface Props {
   readonly user: UserView;
@@ -41,15 +42,25 @@ export function AccountActs({ user, changeCredit }: Props) {
         </Button>
       </Allowed>
       <Allowed to="money.add">
-        <Button
-          leftSection={<IconCashRegister size={16} aria-hidden />}
-          onClick={() => changeCredit({ kind: "top-up" })}
-        >
-          {say("admin.credit.top-up")}
-        </Button>
+        <TakePaymentButton user={user} changeCredit={changeCredit} />
       </Allowed>
       <RareActs user={user} changeCredit={changeCredit} />
     </>
+  );
+}
+
+/** The button is the page's main one only for somebody whose credit pays for prints. */
+function TakePaymentButton({ user, changeCredit }: Props) {
+  const { say } = useWords();
+  const { preset, beyond } = usePayer(user.login);
+  return (
+    <Button
+      variant={preset?.purse === "credit" && beyond !== "refuse" ? "filled" : "default"}
+      leftSection={<IconCashRegister size={16} aria-hidden />}
+      onClick={() => changeCredit({ kind: "top-up" })}
+    >
+      {say("admin.credit.top-up")}
+    </Button>
   );
 }
 

@@ -22,14 +22,19 @@ export function AccountFigures({ user }: Props) {
   );
 }
 
-function PayerFigure({ user: { login } }: Props) {
-  const { say, money, language } = useWords();
+/** Returns the purse that pays a user's prints, and what happens beyond their offered pages, if they have any. */
+export function usePayer(login: string) {
   const { data } = useQuery({
     queryKey: ["user", login, "purses"],
     queryFn: () => callApi("GET /api/v1/users/{login}/purses", { params: { login }, query: {} }),
   });
   const beyond = useQuotaLines({ kind: "user", name: login })?.find((line) => line.beyond)?.beyond;
-  const [preset] = data?.purses ?? [];
+  return { preset: data?.purses[0], beyond };
+}
+
+function PayerFigure({ user: { login } }: Props) {
+  const { say, money, language } = useWords();
+  const { preset, beyond } = usePayer(login);
   const label = say("payer.head.payer");
   if (!preset) return <Figure name={label} value="…" />;
   if (preset.purse !== "credit") {

@@ -8,6 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { useSchoolGroups } from "../parts/school-groups.ts";
 import { Section } from "../parts/section.tsx";
 import { UnitInput, UnitsInput, useUnitNames } from "../parts/unit-input.tsx";
 import { ValueFact } from "../parts/value-fact.tsx";
@@ -145,12 +146,15 @@ function TextFact({
 function UnitFact({ user, kind }: Props & { readonly kind: "department" | "site" }) {
   const { say } = useWords();
   const { titleOf } = useUnitNames(kind);
+  const pupils = useSchoolGroups()?.pupils;
+  const isClass =
+    kind === "department" &&
+    pupils !== undefined &&
+    (user.groups.includes(pupils.group) || pupils.departments.includes(user.department ?? ""));
+  const label = say(isClass ? "admin.account.class" : `admin.account.${kind}`);
   return (
-    <ValueFact
-      label={say(`admin.account.${kind}`)}
-      {...useField(user, kind)<string>(user[kind] ?? "", titleOf)}
-    >
-      {(name, change) => <UnitInput kind={kind} value={name} change={change} />}
+    <ValueFact label={label} {...useField(user, kind)<string>(user[kind] ?? "", titleOf)}>
+      {(name, change) => <UnitInput kind={kind} label={label} value={name} change={change} />}
     </ValueFact>
   );
 }

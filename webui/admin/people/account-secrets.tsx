@@ -1,14 +1,17 @@
 // A user's cards, code, PIN and password. The box stores only hashes, so they can be replaced but never
 // shown.
-import { PasswordInput, TextInput } from "@mantine/core";
+import { Button, PasswordInput, Stack, TextInput } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
+import { formatLastWholeDay } from "../../../daemon/words/format.ts";
+import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { useToast } from "../../shared/toast.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords, useZone } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { SlipsButton } from "../parts/slips-form.tsx";
+import { giveOneSlip, SlipsButton } from "../parts/slips-form.tsx";
 import { ValueFact } from "../parts/value-fact.tsx";
 import { UserLocks } from "../sign-in/locks.tsx";
 import { CardsFact } from "./account-cards.tsx";
@@ -41,6 +44,28 @@ export function AccountSecrets({ user }: Props) {
   );
 }
 
+/** Shows the last day that is printed on the slip, and replaces a lost slip with one press. */
+function UnusedSlip({ user: { login, name }, endsAt }: Props & { readonly endsAt: number }) {
+  const { say, language } = useWords();
+  const zone = useZone();
+  const showToast = useToast();
+  const { mutate, error, isPending } = useAction(
+    () => giveOneSlip(login),
+    () => showToast({ sentence: say("slips.renewed", { name }) }),
+  );
+  return (
+    <Stack gap={4} align="flex-start">
+      {endsAt <= Date.now()
+        ? say("slips.ended")
+        : say("slips.waiting", { day: formatLastWholeDay(language, endsAt, zone) })}
+      <Button variant="default" size="xs" loading={isPending} onClick={() => mutate()}>
+        {say("slips.renew")}
+      </Button>
+      <ProblemNotice error={error} />
+    </Stack>
+  );
+}
+
 type SecretKind = "code" | "pin" | "password";
 
 function saveSecret(login: string, kind: SecretKind, secret: string): Promise<unknown> {
@@ -51,7 +76,7 @@ function saveSecret(login: string, kind: SecretKind, secret: string): Promise<un
 }
 
 function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
-  const { say, date } = useWords();
+  const { say } = useWords();
   const showToast = useToast();
   const slipEnd = kind === "password" ? user.slipEndsAt : undefined;
   const state = say(user[kind] ? "person.secret.set" : "person.secret.unset");
@@ -60,7 +85,8 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
       label={say(`person.secret.${kind}`)}
       editKey={kind}
       value=""
-      format={() => (slipEnd === undefined ? state : say("slips.waiting", { day: date(slipEnd) }))}
+      format={() => state}
+      shown={slipEnd === undefined ? undefined : <UnusedSlip user={user} endsAt={slipEnd} />}
       version={user.version}
       isValid={(secret) => secret.length >= (kind === "password" ? 8 : 4)}
       save={async (secret) => {

@@ -1,8 +1,8 @@
 // Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
-import { Skeleton, Stack } from "@mantine/core";
+import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { useParams } from "wouter";
+import { Link, useParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -24,6 +24,7 @@ import { AccountActs } from "./account-acts.tsx";
 import { AccountFigures } from "./account-figures.tsx";
 import { AccountProfile, AccountSettings } from "./account-profile.tsx";
 import { AccountSecrets } from "./account-secrets.tsx";
+import { MissingGroups } from "./missing-groups.tsx";
 import { RightsOnHold } from "./rights-on-hold.tsx";
 import { StandingBadge } from "./standing.tsx";
 import { PersonTimeline, useWaitingCount } from "./timeline.tsx";
@@ -77,6 +78,7 @@ function Account({ user }: Props) {
       <Stack>
         {roles.includes("administrator") && <EndingKeys logins={[login]} />}
         <RightsOnHold user={user} />
+        <MissingGroups user={user} />
         <AccountFigures user={user} />
         {user.closed ? (
           <ClosedAccount user={user} />
@@ -121,6 +123,14 @@ function AccountTabs({ user, changeCredit }: Props & { readonly changeCredit: (a
     besideFacts(<PersonTimeline user={user} isWaitingOnly={isWaitingOnly} changeCredit={changeCredit} />);
   const limits = (
     <>
+      {may("people.change") && (
+        <Text size="sm">
+          {say("person.groups.give")}{" "}
+          <Anchor component={Link} href="?tab=limits&edit=groups" size="sm">
+            {say("person.groups.change")}
+          </Anchor>
+        </Text>
+      )}
       <QuotaSection kind="user" name={user.login} />
       <UserRights login={user.login} />
     </>

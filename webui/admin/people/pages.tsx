@@ -12,7 +12,7 @@ export const peoplePages: readonly ConsolePage[] = [
   {
     at: "/admin/accounts",
     title: "admin.page.accounts",
-    label: "admin.page.accounts",
+    label: "admin.page.everybody",
     permissions: ["people.see"],
     help: "people",
     fixes: [

@@ -11,10 +11,11 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { type Column, DataTable, RowLink, type TableProps } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { QuotaLeftBar } from "../limits/quota-figures.tsx";
+import { QuotaLeftBar } from "../../shared/quota-bar.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
+import { useSchoolGroups } from "../parts/school-groups.ts";
 import { useUnitNames } from "../parts/unit-input.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { findState, StandingBadge } from "./standing.tsx";
@@ -130,11 +131,7 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }:
       : {}),
   });
   const rows = useMemo(() => data?.pages.flatMap(({ users }) => users), [data]);
-  const departments = useUnitNames("department");
-  const groups = useUnitNames("group");
-  const columns = buildColumns(words, { department: departments.titleOf, group: groups.titleOf }).map(
-    (each): Column<UserView> => (seldom.includes(each.key) ? { ...each, seldom: true } : each),
-  );
+  const columns = useColumns(seldom);
   const partial = {
     all: () => fetchAllUsers(userFilter),
     more: hasNextPage ? () => void fetchNextPage() : undefined,
@@ -200,9 +197,21 @@ async function fetchAllUsers(userFilter: AccountFilter): Promise<UserView[]> {
 /** URL of a user's page. A closed account is addressed by id, because its login may have been reused. */
 const userUrl = ({ id, login, closed }: UserView): string => accountUrl(closed ? id : login);
 
+function useColumns(seldom: readonly string[]): Column<UserView>[] {
+  const titles = { department: useUnitNames("department").titleOf, group: useUnitNames("group").titleOf };
+  const isSchool = useSchoolGroups()?.pupils !== undefined;
+  return buildColumns(useWords(), titles, isSchool).map((each) =>
+    seldom.includes(each.key) ? { ...each, seldom: true } : each,
+  );
+}
+
 type UnitTitles = Readonly<Record<"department" | "group", (word: string) => string>>;
 
-function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<UserView>[] {
+function buildColumns(
+  { say, money, count }: Words,
+  titles: UnitTitles,
+  isSchool: boolean,
+): Column<UserView>[] {
   const formatCredit = ({ limited, spendable }: UserView): string =>
     limited ? money(spendable) : say("portal.unlimited");
   const formatCredentials = ({ cards, code, password }: UserView): string =>
@@ -250,7 +259,7 @@ function buildColumns({ say, money, count }: Words, titles: UnitTitles): Column<
     { key: "login", head: say("sign-in.login"), text: ({ login }) => login, spare: true },
     {
       key: "department",
-      head: say("admin.account.department"),
+      head: say(isSchool ? "import.field.department" : "admin.account.department"),
       text: ({ department = "" }) => titles.department(department),
     },
     {

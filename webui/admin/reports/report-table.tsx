@@ -7,7 +7,7 @@ import { costColumnAt, formatCents, formatShare } from "../../../daemon/words/co
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Bar } from "../parts/marks.tsx";
+import { Bar } from "../../shared/bar.tsx";
 import { formatReportValue } from "./bars.tsx";
 import { buildDrillDownUrl } from "./drill-down.ts";
 import classes from "./report.module.css";

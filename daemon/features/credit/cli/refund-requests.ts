@@ -2,6 +2,7 @@
 
 import type { Cli, Context, RunCommand } from "../../../cli/context.ts";
 import { type Language, say } from "../../../words/index.ts";
+import { describeDecision } from "../../../words/refunds.ts";
 
 export const refundCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("refund", say(language, "cli.help.refund"), (refund) => refundVerbs(refund, run, language));
@@ -50,19 +51,11 @@ const refundVerbs = (refund: Cli, run: RunCommand, language: Language): Cli => {
       (y) => y,
       run(async (context) => {
         const value = await context.client.call("GET /api/v1/refund-requests", {});
-        const stateOf = ({ decision }: (typeof value.requests)[number]): string =>
-          !decision
-            ? say(context.language, "refunds.waiting")
-            : decision.amount > 0
-              ? say(context.language, "refunds.given", { amount: context.money(decision.amount) })
-              : say(context.language, decision.granted ? "refunds.given-pages" : "refunds.refused", {
-                  n: decision.pages ?? 0,
-                });
         const rows = value.requests.map((request) => [
           request.login,
           say(context.language, "refunds.pages", { n: request.pages, printed: request.printed }),
           context.money(request.amount),
-          stateOf(request),
+          describeDecision({ language: context.language, money: (amount) => context.money(amount) }, request),
           request.reason,
           request.reservation,
         ]);

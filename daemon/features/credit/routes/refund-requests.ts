@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { JobId, ReservationId } from "../../../domain/ids.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { amount, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
+import { amount, moneyOut, purse, text, time } from "../../../http/schemas/shapes.ts";
 
 const decision = z.object({
   amount: moneyOut,
@@ -24,6 +24,10 @@ const request = {
   pages: z.int(),
   printed: z.int(),
   amount: moneyOut,
+  /** The budget or the establishment that paid, and gets the money back. Absent if the person's credit paid. */
+  purse: purse.exactOptional(),
+  /** Set if a quota offered pages of the print, and gets them back. */
+  offered: z.literal(true).exactOptional(),
   reason: z.string(),
   at: time,
   decision: decision.exactOptional(),

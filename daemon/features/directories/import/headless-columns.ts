@@ -2,7 +2,7 @@
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { cellsInColumn, maxHeaderSearchRows } from "../../../runtime/sheets/table.ts";
 import { type ColumnFields, type ImportField, syncedFields } from "./import-fields.ts";
-import { isInCapitals } from "./person-names.ts";
+import { isInCapitals } from "../../../domain/person-names.ts";
 
 export const mailAddress = /^[^\s@]+@[^\s@]+$/;
 const nameForm = /^\p{L}[\p{L}\p{M} ,'’-]+$/u;

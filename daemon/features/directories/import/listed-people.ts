@@ -18,7 +18,7 @@ import { type ImportedList, parseStatusCell } from "./columns.ts";
 import { nationalNumberHeads } from "./export-layouts.ts";
 import { mailAddress } from "./headless-columns.ts";
 import type { ImportField } from "./import-fields.ts";
-import { type PersonName, splitName, toComparableName } from "./person-names.ts";
+import { type PersonName, splitName, toComparableName } from "../../../domain/person-names.ts";
 import type { RefusedRow, RowProblem } from "./user-import-plan.ts";
 
 /**

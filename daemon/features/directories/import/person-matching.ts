@@ -3,7 +3,7 @@
 import { isUserActive, type User } from "../../../domain/user.ts";
 import { inTurns } from "../../../runtime/event-loop.ts";
 import type { KeyKind, ListedPerson } from "./listed-people.ts";
-import { listNameWords, toComparableName } from "./person-names.ts";
+import { listNameWords, toComparableName } from "../../../domain/person-names.ts";
 
 export type Match =
   | { readonly kind: "known" | "by-name" | "chosen"; readonly user: User }

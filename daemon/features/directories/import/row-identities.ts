@@ -23,7 +23,7 @@ import {
 } from "./listed-people.ts";
 import { FreeLogins, loadTransliteration, toAddressLogin, toNameLogin } from "./made-logins.ts";
 import { AccountIndex, addTo, differsIn, type Match, matchPeople, maxCandidates } from "./person-matching.ts";
-import { toComparableName } from "./person-names.ts";
+import { toComparableName } from "../../../domain/person-names.ts";
 import type { RefusedRow, RowIdentity } from "./user-import-plan.ts";
 
 export interface IdentityChoices extends Pick<PersonReaderParts, "dates"> {

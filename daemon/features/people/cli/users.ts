@@ -15,6 +15,7 @@ import type { UnitKind } from "../../../domain/organisational-unit.ts";
 import { freeTextFields } from "../../../domain/person-fields.ts";
 import { roles } from "../../../domain/user.ts";
 import type { TimelineEntry } from "../../../http/schemas/timeline.ts";
+import { formatLastWholeDay } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { UserView } from "../routes/users.ts";
 import { addFieldOptions, readFieldOptions } from "./person-fields.ts";
@@ -394,7 +395,12 @@ function formatUserDetails(context: Context, user: UserView): string[] {
     [say(language, "cli.head.password"), formatYesNo(user.password)],
     user.slipEndsAt === undefined
       ? undefined
-      : ["", say(language, "slips.waiting", { day: context.date(user.slipEndsAt) })],
+      : [
+          "",
+          say(language, "slips.waiting", {
+            day: formatLastWholeDay(language, user.slipEndsAt, context.client.zone),
+          }),
+        ],
   ]);
 }
 

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { ownFields } from "../../../domain/person-fields.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { digits, done, moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { digits, done, moneyOut, purseStanding, time } from "../../../http/schemas/shapes.ts";
 import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 import { credentialKinds } from "../../../domain/user.ts";
@@ -50,6 +50,15 @@ export const meView = z
     reserved: moneyOut,
     spendable: moneyOut,
     ...creditParts,
+    /** The budget or the establishment, if one of them pays for the user instead of their credit. */
+    payer: purseStanding.exactOptional(),
+    /** What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota. */
+    offered: z
+      .object({
+        left: z.partialRecord(z.enum(["pages", "sheets", "color", "amount"]), z.int()),
+        beyond: z.enum(["refuse", "credit"]),
+      })
+      .exactOptional(),
   })
   .meta({ id: "Me" });
 export type MeView = z.output<typeof meView>;

@@ -58,6 +58,15 @@ const outcome = z.object({
 export type SlipPreview = z.output<typeof outcome>;
 
 const result = outcome.extend({
+  title: z
+    .string()
+    .exactOptional()
+    .meta(
+      note(
+        "A name for the PDF that says whose slips it holds",
+        "un nom pour le PDF, qui dit à qui sont les fiches",
+      ),
+    ),
   pdf: z
     .string()
     .exactOptional()

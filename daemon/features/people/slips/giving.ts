@@ -4,11 +4,10 @@ import { defined } from "../../../domain/defined.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { newCodeDigits } from "../../../domain/sign-in-code-length.ts";
-import { dayMs } from "../../../domain/time-units.ts";
 import { applyToEach } from "../../../http/bulk-actions.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { makeFileInThread } from "../../../runtime/file-threads/runner.ts";
-import { formatDay } from "../../../words/format.ts";
+import { formatLastWholeDay } from "../../../words/format.ts";
 import { type Language, languages, say } from "../../../words/index.ts";
 import { drawSlipSecrets } from "../../sign-in/index.ts";
 import type { SlipOrder, SlipResult } from "../routes/slips.ts";
@@ -20,6 +19,7 @@ import type { PrintedSlip, SlipSheets } from "./slips-pdf.ts";
 
 /** At most one code in ten is taken, so a free one is drawn long before. */
 const maxCodeDraws = 20;
+const maxNamedClasses = 3;
 
 interface SlipRequest {
   readonly order: SlipOrder;
@@ -67,15 +67,25 @@ export async function giveSlips(
     .flatMap((login) => given.get(login) ?? [])
     .map((slip) => ({ ...slip, ...defined({ namesake: notes.get(slip.login) }) }));
   const letterhead = context.accounting.query({ name: "letterhead" }) ?? { name: context.config.box.name };
-  const sheets: SlipSheets = { slips, letterhead, page: request.page, language };
+  const title = nameSlips(slips, language);
+  const sheets: SlipSheets = { title, slips, letterhead, page: request.page, language };
   try {
     const pdf = await makeFileInThread(new URL("./slips-thread.ts", import.meta.url), sheets);
-    return { ...result, pdf: Buffer.from(pdf).toString("base64") };
+    return { ...result, title, pdf: Buffer.from(pdf).toString("base64") };
   } catch (error) {
     // The slips are stored by now, so simply trying again would leave everybody out.
     context.log.error("slips were not laid out", { error });
     return refuse("slips-not-made");
   }
+}
+
+/** Names some slips after their one owner, or after their classes. The slips are in the order of their classes. */
+function nameSlips(slips: readonly PrintedSlip[], language: Language): string {
+  const [only, another] = slips;
+  if (only && !another) return say(language, "slips.file.one", { name: only.name });
+  const classes = [...new Set(slips.flatMap(({ department }) => department || []))];
+  const named = classes.length > maxNamedClasses ? `${classes[0]} … ${classes.at(-1)}` : classes.join(", ");
+  return [say(language, "slips.count", { n: slips.length }), named].filter(Boolean).join(" - ");
 }
 
 async function giveSlip(
@@ -107,7 +117,7 @@ async function giveSlip(
       password,
       link: `${page}/my/welcome#${link}`,
       ...defined({ code: stored.slip?.code && code }),
-      lastDay: formatDay(language, (stored.slip?.endsAt ?? 0) - dayMs, zone),
+      lastDay: formatLastWholeDay(language, stored.slip?.endsAt ?? 0, zone),
       language,
     };
     return mailTo === undefined ? slip : mailLink(context, mailTo, slip);

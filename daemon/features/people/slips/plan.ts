@@ -1,6 +1,7 @@
 // Works out who of the named people gets a slip or a link, and why the others do not.
 import type { Core } from "../../../core.ts";
 import { normalizeLogin } from "../../../domain/login.ts";
+import { splitName } from "../../../domain/person-names.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { findSlipObstacle, type SlipReplaces } from "../../../domain/slip.ts";
 import type { User } from "../../../domain/user.ts";
@@ -21,10 +22,12 @@ export interface Recipient {
 }
 
 interface SlipPlan {
-  /** In the order of their classes, then of their names. */
+  /** In the order of their classes, then of their surnames. */
   readonly recipients: readonly Recipient[];
   readonly skipped: readonly SkippedSlip[];
 }
+
+const surnameOf = ({ name }: User): string => splitName(name, false).last || name;
 
 export async function planSlips(
   core: Core,
@@ -57,8 +60,14 @@ export async function planSlips(
     else fit.set(user.id, { user, replaces });
   }
   const { compare } = new Intl.Collator(language, { numeric: true });
-  const recipients = [...fit.values()].toSorted(
-    ({ user: a }, { user: b }) => compare(a.department ?? "", b.department ?? "") || compare(a.name, b.name),
+  const recipients = Array.from(fit.values(), (each) => ({
+    ...each,
+    surname: surnameOf(each.user),
+  })).toSorted(
+    (a, b) =>
+      compare(a.user.department ?? "", b.user.department ?? "") ||
+      compare(a.surname, b.surname) ||
+      compare(a.user.name, b.user.name),
   );
   const room = byMail ? Math.max(0, maxPendingMails - mailer.pending().length) : maxSlips;
   for (const { user } of recipients.slice(room)) skip(user, "too-many");

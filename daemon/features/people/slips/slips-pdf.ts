@@ -25,6 +25,7 @@ export interface PrintedSlip {
 }
 
 export interface SlipSheets {
+  readonly title: string;
   readonly slips: readonly PrintedSlip[];
   readonly letterhead: Letterhead;
   /** The address of the portal. */
@@ -81,7 +82,7 @@ class SlipPages {
   constructor(sheets: SlipSheets) {
     this.#sheets = sheets;
     this.#logoUrl = `data:image/png;base64,${sheets.letterhead.logo?.png ?? ""}`;
-    const info = { Title: say(sheets.language, "slips.title"), CreationDate: dateOf(0) };
+    const info = { Title: sheets.title, CreationDate: dateOf(0) };
     this.#pdf = new PDFDocument({ size: "A4", margin: 0, autoFirstPage: false, font: null, info });
   }
 
@@ -114,9 +115,11 @@ class SlipPages {
       this.#write(value, x, y + 14, { ...valueStyle, width: innerWidth - qrWidth - 10 });
     }
     this.#pdf.image(drawQrPicture(link), x + innerWidth - qrWidth, top + 51, { width: qrWidth });
-    this.#write(say(language, "slips.paper.how"), x, top + 153, { size: 8 });
-    this.#write(page, x, top + 164, { size: 9, isBold: true });
-    this.#write(say(language, "slips.paper.until", { day }), x, top + 177, { size: 8, color: grey });
+    this.#write(say(language, "slips.paper.how"), x, top + 147, { size: 8 });
+    this.#write(page, x, top + 158, { size: 9, isBold: true });
+    this.#write(say(language, "slips.paper.until", { day }), x, top + 170, { size: 8, color: grey });
+    if (code !== undefined)
+      this.#write(say(language, "slips.paper.code.use"), x, top + 180, { size: 8, color: grey });
   }
 
   /** Returns the bytes that were written since the last call. */

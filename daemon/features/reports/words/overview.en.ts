@@ -21,7 +21,7 @@ export const overview = {
   "home.refund": "{name} asks for a refund",
   "home.refund.reason": "“{reason}”",
   "home.refund.granted": "Request granted",
-  "home.refund.done": "Refund made to {name}.",
+  "home.refund.done": "{name}: {refund}.",
   "home.refund.refuse": "Refuse the refund",
   "home.refund.refused": "{name} will see your answer.",
   "home.reason.missing": "Write a few words.",

@@ -28,7 +28,7 @@ export const overview: Translation<typeof english> = {
   "home.refund": "{name} demande un remboursement",
   "home.refund.reason": "« {reason} »",
   "home.refund.granted": "Demande acceptée",
-  "home.refund.done": "Remboursement fait à {name}.",
+  "home.refund.done": "{name} : {refund}.",
   "home.refund.refuse": "Refuser le remboursement",
   "home.refund.refused": "{name} verra votre réponse.",
   "home.reason.missing": "Écrivez quelques mots.",

@@ -30,6 +30,13 @@ export const firstRunHandlers: Handlers<typeof firstRunRoutes, SystemContext> = 
 
   "GET /api/v1/first-run/school": (context, { language }) => describeSchool(context, language),
 
+  "GET /api/v1/school": (context, { language }) => {
+    const { pupils, staff } = describeSchool(context, language);
+    const keepIfExists = (each: typeof pupils) =>
+      context.accounting.query({ name: "unit", kind: "group", unit: each.group }) && each;
+    return defined({ pupils: keepIfExists(pupils), staff: keepIfExists(staff) });
+  },
+
   "POST /api/v1/first-run/terminal": (context, { body, by, language }) =>
     setUpFirstTerminal(context, body.printer, { by, language }),
 

@@ -99,6 +99,19 @@ export const firstRunRoutes = defineRoutes({
     repeat: "runs-again",
     answer: schoolView,
   },
+  "GET /api/v1/school": {
+    summary: {
+      en: "The groups of pupils and of staff, with their classes or departments. A group that does not exist is absent",
+      fr: "Les groupes des élèves et du personnel, avec leurs classes ou départements. Un groupe qui n'existe pas est absent",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: z.object({ pupils: schoolGroup.exactOptional(), staff: schoolGroup.exactOptional() }),
+  },
   "POST /api/v1/first-run/terminal": {
     summary: {
       en: "Let a card reader that is plugged in serve this printer. `restarts`: the box starts again for it",

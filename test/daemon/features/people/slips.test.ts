@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { dayMs, hourMs } from "../../../../daemon/domain/time-units.ts";
 import { describeNamesakes } from "../../../../daemon/features/people/slips/namesakes.ts";
+import { planSlips } from "../../../../daemon/features/people/slips/plan.ts";
 import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import { drawSlipSecrets } from "../../../../daemon/features/sign-in/slip-secrets.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
@@ -229,4 +230,19 @@ test("namesakes of one class are numbered, with a fact that only one of them has
     "lea.martin": "Same name: 1 of 2",
     "lea.martin2": "Same name: 2 of 2 (latin)",
   });
+});
+
+test("slips are in the order of surnames, and their file is named after the class", async () => {
+  await using site = await startSchool();
+  const names = { adam: "Adam ZOLA", zoe: "Zoé Abadie", jean: "Jean Marie MOREL" };
+  for (const [login, name] of Object.entries(names))
+    await must(site.boss, "POST /users", { login, name, department: "6e A" });
+  const order = { logins: Object.keys(names), by: "paper" as const, reset: [], again: false, codes: true };
+  const plan = await planSlips(site.it.box.deps, order, "en");
+  assert.deepEqual(isRefusal(plan) ? plan : plan.recipients.map(({ user }) => user.login), [
+    "zoe",
+    "jean",
+    "adam",
+  ]);
+  assert.equal((await must(site.boss, "POST /slips", order)).title, "3 slips - 6e A");
 });

@@ -87,9 +87,7 @@ export function SchoolList({ list, school, back, skip, finish }: Props) {
       const { logins } = imported.current;
       if (asksClasses) await saveNoColorClasses(school, departments, noColorClasses);
       await openBudgets(lacking, budget);
-      const slips = withSlips
-        ? await giveSlips(logins, say("slips.title")).catch(() => undefined)
-        : undefined;
+      const slips = withSlips ? await giveSlips(logins).catch(() => undefined) : undefined;
       return { imported: imported.current, slips };
     },
     finish,

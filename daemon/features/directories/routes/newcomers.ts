@@ -1,0 +1,51 @@
+// API routes that give a person who is added by hand what a list would have given them.
+import { z } from "zod";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { typedLogin } from "../../../http/schemas/shapes.ts";
+
+const typedName = z.string().trim().max(200).default("");
+
+export const newcomerRoutes = defineRoutes({
+  "GET /api/v1/user-proposal": {
+    summary: {
+      en: "The login and the groups that an import would give to a new person. Changes nothing",
+      fr: "L'identifiant et les groupes qu'un import donnerait à une nouvelle personne. Ne change rien",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      first: typedName,
+      last: typedName,
+      department: typedName,
+      group: typedName.meta(
+        note("The group to join, as in an import", "le groupe à rejoindre, comme dans un import"),
+      ),
+    }),
+    answer: z.object({
+      login: z.string().meta(note("Empty if the name gives none", "vide si le nom n'en donne pas")),
+      numbered: z
+        .boolean()
+        .meta(note("Somebody has the login without its number", "quelqu'un a l'identifiant sans son numéro")),
+      groups: z.array(z.string()),
+      inheritedGroups: z.array(z.string()),
+    }),
+  },
+  "GET /api/v1/users/{login}/missing-groups": {
+    summary: {
+      en: "The groups of nine in ten of the others in a person's class or department, if the person is in none of them",
+      fr: "Les groupes de neuf autres sur dix dans la classe ou le département d'une personne, si elle n'est dans aucun",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params: z.object({ login: typedLogin }),
+    answer: z.object({ groups: z.array(z.string()) }),
+  },
+});

@@ -1,0 +1,29 @@
+// Tells somebody whose colour print is refused for a right whether another printer would take it.
+import type { Quote } from "../../domain/price.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { type Language, say } from "../../words/index.ts";
+
+const maxNamedPrinters = 3;
+
+interface Verdict {
+  /** The printer's name as people read it. */
+  readonly title: string;
+  readonly quote: Pick<Quote, "impressionsColor"> | Refusal;
+}
+
+export const lacksColorRight = (quote: Verdict["quote"]): boolean =>
+  isRefusal(quote) && quote.refused === "right-missing" && quote.with?.["function"] === "print-color";
+
+/**
+ * `verdicts` are those of all printers of the job's queue. Returns undefined if no printer takes the job in colour
+ * now but one might later, such as a printer that is closed.
+ */
+export function describeColorElsewhere(language: Language, verdicts: readonly Verdict[]): string | undefined {
+  const inColor = verdicts.filter(({ quote }) => !isRefusal(quote) && quote.impressionsColor > 0);
+  if (inColor.length > 0) {
+    const printers = inColor.slice(0, maxNamedPrinters).map(({ title }) => title);
+    return say(language, "portal.color.elsewhere", { printers: printers.join(", ") });
+  }
+  const isFinal = verdicts.every(({ quote }) => !isRefusal(quote) || quote.refused === "right-missing");
+  return isFinal ? say(language, "portal.color.nowhere") : undefined;
+}

@@ -1,0 +1,15 @@
+// Tests what somebody without the right to colour is told about the other printers.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
+import { describeColorElsewhere } from "../../../../daemon/features/jobs/color-elsewhere.ts";
+
+test("a refusal of colour names the printers that allow it, and says that none does only if that is certain", () => {
+  const hall = { title: "Hall", quote: refuse("right-missing", { function: "print-color" }) };
+  const black = { title: "Office", quote: { impressionsColor: 0 } };
+  const color = { title: "Library", quote: { impressionsColor: 1 } };
+  const closed = { title: "Library", quote: refuse("printer-closed") };
+  assert.match(describeColorElsewhere("en", [hall, black, color]) ?? "", /It can at: Library\.$/);
+  assert.match(describeColorElsewhere("en", [hall, black]) ?? "", /Another printer won't help/);
+  assert.equal(describeColorElsewhere("en", [hall, closed]), undefined);
+});

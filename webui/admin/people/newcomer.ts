@@ -1,0 +1,73 @@
+// The values of the form that adds a person, and the requests that save them.
+import { callApi } from "../../shared/api.ts";
+import type { NewCreditOrigin } from "../parts/credit-origin.tsx";
+import type { useSchoolGroups } from "../parts/school-groups.ts";
+
+export interface Newcomer {
+  readonly first: string;
+  readonly last: string;
+  readonly department: string;
+  /** Undefined until the operator chooses. The department then decides. */
+  readonly kind: "pupils" | "staff" | undefined;
+  /** Undefined while the box's proposal is kept. */
+  readonly login: string | undefined;
+  readonly email: string;
+  readonly groups: readonly string[];
+  readonly card: string;
+  readonly code: string;
+  readonly credit: number | undefined;
+  readonly origin: NewCreditOrigin | undefined;
+  readonly limited: boolean;
+}
+
+export const emptyNewcomer: Newcomer = {
+  first: "",
+  last: "",
+  department: "",
+  kind: undefined,
+  login: undefined,
+  email: "",
+  groups: [],
+  card: "",
+  code: "",
+  credit: undefined,
+  origin: undefined,
+  limited: true,
+};
+
+type School = ReturnType<typeof useSchoolGroups>;
+
+/** Returns undefined at a site that is no school. */
+export function findKind(school: School, { kind, department }: Newcomer): Newcomer["kind"] {
+  if (!school?.pupils) return undefined;
+  const isOfStaff =
+    school.staff?.departments.includes(department) && !school.pupils.departments.includes(department);
+  return kind ?? (isOfStaff ? "staff" : "pupils");
+}
+
+export function toProposalQuery(school: School, newcomer: Newcomer) {
+  const { first, last, department } = newcomer;
+  const kind = findKind(school, newcomer);
+  return { first, last, department, group: (kind && school?.[kind]?.group) ?? "" };
+}
+
+/** Adds the person with the proposed login and groups. Returns undefined if there is no login to give them. */
+export async function addNewcomer(school: School, newcomer: Newcomer) {
+  // The proposal on the screen may be older than the last keystroke.
+  const proposal = await callApi("GET /api/v1/user-proposal", { query: toProposalQuery(school, newcomer) });
+  const login = newcomer.login?.trim() || proposal.login;
+  if (login === "") return undefined;
+  const name = `${newcomer.first.trim()} ${newcomer.last.trim()}`.trim();
+  const department = newcomer.department.trim();
+  const email = newcomer.email.trim();
+  return callApi("POST /api/v1/users", {
+    body: {
+      login,
+      limited: newcomer.limited,
+      groups: [...new Set([...proposal.groups, ...newcomer.groups])],
+      ...(name === "" ? {} : { name }),
+      ...(department === "" ? {} : { department }),
+      ...(email === "" ? {} : { email }),
+    },
+  });
+}

@@ -1,0 +1,39 @@
+// Tells users what pays for their prints: offered pages, a budget, the establishment or their credit.
+import { Text } from "@mantine/core";
+import type { MeView } from "../../daemon/features/people/routes/me.ts";
+import { describeRemainder } from "../../daemon/words/offered-pages.ts";
+import { payerLabel } from "../../daemon/words/purses.ts";
+import { useWords, type Words } from "../shared/words.tsx";
+
+/** The measures of an offer, in the order in which one is chosen to stand for it. */
+const measures = ["pages", "sheets", "amount", "color"] as const;
+
+/** Returns the name and the figure that the header shows. Credit takes over when the offered pages run out. */
+export function describeWhatPays({ say, money, count, language }: Words, me: MeView): [string, string] {
+  const { payer, offered } = me;
+  if (payer?.purse === "establishment") return [say("portal.payer.establishment"), say("portal.payer.free")];
+  if (payer)
+    return [
+      say("portal.payer.budget", { name: payerLabel(language, payer) }),
+      payer.spendable === undefined ? say("portal.unlimited") : money(payer.spendable),
+    ];
+  const measure = measures.find((each) => offered?.left[each] !== undefined);
+  const left = (measure && offered?.left[measure]) ?? 0;
+  if (measure && (left > 0 || offered?.beyond === "refuse"))
+    return [say(`quota.offered.${measure}`), measure === "amount" ? money(left) : count(left)];
+  return [say("portal.credit"), me.limited ? money(me.spendable) : say("portal.unlimited")];
+}
+
+export function OfferedRemainder({ me: { offered, limited, spendable } }: { readonly me: MeView }) {
+  const words = useWords();
+  const { say, money } = words;
+  if (!offered || Object.values(offered.left).every((left) => left === 0)) return null;
+  return (
+    <Text size="sm" className="figures">
+      {say(`portal.offered.${offered.beyond}`, {
+        left: describeRemainder(words, offered.left),
+        credit: limited ? money(spendable) : say("portal.unlimited"),
+      })}
+    </Text>
+  );
+}

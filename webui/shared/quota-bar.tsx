@@ -1,0 +1,46 @@
+// Shows what is left of a quota, in the console and in the portal alike. The bar empties as the quota is used.
+import { Box, Group, Text } from "@mantine/core";
+import type { QuotaLineView } from "../../daemon/features/limits/routes/quotas.ts";
+import { formatDay } from "../../daemon/words/format.ts";
+import { Bar } from "./bar.tsx";
+import { useWords } from "./words.tsx";
+
+type Rest = Pick<QuotaLineView, "left" | "limit">;
+
+export const isRunningOut = ({ left, limit }: Rest): boolean => limit > 0 && left <= 0.15 * limit;
+
+export const QuotaLeftBar = (rest: Rest) => (
+  <Bar value={rest.left} of={rest.limit} isRunningOut={isRunningOut(rest)} />
+);
+
+/** `isOwn` is false for a quota that is shared, such as a department's, whose name is then shown. */
+export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readonly isOwn: boolean }) {
+  const { say, money, language, count } = useWords();
+  const format = (n: number): string => (line.unit === "amount" ? money(n) : count(n));
+  const label = say(line.beyond ? `quota.offered.${line.unit}` : `quota.unit.${line.unit}`);
+  const limit = format(line.limit);
+  return (
+    <div>
+      <Group justify="space-between" gap="xs">
+        <Text size="sm" fw={550}>
+          {isOwn ? label : `${line.name} · ${label}`}
+        </Text>
+        <Text size="sm" className="figures">
+          {say("quota.left", { left: format(line.left), limit })}
+        </Text>
+      </Group>
+      <Box my={4}>
+        <QuotaLeftBar left={line.left} limit={line.limit} />
+      </Box>
+      <Text size="xs" c="dimmed">
+        {[
+          say("quota.next", { limit, day: formatDay(language, Date.parse(line.next), "UTC") }),
+          ...(line.beyond ? [say(`quota.beyond.${line.beyond}`)] : []),
+          ...line.aside.map(({ box, amount: n, cutOff }) =>
+            say(cutOff ? "quota.aside.cut-off" : "quota.aside", { amount: format(n), box }),
+          ),
+        ].join(" · ")}
+      </Text>
+    </div>
+  );
+}
