@@ -1,12 +1,15 @@
 // Tests restoring through a running box's API: the resulting data, refused backups, and a backup that cannot
 // start.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { defined } from "../../daemon/domain/defined.ts";
 import type { RestoreView } from "../../daemon/features/backup/routes/restore.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
+import { needs } from "../setup/tools.ts";
 import {
   furnishBox,
   hallConfig,
@@ -66,17 +69,28 @@ async function restore(box: TestBox, { id, confirm }: RestoreView): Promise<void
   });
 }
 
-test("restored while the box runs: the credit, the people and the certificate of then, and the books say who did it", async (t) => {
+test("restored while the box runs: the credit, the people and the certificate of then, and the books say who did it", {
+  skip: needs("pdftoppm"),
+}, async (t) => {
   const { box } = await startHallInOwnProcess(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   await addAdministrator(box);
   const authority = await readFile(join(box.data, "secrets/tls/authority.pem"), "utf8");
   await box.client.call("PATCH /api/v1/settings", { body: { values: { "mail.password": "sealed" } } });
+  const logo = execFileSync("pdftoppm", ["-png", "-r", "20", "-singlefile", "-"], {
+    input: buildCalibrationPdf("Logo"),
+  });
+  await box.client.call("PUT /api/v1/establishment", {
+    body: { name: "Lycée Curie", logo: logo.toString("base64") },
+  });
+  const readLogo = async () => (await fetch(new URL("/api/v1/establishment/logo", box.ready.http))).bytes();
+  const storedLogo = await readLogo();
   const file = await backup(t, box);
   // As on a new machine, the key of the sealed settings is not the one in the backup.
   await writeFile(join(box.data, "secrets/files.key"), Buffer.alloc(32));
   const before = { person: await fetchUser(box), rows: await box.rows() };
   await box.quoin("topup", "amelie", "1.00", "--reason", "after the backup");
   await box.client.call("POST /api/v1/users", { body: { login: "late", name: "Came Later" } });
+  await box.quoin("establishment", "Renamed", "--remove-logo");
   await writeFile(join(box.data, "first-run.json"), '{"step":"printer"}');
 
   const { status, said } = await uploadBackup(box, file);
@@ -85,7 +99,7 @@ test("restored while the box runs: the credit, the people and the certificate of
     [said.box.same, said.users, said.credit, said.lost.paidIn, said.lost.goesOn, said.confirm, said.currency],
     [true, 2, 50_000, 10_000, true, "quoin", "EUR"],
   );
-  assert.equal(said.lost.rows, 2, "the payment and the new person");
+  assert.equal(said.lost.rows, 3, "the payment, the new person and the new name");
   assert.ok((said.madeAt ?? 0) > 1_700_000_000_000);
   assert.equal((await fetchUser(box)).balance, 60_000, "nothing was touched");
   const wrong = await box.client
@@ -95,6 +109,11 @@ test("restored while the box runs: the credit, the people and the certificate of
 
   await restore(box, said);
   assert.deepEqual(await fetchUser(box), before.person);
+  assert.deepEqual(await readLogo(), storedLogo);
+  const pdf = join(box.data, "costs.pdf");
+  await box.quoin("report", "costs", "--out", pdf);
+  assert.match(execFileSync("pdftotext", [pdf, "-"]).toString(), /Lycée Curie/);
+  assert.match(execFileSync("pdfimages", ["-list", pdf]).toString(), / image /);
   const { settings } = await box.client.call("GET /api/v1/settings", {});
   assert.equal(settings.find(({ name }) => name === "mail.password")?.source, "box");
   assert.deepEqual(await box.client.call("GET /api/v1/restore", {}), {});

@@ -16,6 +16,7 @@ import { mailSpans } from "../../domain/report-mail.ts";
 import { type Language, say } from "../../words/index.ts";
 import { formatReportRow } from "./cells.ts";
 import { generateReportFile } from "./files.ts";
+import { maxPdfRows } from "./long-report.ts";
 import type { ReportMailView } from "./routes/report-mails.ts";
 import type { ReportTable } from "./table.ts";
 
@@ -67,6 +68,16 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
       const report = value as ReportTable;
       if (as === undefined && out === undefined) return { value, lines: formatReport(context, report) };
       const format = as ?? formatForFile(out ?? "");
+      const saved = (file: string): Output => ({
+        value: { file, rows: report.rows.length },
+        lines: [say(context.language, "cli.reported", { file })],
+      });
+      // The box has the logo, so it lays out every PDF that is not too long for it.
+      if (format === "pdf" && out !== undefined && report.rows.length <= maxPdfRows) {
+        const request = { params: { report: name }, query: { ...query, as: format } };
+        await context.client.save("GET /api/v1/reports/{report}/file", request, out);
+        return saved(out);
+      }
       const body = await generateReportFile({
         table: report,
         as: format,
@@ -79,10 +90,7 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
           lines: format === "csv" ? [Buffer.from(body).toString().trimEnd()] : formatReport(context, report),
         };
       await writeFile(out, body);
-      return {
-        value: { file: out, rows: report.rows.length },
-        lines: [say(context.language, "cli.reported", { file: out })],
-      };
+      return saved(out);
     }),
   );
 
