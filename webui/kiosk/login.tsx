@@ -1,6 +1,7 @@
 // Screen for signing in with a login and a password or PIN, or with the password that follows a card.
+import { useForm } from "@mantine/form";
 import { useMutation } from "@tanstack/react-query";
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useRef } from "react";
 import { callApi } from "../shared/api.ts";
 import { TextEntry } from "./text-entry.tsx";
 import { useWording } from "./wording.ts";
@@ -16,7 +17,8 @@ interface LoginScreenProps {
 
 export default function LoginScreen({ afterCard, done }: LoginScreenProps) {
   const { say } = useWording();
-  const [texts, setTexts] = useState({ login: "", secret: "" });
+  const form = useForm({ initialValues: { login: "", secret: "" } });
+  const texts = form.values;
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>
       afterCard
@@ -34,8 +36,7 @@ export default function LoginScreen({ afterCard, done }: LoginScreenProps) {
           : [{ name: "login", label: say("kiosk.login.name"), hidden: false, most: 64 } as const]),
         { name: "secret", label: say("kiosk.login.secret"), hidden: true, most: 128 },
       ]}
-      texts={texts}
-      set={setTexts}
+      form={form}
       sure={say("kiosk.login.in")}
       busy={isPending}
       error={error}

@@ -1,6 +1,7 @@
 // Screen that asks the user something before a document prints. The user either confirms a question from a
 // print rule, or picks the activity that the job is for. A long list of activities has a search.
 import { UnstyledButton } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
@@ -55,10 +56,11 @@ function ActivityPicker({
 }) {
   const { say, title } = useWording();
   const { total = 0, search } = screen;
-  const [texts, setTexts] = useState<{ readonly search: string }>();
+  const form = useForm({ initialValues: { search: "" } });
+  const [isTyping, setTyping] = useState(false);
   const { mutate, error, isPending } = useMutation({
     mutationFn: (typed: string) => callApi("POST /api/v1/kiosk/activity", { body: { search: typed } }),
-    onSuccess: () => setTexts(undefined),
+    onSuccess: () => setTyping(false),
   });
   // If `screen.text` is not empty, the question asks for the value of a custom job field, and `screen.text`
   // is that field's title. Such a field accepts any typed value.
@@ -69,18 +71,17 @@ function ActivityPicker({
       ? say("screen.copy-activity")
       : say("screen.activity", { title: title(screen.title) });
   const searchLabel = isField ? say("kiosk.field.type") : say("kiosk.activity.search");
-  if (texts)
+  if (isTyping)
     return (
       <TextEntry
         title={question}
         fields={[{ name: "search", label: searchLabel, hidden: false, most: 100 }]}
-        texts={texts}
-        set={setTexts}
+        form={form}
         sure={searchLabel}
         busy={isPending}
         error={error}
-        send={() => mutate(texts.search)}
-        back={() => setTexts(undefined)}
+        send={() => mutate(form.values.search)}
+        back={() => setTyping(false)}
       />
     );
   const isLong = total > choices.length || search !== undefined;
@@ -116,7 +117,10 @@ function ActivityPicker({
             kind="main"
             icon={IconSearch}
             label={searchLabel}
-            act={() => setTexts({ search: "" })}
+            act={() => {
+              form.setValues({ search: "" });
+              setTyping(true);
+            }}
           />
         )}
       </ButtonBar>

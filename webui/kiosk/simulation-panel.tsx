@@ -1,9 +1,9 @@
 // The demo's simulation panel: named cards, a keypad, printer controls and the printed pages. It exists only
 // where devices are simulated.
 import { TextInput, UnstyledButton } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { type Icon, IconCheck, IconFileAlert, IconFileOff, IconId, IconPower } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
 import type { SimulationView } from "../../daemon/features/terminals/routes/simulation.ts";
 import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -46,7 +46,7 @@ function SimulatedCards({
   readonly acted: () => void;
 }) {
   const { say } = useWording();
-  const [number, setNumber] = useState("");
+  const form = useForm({ initialValues: { number: "" } });
   const { mutate, error } = useMutation({
     mutationFn: (card: string) => callApi("POST /api/v1/kiosk/card", { body: { number: card } }),
     onSuccess: acted,
@@ -70,19 +70,12 @@ function SimulatedCards({
             {card.name}
           </UnstyledButton>
         ))}
-        <form
-          className={css.other}
-          onSubmit={(event) => {
-            event.preventDefault();
-            presentCard(number);
-          }}
-        >
+        <form className={css.other} onSubmit={form.onSubmit(({ number }) => presentCard(number))}>
           <TextInput
             aria-label={say("kiosk.simulation.card")}
             placeholder={say("kiosk.simulation.card")}
             classNames={{ input: css.field ?? "" }}
-            value={number}
-            onChange={(event) => setNumber(event.currentTarget.value)}
+            {...form.getInputProps("number")}
             autoComplete="off"
             autoCapitalize="characters"
             spellCheck={false}

@@ -1,6 +1,7 @@
 // Text entry on the kiosk, by on-screen or physical keyboard: for a login, a password, or a document's
 // secret.
 import { TextInput, UnstyledButton } from "@mantine/core";
+import type { UseFormReturnType } from "@mantine/form";
 import { IconArrowLeft, IconArrowRight, IconCheck } from "@tabler/icons-react";
 import { type ReactNode, type Ref, useState } from "react";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -28,8 +29,7 @@ export interface TextEntryField<N extends string> {
 interface TextEntryProps<N extends string> {
   readonly title: string;
   readonly fields: readonly TextEntryField<N>[];
-  readonly texts: Readonly<Record<N, string>>;
-  readonly set: (texts: Readonly<Record<N, string>>) => void;
+  readonly form: UseFormReturnType<Record<N, string>>;
   /** Label of the submit button. */
   readonly sure: string;
   readonly busy: boolean;
@@ -41,8 +41,7 @@ interface TextEntryProps<N extends string> {
 export function TextEntry<N extends string>({
   title,
   fields,
-  texts,
-  set,
+  form,
   sure,
   busy,
   error = null,
@@ -50,13 +49,14 @@ export function TextEntry<N extends string>({
   back,
 }: TextEntryProps<N>) {
   const { say } = useWording();
+  const texts = form.values;
+  const set = (name: N, text: string): void => form.setValues({ ...texts, [name]: text });
   const [inputs] = useState(() => new Map<N, HTMLInputElement>());
   const [activeField, setActiveField] = useState(fields[0]?.name as N);
   const [usesOnScreenKeyboard] = useState(() => !matchMedia(portraitQuery).matches);
   const [isCompact] = useState(() => matchMedia(smallestScreenQuery).matches);
   const nextEmptyField = fields.find(({ name }) => texts[name].trim() === "" && name !== activeField)?.name;
-  const type = (change: (text: string) => string): void =>
-    set({ ...texts, [activeField]: change(texts[activeField]) });
+  const type = (change: (text: string) => string): void => set(activeField, change(texts[activeField]));
   const advance = (): void => {
     if (nextEmptyField !== undefined) inputs.get(nextEmptyField)?.focus();
     else if (texts[activeField] !== "") send();
@@ -76,7 +76,7 @@ export function TextEntry<N extends string>({
       value={texts[name]}
       maxLength={most}
       inputMode={usesOnScreenKeyboard ? "none" : "text"}
-      onChange={({ currentTarget: { value } }) => set({ ...texts, [name]: value })}
+      onChange={({ currentTarget: { value } }) => set(name, value)}
       onFocus={() => setActiveField(name)}
       autoFocus={index === 0}
       autoComplete="off"
@@ -87,10 +87,7 @@ export function TextEntry<N extends string>({
   return (
     <form
       className={css.login}
-      onSubmit={(event) => {
-        event.preventDefault();
-        advance();
-      }}
+      onSubmit={form.onSubmit(advance)}
       onKeyDown={({ key }) => key === "Escape" && back()}
     >
       <h1 className={css.unseen}>{title}</h1>

@@ -1,8 +1,8 @@
 // Screen on which the user types the password or PIN of a locked document.
 import { Loader } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconArrowLeft, IconLockOpen } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
-import { useState } from "react";
 import { callApi } from "../shared/api.ts";
 import { ButtonBar, Heading, KeyButton, ProblemBody, ScreenBody } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
@@ -13,10 +13,10 @@ import { TextEntry } from "./text-entry.tsx";
 export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"secret"> }) {
   const { say, title, problem } = useJobWording();
   const press = usePress();
-  const [texts, setTexts] = useState({ secret: "" });
+  const form = useForm({ initialValues: { secret: "" } });
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => callApi("POST /api/v1/kiosk/unlock", { body: texts }),
-    onSettled: () => setTexts({ secret: "" }),
+    mutationFn: () => callApi("POST /api/v1/kiosk/unlock", { body: form.values }),
+    onSettled: () => form.reset(),
   });
   if (isPending || screen.busy)
     return (
@@ -40,8 +40,7 @@ export default function SecretScreen({ screen }: { readonly screen: ScreenOf<"se
     <TextEntry
       title={title(screen.title)}
       fields={[{ name: "secret", label: say(`lock.${screen.lock}`), hidden: true, most: 128 }]}
-      texts={texts}
-      set={setTexts}
+      form={form}
       sure={say("lock.open")}
       busy={false}
       error={error}

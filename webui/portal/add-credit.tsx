@@ -11,6 +11,7 @@ import {
   Text,
   Title,
 } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
@@ -108,9 +109,11 @@ interface PaymentMethod {
 
 function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; readonly coins: boolean }) {
   const { say, money } = useWords();
-  const [selectedContract, setSelectedContract] = useState(ways[0]?.contract);
+  const form = useForm({
+    initialValues: { contract: ways[0]?.contract, amount: undefined as number | undefined },
+  });
+  const { contract: selectedContract, amount } = form.values;
   const [isOther, setOther] = useState(false);
-  const [amount, setAmount] = useState<number>();
   const method = ways.find(({ contract }) => contract === selectedContract) ?? ways[0];
   const pay = useMutation({
     mutationFn: (topUpAmount: number) =>
@@ -127,7 +130,7 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
         <SegmentedControl
           aria-label={say("pay.title")}
           value={method.contract}
-          onChange={setSelectedContract}
+          onChange={(contract) => form.setValues({ contract })}
           data={ways.map(({ contract, title }) => ({ value: contract, label: title }))}
         />
       )}
@@ -152,13 +155,17 @@ function TopUpForm({ ways, coins }: { readonly ways: readonly PaymentMethod[]; r
       </SimpleGrid>
       {isOther && (
         <form
-          onSubmit={(event) => {
-            event.preventDefault();
+          onSubmit={form.onSubmit(() => {
             if (isReady) pay.mutate(amount);
-          }}
+          })}
         >
           <Group align="flex-end">
-            <MoneyInput flex={1} label={say("pay.other")} onAmount={setAmount} autoFocus />
+            <MoneyInput
+              flex={1}
+              label={say("pay.other")}
+              onAmount={(typed) => form.setValues({ amount: typed })}
+              autoFocus
+            />
             <Button type="submit" className="figures" disabled={!isReady} loading={pay.isPending}>
               {isReady ? say("pay.add", { amount: money(amount) }) : say("pay.title")}
             </Button>

@@ -1,7 +1,7 @@
 // Form for a waiting job's custom fields, as defined by the administrator.
 import { Button, Select, Stack, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -10,24 +10,22 @@ import { useWords } from "../shared/words.tsx";
 export function JobFields({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
   const client = useQueryClient();
-  const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
+  // The form holds only the fields that the user changed, so the others follow the job.
+  const form = useForm<{ typed: Record<string, string> }>({ initialValues: { typed: {} } });
+  const { typed } = form.values;
   const { mutate, error, isPending } = useMutation({
     mutationFn: () =>
       callApi("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body: { fields: typed } }),
-    onSuccess: () => setTyped({}),
+    onSuccess: () => form.reset(),
     onSettled: () => client.invalidateQueries({ queryKey: ["me"] }),
   });
   const { extras = [] } = job;
   const textOf = (name: string): string => typed[name] ?? job.fields?.[name] ?? "";
-  const setField = (name: string, value: string): void => setTyped({ ...typed, [name]: value });
+  const setField = (name: string, value: string): void =>
+    form.setValues({ typed: { ...typed, [name]: value } });
   const isMissing = extras.some(({ name, required }) => required && textOf(name).trim() === "");
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        mutate();
-      }}
-    >
+    <form onSubmit={form.onSubmit(() => mutate())}>
       <Stack gap="sm">
         {extras.map(({ name, title, required, choices }) =>
           choices ? (
