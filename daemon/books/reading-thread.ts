@@ -32,6 +32,7 @@ import {
 } from "./report-queries.ts";
 import { runRuleTrial } from "./rule-trial.ts";
 import { readTimeline } from "./timeline.ts";
+import { type PackedAnswer, packAnswer } from "./packed-answer.ts";
 
 const report = (books: BooksFile, query: SumsQuery): ReportResult =>
   readCachedSums((cache) => cache.report(query)) ?? computeReport(books, query);
@@ -75,7 +76,7 @@ export interface ReadRequest {
 }
 
 export type ReadResponse = { readonly id: number } & (
-  | { readonly answer: unknown }
+  | PackedAnswer
   | { readonly fault: { readonly code: string; readonly message: string; readonly retry: string } }
 );
 
@@ -101,7 +102,7 @@ function readCachedSums<T>(read: (cache: ReportSumsFile) => T): T | undefined {
 parentPort?.on("message", ({ id, name, given: args }: ReadRequest) => {
   const runQuery = queries[name] as (books: BooksFile, ...args: readonly unknown[]) => unknown;
   try {
-    parentPort?.postMessage({ id, answer: runQuery(books, ...args) } satisfies ReadResponse);
+    parentPort?.postMessage({ id, ...packAnswer(runQuery(books, ...args)) } satisfies ReadResponse);
   } catch (error) {
     if (!isFault(error)) throw error;
     const { code, message, retry } = error;

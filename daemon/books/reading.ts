@@ -5,6 +5,8 @@ import type { FaultCode } from "../domain/fault-code.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { LedgerQueries, ReadRequest, ReadResponse } from "./reading-thread.ts";
+import { finishInTurns } from "../runtime/event-loop.ts";
+import { unpackAnswer } from "./packed-answer.ts";
 
 type QueryArguments<Name extends keyof LedgerQueries> = LedgerQueries[Name] extends (
   books: never,
@@ -96,7 +98,7 @@ export class LedgerReader {
     const request = this.#pending.get(response.id);
     this.#pending.delete(response.id);
     if (this.#pending.size === 0) worker.unref();
-    if ("answer" in response) return request?.resolve(response.answer);
+    if ("answer" in response) return request?.resolve(finishInTurns(unpackAnswer(response)));
     const { code, message, retry } = response.fault;
     request?.reject(new Fault(code as FaultCode, message, { retry: retry as Fault["retry"] }));
   }

@@ -84,9 +84,15 @@ export function isSameModel(first: string, second: string): boolean {
   return firstKey.includes(secondKey) || secondKey.includes(firstKey);
 }
 
+/** Finding the printers of each device asks for the host of every printer. */
+const hosts = new WeakMap<object, string>();
+
 /** Returns the printer's host name, or "". Printers on the same host are one device with one page counter. */
-export const deviceOf = ({ uri }: Pick<Printer, "uri">): string =>
-  URL.canParse(uri) ? new URL(uri).hostname.toLowerCase() : "";
+export function deviceOf(printer: Pick<Printer, "uri">): string {
+  const { uri } = printer;
+  if (!hosts.has(printer)) hosts.set(printer, URL.canParse(uri) ? new URL(uri).hostname.toLowerCase() : "");
+  return hosts.get(printer) as string;
+}
 
 /** direct: prints at once; pull: waits for a card at any of its printers; tracked: recorded, never held. */
 export type QueueMode = "direct" | "pull" | "tracked";

@@ -168,7 +168,9 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
       <OfferNotice job={due} />
       <ProblemNotice error={error} />
       {price !== undefined && <PayAnywayButton error={error} pay={(shown) => mutate({ price, shown })} />}
-      {state === "quoted" && job.purses && <PayerSelect purses={job.purses} value={purse} choose={choose} />}
+      {state === "quoted" && job.purses && (
+        <PayerSelect purses={job.purses} hasMore={job.hasMorePurses} value={purse} choose={choose} />
+      )}
       {state === "accepted" && paying && (
         <Text size="sm">{say("payer.note", { payer: payerLabel(language, paying) })}</Text>
       )}

@@ -1,10 +1,13 @@
 // Shows who pays for a job or an order, and lets its owner choose another payer.
-import { NativeSelect, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import type { PursesView } from "../../daemon/features/limits/routes/payers.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi } from "../shared/api.ts";
+import { LongSelect } from "../shared/long-select.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -15,21 +18,35 @@ interface Props {
   /** Absent while it is not known who pays. */
   readonly value: Purse | undefined;
   readonly choose: (purse: Purse) => void;
+  /** Set if a search at the box finds further budgets. */
+  readonly hasMore?: boolean | undefined;
   readonly isBusy?: boolean;
 }
 
-export function PayerSelect({ purses, value, choose, isBusy = false }: Props) {
+export function PayerSelect({ purses: listed, value, choose, hasMore, isBusy = false }: Props) {
+  const [typed, setTyped] = useState("");
+  const search = typed.trim().slice(0, 64);
+  const { data: found } = useQuery({
+    queryKey: ["me", "purses", "search", search],
+    queryFn: ({ signal }) => callApi("GET /api/v1/me/purses", { query: { search }, signal }),
+    enabled: search !== "",
+    placeholderData: keepPreviousData,
+  });
+  const purses = [
+    ...new Map([...listed, ...(found?.purses ?? [])].map((each) => [each.purse, each])).values(),
+  ];
   const { say, money, language } = useWords();
   const [only, ...others] = purses;
   if (only && others.length === 0 && only.purse === value)
     return <Text size="sm">{say("payer.note", { payer: payerLabel(language, only, money) })}</Text>;
   const known = purses.some(({ purse }) => purse === value) ? value : undefined;
   return (
-    <NativeSelect
+    <LongSelect
       label={say("payer.label")}
       value={known ?? ""}
       disabled={isBusy}
-      onChange={(event) => choose(event.currentTarget.value as Purse)}
+      change={(purse) => choose(purse as Purse)}
+      {...(hasMore ? { search: setTyped } : {})}
       data={[
         ...(known ? [] : [{ value: "", label: say("payer.choose"), disabled: true }]),
         ...purses.map((each) => ({ value: each.purse, label: payerLabel(language, each, money) })),
@@ -45,7 +62,13 @@ export function JobPayer({ job, value }: { readonly job: MyJobView; readonly val
   );
   return (
     <>
-      <PayerSelect purses={job.purses ?? []} value={value} choose={mutate} isBusy={isPending} />
+      <PayerSelect
+        purses={job.purses ?? []}
+        hasMore={job.hasMorePurses}
+        value={value}
+        choose={mutate}
+        isBusy={isPending}
+      />
       <ProblemNotice error={error} />
     </>
   );

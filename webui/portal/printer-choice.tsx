@@ -1,9 +1,9 @@
 // Stores the printer that the user selected in this browser. Only the user changes the selection. If updates
 // from the box could change it, it might change just before a tap, and the job would print on the wrong
 // printer.
-import { NativeSelect } from "@mantine/core";
 import { useEffect, useSyncExternalStore } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
+import { LongSelect } from "../shared/long-select.tsx";
 import { useWords } from "../shared/words.tsx";
 
 const printerStorageKey = "quoin-printer";
@@ -61,13 +61,15 @@ export const useChosenPrinter = (): string | null =>
 
 export type PrinterPlace = MyJobView["places"][number];
 
+const { compare } = new Intl.Collator(undefined, { numeric: true });
+
 /** Lists the printers available for these jobs, sorted by name. */
 const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
   [
     ...new Map(
       jobs.flatMap(({ held, places }) => (held ? places : [])).map((place) => [place.printer, place]),
     ).values(),
-  ].sort((a, b) => a.printer.localeCompare(b.printer, undefined, { numeric: true }));
+  ].sort((a, b) => compare(a.printer, b.printer));
 
 /**
  * Drop-down for choosing the printer, at the top of the page. It defaults to the first printer that the box
@@ -89,11 +91,11 @@ export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] })
     return null;
   const isListed = printers.some((place) => place.printer === printer);
   return (
-    <NativeSelect
+    <LongSelect
       label={say("portal.printer")}
       size="md"
       value={isListed ? printer : ""}
-      onChange={(event) => choosePrinter(event.currentTarget.value)}
+      change={choosePrinter}
       data={[
         ...(isListed ? [] : [{ value: "", label: say("portal.printer.choose"), disabled: true }]),
         ...printers.map(({ printer: name, state }) => ({

@@ -1,6 +1,8 @@
 // Portal page that lists the printers with their prices, and the URIs to print to.
-import { Card, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
+import { Card, Group, Skeleton, Stack, Text, TextInput, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { foldForSearch } from "../../daemon/words/index.ts";
 import { reasonSentence } from "../../daemon/words/reasons.ts";
 import { callApi } from "../shared/api.ts";
 import { CopyField } from "../shared/copy-field.tsx";
@@ -10,13 +12,20 @@ import { useWords } from "../shared/words.tsx";
 import { MyDevices } from "./devices.tsx";
 import { toKnownPrinterState } from "./printer-choice.tsx";
 
+const maxShown = 20;
+
 export function MyPrintersPage() {
   const { say, money, language } = useWords();
   const { data, error, refetch } = useQuery({
     queryKey: ["me", "printers"],
     queryFn: () => callApi("GET /api/v1/me/printers"),
   });
+  const [search, setSearch] = useState("");
   if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  const words = foldForSearch(search).split(" ");
+  const found = (data?.printers ?? []).filter(({ name, title = "", makeModel = "" }) =>
+    words.every((word) => foldForSearch(`${name} ${title} ${makeModel}`).includes(word)),
+  );
   return (
     <Stack component="section" gap="sm">
       <Title order={1} size="h3">
@@ -26,8 +35,20 @@ export function MyPrintersPage() {
       {data?.printers.length === 0 && (
         <EmptyState title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</EmptyState>
       )}
-      {data?.printers.map(
-        ({ name, title = name, makeModel, color, duplex, state, reasons, mono, colorPrice, sheet }) => (
+      {(data?.printers.length ?? 0) > maxShown && (
+        <TextInput
+          type="search"
+          size="md"
+          aria-label={say("table.filter")}
+          placeholder={say("table.filter")}
+          value={search}
+          onChange={(event) => setSearch(event.currentTarget.value)}
+        />
+      )}
+      {search !== "" && found.length === 0 && <Text>{say("table.none")}</Text>}
+      {found
+        .slice(0, maxShown)
+        .map(({ name, title = name, makeModel, color, duplex, state, reasons, mono, colorPrice, sheet }) => (
           <Card key={name} bg="var(--quoin-card)" p="md" withBorder>
             <Group justify="space-between" wrap="nowrap" align="flex-start">
               <div>
@@ -54,7 +75,11 @@ export function MyPrintersPage() {
               </StatusBadge>
             </Group>
           </Card>
-        ),
+        ))}
+      {found.length > maxShown && (
+        <Text size="sm" role="status">
+          {say("table.capped", { n: maxShown, total: found.length })}
+        </Text>
       )}
       {data && data.queues.length > 0 && (
         <>

@@ -1,8 +1,9 @@
 // Lists other people's jobs that the user may print by delegation, grouped by owner.
 import { Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { callApi } from "../shared/api.ts";
 import { useWords } from "../shared/words.tsx";
+import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
 import { JobCard } from "./waiting-job-card.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
 
@@ -15,14 +16,17 @@ const refreshMs = 30_000;
  */
 export function SharedJobs({ alone }: { readonly alone: boolean }) {
   const { say } = useWords();
+  const pages = useJobPages();
   const { data } = useQuery({
-    queryKey: ["me", "shared-jobs"],
-    queryFn: () => callApi("GET /api/v1/me/shared-jobs"),
+    queryKey: ["me", "shared-jobs", pages.query],
+    queryFn: ({ signal }) => callApi("GET /api/v1/me/shared-jobs", { query: pages.query, signal }),
+    placeholderData: keepPreviousData,
     refetchInterval: refreshMs,
   });
   return (
     <>
       {alone && data && <PrinterChoice jobs={data.jobs} />}
+      <JobSearch list={data} pages={pages} />
       {data?.jobs.map((job, index) => (
         <div key={job.id}>
           {data.jobs[index - 1]?.owner !== job.owner && (
@@ -33,6 +37,7 @@ export function SharedJobs({ alone }: { readonly alone: boolean }) {
           <JobCard job={job} fixed />
         </div>
       ))}
+      <MoreJobs list={data} pages={pages} />
     </>
   );
 }

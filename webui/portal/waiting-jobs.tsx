@@ -1,7 +1,7 @@
 // The portal's list of waiting jobs. Users upload documents here and print them, singly or together, on the
 // printer selected at the top.
 import { Card, Checkbox, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type DragEvent, useState } from "react";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { callApi } from "../shared/api.ts";
@@ -9,6 +9,7 @@ import { lazySection } from "../shared/lazy-section.tsx";
 import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { BulkPrintBar } from "./bulk-print-bar.tsx";
+import { JobSearch, MoreJobs, useJobPages } from "./job-pages.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
 import { DeletableJob, useDeleteJobs } from "./removable.tsx";
 import { UnclaimedJobs } from "./unclaimed-jobs.tsx";
@@ -27,9 +28,11 @@ const SharedJobs = lazySection(() => import("./shared-jobs.tsx").then((file) => 
 
 export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
-  const { data, error, refetch } = useQuery({
-    queryKey: ["me", "jobs"],
-    queryFn: () => callApi("GET /api/v1/me/jobs"),
+  const pages = useJobPages();
+  const { data, error, isPlaceholderData, refetch } = useQuery({
+    queryKey: ["me", "jobs", "page", pages.query],
+    queryFn: ({ signal }) => callApi("GET /api/v1/me/jobs", { query: pages.query, signal }),
+    placeholderData: keepPreviousData,
   });
   const dropProps = useFileDrop();
   const picker = useFilePicker(me);
@@ -37,6 +40,7 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
   const [selectedIds, setSelectedIds] = useState<ReadonlySet<string>>(new Set());
   const deletion = useDeleteJobs();
   if (error && !data) return <UnreachableNotice again={() => void refetch()} />;
+  const isEmpty = data?.jobs.length === 0 && pages.query.search === undefined && !isPlaceholderData;
   const choosable =
     data?.jobs.filter(
       ({ held, impressions, deleting, lock }) => held && impressions !== undefined && !deleting && !lock,
@@ -56,7 +60,7 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
         <Title order={1} size="h3">
           {say("portal.to-print")}
         </Title>
-        {data?.jobs.length !== 0 && <UploadButton choice={picker} />}
+        {!isEmpty && <UploadButton choice={picker} />}
       </Group>
       {me && <OfferedRemainder me={me} />}
       {picker.field}
@@ -64,7 +68,8 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
       {(uploads.refused > 0 || uploads.all.some(({ state }) => state.is !== "done")) && <UploadCards />}
       {!data && <Skeleton h={118} />}
       {data && <PrinterChoice jobs={data.jobs} />}
-      {data?.jobs.length === 0 && <EmptyJobList me={me} choice={picker} />}
+      <JobSearch list={data} pages={pages} />
+      {isEmpty && <EmptyJobList me={me} choice={picker} />}
       {choosable.length > 1 && nonDuplicates.length > 0 && (
         <Checkbox
           label={say("portal.together.all", { n: nonDuplicates.length })}
@@ -86,6 +91,7 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
             : {})}
         />
       ))}
+      <MoreJobs list={data} pages={pages} />
       <SharedJobs alone={data?.jobs.length === 0} />
       <MyScansSection />
       <CloudFiles />

@@ -13,6 +13,13 @@ function isCostly({ meta, state }: Query): boolean {
   return typeof test === "function" && test(state.data) === true;
 }
 
+/** An answer with a list of more rows than this follows the changes of others only at intervals. */
+const maxLiveRows = 600;
+const longListRefetchMs = 20_000;
+
+const hasLongList = ({ state }: Query): boolean =>
+  Object.values(state.data ?? {}).some((field) => Array.isArray(field) && field.length > maxLiveRows);
+
 /** Keeps the page's data up to date, and returns whether the box is reachable. */
 export function useLiveUpdates(): boolean {
   const client = useQueryClient();
@@ -25,12 +32,17 @@ export function useLiveUpdates(): boolean {
     let socket: WebSocket | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let throttleTimer: ReturnType<typeof setTimeout> | undefined;
+    let longListTimer: ReturnType<typeof setTimeout> | undefined;
     let hasPendingChange = false;
     /** Refetches all queries: immediately for the first change of a burst, then once more for the rest. */
     const refetchAll = (): void => {
       hasPendingChange = throttleTimer !== undefined;
       if (hasPendingChange) return;
-      void client.invalidateQueries({ predicate: (query) => !isCostly(query) });
+      void client.invalidateQueries({ predicate: (query) => !isCostly(query) && !hasLongList(query) });
+      longListTimer ??= setTimeout(() => {
+        longListTimer = undefined;
+        void client.invalidateQueries({ predicate: (query) => !isCostly(query) && hasLongList(query) });
+      }, longListRefetchMs);
       throttleTimer = setTimeout(() => {
         throttleTimer = undefined;
         if (hasPendingChange) refetchAll();
@@ -65,6 +77,7 @@ export function useLiveUpdates(): boolean {
     return () => {
       clearTimeout(timer);
       clearTimeout(throttleTimer);
+      clearTimeout(longListTimer);
       if (socket) socket.onclose = null;
       socket?.close();
     };

@@ -9,6 +9,7 @@ import { deviceOf, type Printer } from "../../domain/printing.ts";
 import { findUnexplainedPagesByDay } from "../../domain/unexplained-pages.ts";
 import { lastDays } from "../../runtime/days.ts";
 import type { PrintersContext } from "./service.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 
 export interface UnexplainedDay {
   /** The date in the local time zone, such as `2026-12-20`. */
@@ -110,6 +111,7 @@ async function computeUnexplainedTotals(
   );
   const totals: UnexplainedTotal[] = [];
   for (const printer of devices.values()) {
+    await yieldToEventLoop();
     const days = (await findUnexplainedPages(context, printer)) ?? [];
     const pages = days.reduce((sum, day) => sum + day.pages, 0);
     if (pages > 0)

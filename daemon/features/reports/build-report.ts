@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { addDays, firstDayOfSpan, type Period, previousPeriod } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
-import { type PrinterName, type RowId, type UserId, userAccount } from "../../domain/ids.ts";
+import { type AccountId, type PrinterName, type RowId, type UserId, userAccount } from "../../domain/ids.ts";
 import type { UnitKind } from "../../domain/organisational-unit.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import {
@@ -30,9 +30,13 @@ import { toTimeRange } from "./report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { listSilentBoxes } from "./silent-boxes.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";
+import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import type { MoneyRow } from "../../domain/ledger.ts";
+import type { LongWork } from "../../domain/long-work.ts";
 
 /** Limit on the entries of an account statement: about forty a day for a year. */
 const maxStatementEntries = 15_000;
+const statementBatchSize = 500;
 
 type Filter = Readonly<Partial<Record<"department" | "printer" | "activity" | "group", string>>>;
 
@@ -87,7 +91,7 @@ export async function buildReportTable(
   const parts: TableParts = { name, language, currency: context.currency, period, missing };
   if (name === "statement")
     return reportUser
-      ? truncateTable(buildStatement(context, parts, reportUser), query.limit)
+      ? truncateTable(await buildStatement(context, parts, reportUser), query.limit)
       : refuse("bad-input", { field: "user", detail: "too-short", n: 1 });
   const range = { from, to, ...defined({ upTo }) };
   const buildLateQuery = (last: number): LateRowsQuery | undefined =>
@@ -212,19 +216,21 @@ async function buildJobTable(
   const lateQuery = definition.fewerThan === undefined ? buildLateQuery(result.upTo) : undefined;
   const late = lateQuery && (await core.books.lateJobs(lateQuery));
   const complete = definition.fewerThan === undefined ? undefined : await buildEmptyPrinterRows(core);
-  const table = buildJobReportTable({
-    ...parts,
-    definition,
-    by,
-    result,
-    paper: core.config.paper,
-    dayOf: createDayMapper(core),
-    nameOf: createNameLookup(core, by, parts.language),
-    keyOf: createKeyLookup(core, by),
-    ...(before ? { before } : {}),
-    ...(late ? { late } : {}),
-    ...(complete ? { complete } : {}),
-  });
+  const table = await finishInTurns(
+    buildJobReportTable({
+      ...parts,
+      definition,
+      by,
+      result,
+      paper: core.config.paper,
+      dayOf: createDayMapper(core),
+      nameOf: createNameLookup(core, by, parts.language),
+      keyOf: createKeyLookup(core, by),
+      ...(before ? { before } : {}),
+      ...(late ? { late } : {}),
+      ...(complete ? { complete } : {}),
+    }),
+  );
   return isCut ? table : truncateTable(table, limit);
 }
 
@@ -240,19 +246,40 @@ async function buildEmptyPrinterRows({ accounting, books }: Core) {
   return names.map((key) => ({ ...noSums, key, ...defined({ last: last[key] }) }));
 }
 
-function buildStatement(core: Core, parts: TableParts, user: User): ReportTable | Refusal {
+async function buildStatement(core: Core, parts: TableParts, user: User): Promise<ReportTable | Refusal> {
   const account = userAccount(user.id);
   const { from, to } = toTimeRange(core, parts.period);
-  const rows = core.books.statement(account, { from, to: to - 1, limit: maxStatementEntries + 1 });
+  const rows = await finishInTurns(readStatementRows(core, account, { from, to: to - 1 }));
   if (rows.length > maxStatementEntries)
     return refuse("bad-input", { field: "from", detail: "too-big", n: maxStatementEntries });
-  const lines = toStatementRows(core, parts.language, rows, account).map((row) => ({
-    ...row,
-    id: row.id as RowId,
-    about: jobDetailsOf(core, row).title ?? row.transferNames ?? row.reason ?? "",
-  }));
+  const lines = await mapInTurns(rows, (each) =>
+    toStatementRows(core, parts.language, [each], account).map((row) => ({
+      ...row,
+      id: row.id as RowId,
+      about: jobDetailsOf(core, row).title ?? row.transferNames ?? row.reason ?? "",
+    })),
+  );
   const person = user.name === user.login ? user.login : `${user.name} (${user.login})`;
-  return statementTable({ ...parts, person, dayOf: createDayMapper(core), upTo: 0 }, lines);
+  return statementTable({ ...parts, person, dayOf: createDayMapper(core), upTo: 0 }, lines.flat());
+}
+
+/** Reads an account's rows in batches, until there are more than a statement can have. */
+function* readStatementRows(
+  { books }: Core,
+  account: AccountId,
+  period: { from: number; to: number },
+): LongWork<MoneyRow[]> {
+  const rows: MoneyRow[] = [];
+  for (let isOver = false; !isOver && rows.length <= maxStatementEntries; yield) {
+    const batch = books.statement(account, {
+      ...period,
+      ...defined({ before: rows.at(-1)?.id }),
+      limit: statementBatchSize,
+    });
+    rows.push(...batch);
+    isOver = batch.length < statementBatchSize;
+  }
+  return rows;
 }
 
 /**
@@ -272,8 +299,5 @@ function createNameLookup({ accounting }: Core, by: ReportKey, language: Languag
       return isKey(word) ? fill(language, word, {}) : key;
     };
   const kind: UnitKind = by;
-  const titles = new Map(
-    accounting.query({ name: "units", kind }).map(({ unit }) => [unit.name, unit.title ?? unit.name]),
-  );
-  return (key) => titles.get(key) ?? key;
+  return (unit) => accounting.query({ name: "unit-title", kind, unit });
 }

@@ -24,6 +24,7 @@ import {
   type ReportDefinition,
 } from "./job-report-definitions.ts";
 import type { CostTrend } from "./routes/reports.ts";
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
 
 export interface ReportTable {
   readonly title: string;
@@ -121,9 +122,10 @@ interface JobTableParts extends TableParts {
  * Builds the table of a job report, with the rows that have the most pages first. Old jobs that were recorded
  * without the attribute by which the report groups are summed up in a row of their own.
  */
-export function buildJobReportTable(parts: JobTableParts): ReportTable {
+export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable> {
   const { definition, by, result, before, language, nameOf, keyOf = (key) => key } = parts;
   const lines = linesOf(parts);
+  yield;
   const unknown = definition.fewerThan === undefined ? result.unknown : noSums;
   const { late = noSums } = parts;
   const all = (definition.fewerThan === undefined ? [result.total, unknown, late] : lines).reduce<ReportSums>(
@@ -169,16 +171,14 @@ export function buildJobReportTable(parts: JobTableParts): ReportTable {
       })),
     ],
     rows: [
-      ...lines
-        .slice(0, most)
-        .map((line) =>
-          row(
-            line.key,
-            line.key === "" ? say(language, "report.none") : nameOf(line.key),
-            line,
-            earlier.get(line.key),
-          ),
+      ...(yield* mapInSteps(lines.slice(0, most), (line) =>
+        row(
+          line.key,
+          line.key === "" ? say(language, "report.none") : nameOf(line.key),
+          line,
+          earlier.get(line.key),
         ),
+      )),
       ...(others.n > 0 ? [restRow(say(language, "report.others", { n: others.n }), others.sums)] : []),
       ...(isReportLineShown(unknown) || isReportLineShown(before?.unknown ?? noSums)
         ? [restRow(say(language, "report.unknown"), unknown, before?.unknown)]

@@ -27,50 +27,60 @@ import { describeMovementReason, summarizeJobMoney } from "../credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "../jobs/index.ts";
 import type { ReportsContext } from "./service.ts";
 import { explainHeldJob, explainPastRefusal } from "./timeline-refusals.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 
 /** Reads one page of a person's timeline. The first page also has the jobs that wait or print now. */
 export async function readTimeline(
   context: ReportsContext,
   user: User,
-  query: Omit<TimelineQuery, "user">,
+  query: Omit<TimelineQuery, "user"> & { readonly live?: number },
   language: Language,
 ) {
-  const { limit, ...ledgerQuery } = query;
+  const { limit, live: maxLive, ...ledgerQuery } = query;
   // the extra row shows whether there is a next page
   const rows = await context.books.timeline({ ...ledgerQuery, user: user.id, limit: limit + 1 });
   const page = rows.slice(0, limit);
   const last = page.at(-1);
-  const live = query.before === undefined ? listLiveEntries(context, user, query, language) : [];
-  const ledgerEntries = page.map((row) => buildLedgerEntry(context, user, row, language));
+  const jobs = query.before === undefined ? listLiveJobs(context, user, query) : [];
+  const moreLive = Math.max(0, jobs.length - (maxLive ?? jobs.length));
+  const entries = await mapInTurns(jobs.slice(moreLive), (job) =>
+    buildLiveEntry(context, user, job, language),
+  );
+  const live = entries.filter(({ state }) => query.state === undefined || state === query.state);
+  const ledgerEntries = await mapInTurns(page, (row) => buildLedgerEntry(context, user, row, language));
   return {
     login: user.login,
     name: user.name,
     entries: [...live, ...ledgerEntries.map((entry) => ({ ...entry, ...byNameOf(context, entry) }))].sort(
       (a, b) => b.at - a.at,
     ),
+    ...(moreLive > 0 ? { moreLive } : {}),
     ...(rows.length > limit && last ? { next: last.seq } : {}),
   };
 }
 
 type TimelineFilter = Pick<TimelineQuery, "from" | "to" | "state" | "printer">;
 
-function listLiveEntries(
+/** Lists the jobs that can have an entry in the asked state, oldest first. */
+function listLiveJobs(
   context: ReportsContext,
   user: User,
   { from = 0, to = Number.MAX_SAFE_INTEGER, state, printer }: TimelineFilter,
-  language: Language,
-) {
+): Job[] {
+  const mayHaveState = (job: Job): boolean =>
+    isHeld(job)
+      ? state === (isToBeDeleted(context, job) ? "deleted" : "waiting")
+      : state === "printing" || state === "stopped";
   return context.accounting
     .query({ name: "jobs", user: user.id })
+    .filter((job) => state === undefined || mayHaveState(job))
     .filter(({ createdAt }) => createdAt >= from && createdAt < to)
     .filter(
       (job) =>
         printer === undefined ||
         job.printer === printer ||
         (isHeld(job) && listQueuePrinters(context, job).includes(printer)),
-    )
-    .map((job) => buildLiveEntry(context, user, job, language))
-    .filter((entry) => state === undefined || entry.state === state);
+    );
 }
 
 /**

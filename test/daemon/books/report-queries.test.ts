@@ -17,6 +17,7 @@ import { generateReportFile } from "../../../daemon/features/reports/files.ts";
 import { jobReportDefinitions } from "../../../daemon/features/reports/job-report-definitions.ts";
 import { buildJobReportTable } from "../../../daemon/features/reports/table.ts";
 import { reportToXlsx } from "../../../daemon/features/reports/xlsx.ts";
+import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
 
 interface PrintedJob {
   readonly department?: string;
@@ -95,19 +96,21 @@ const tableFrom = (
   name: JobReportName = "departments",
   more: Partial<Parameters<typeof buildJobReportTable>[0]> = {},
 ) =>
-  buildJobReportTable({
-    name,
-    definition: jobReportDefinitions[name],
-    by: jobReportDefinitions[name].by,
-    dayOf: (at) => at,
-    nameOf: (key) => key,
-    result: computeReport(books, { by: jobReportDefinitions[name].by, from: 0, to: 100 }),
-    language: "fr",
-    currency: "EUR",
-    period: { from: "2014-09-01", to: "2014-12-31" },
-    paper: { sheetsPerTree: 8_333, source: "Conservatree" },
-    ...more,
-  });
+  finishAtOnce(
+    buildJobReportTable({
+      name,
+      definition: jobReportDefinitions[name],
+      by: jobReportDefinitions[name].by,
+      dayOf: (at) => at,
+      nameOf: (key) => key,
+      result: computeReport(books, { by: jobReportDefinitions[name].by, from: 0, to: 100 }),
+      language: "fr",
+      currency: "EUR",
+      period: { from: "2014-09-01", to: "2014-12-31" },
+      paper: { sheetsPerTree: 8_333, source: "Conservatree" },
+      ...more,
+    }),
+  );
 
 /**
  * A sample report by department: black and colour pages, scans, and how many of the pages were duplex, A4 or

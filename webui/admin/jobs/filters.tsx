@@ -95,6 +95,7 @@ export function Filters<S extends State>({ filters }: { readonly filters: Filter
         clearable
         clearButtonProps={{ "aria-label": say("timeline.printer.all") }}
         searchable
+        limit={50}
         value={printer ?? null}
         onChange={(value) => set("printer", value ?? undefined)}
         data={[

@@ -13,7 +13,7 @@ import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { budgetsQuery, budgetUrl } from "./budget-queries.ts";
+import { budgetUrl } from "./budget-queries.ts";
 
 type Owner = Pick<BudgetView, "kind" | "name">;
 
@@ -71,7 +71,10 @@ export function ConvertOffer({ quota }: { readonly quota: ConvertibleQuotaView }
 
 export function UnitBudget({ kind, name }: Owner) {
   const { say } = useWords();
-  const { data } = useQuery(budgetsQuery);
+  const { data } = useQuery({
+    queryKey: ["budgets", "search", name],
+    queryFn: () => callApi("GET /api/v1/budgets", { query: { search: name.slice(0, 64) } }),
+  });
   if (!data) return null;
   const isOwn = (other: Owner): boolean =>
     other.kind === kind && foldForSearch(other.name) === foldForSearch(name);

@@ -18,6 +18,9 @@ import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { ConvertOffer, OpenBudgetButton } from "./budget-opening.tsx";
 import { budgetsQuery, budgetUrl } from "./budget-queries.ts";
 
+/** The page of each department or activity has its own offer too. */
+const maxOffers = 20;
+
 export function BudgetsPage() {
   const words = useWords();
   const { say } = words;
@@ -55,7 +58,7 @@ export function BudgetsPage() {
               <Text size="sm" c="dimmed">
                 {say("budget.convert.hint")}
               </Text>
-              {data.convertible.map((quota) => (
+              {data.convertible.slice(0, maxOffers).map((quota) => (
                 <ConvertOffer key={`${quota.kind} ${quota.name}`} quota={quota} />
               ))}
             </Section>
@@ -114,16 +117,24 @@ function OwnerChoice({ budgets }: { readonly budgets: readonly BudgetView[] }) {
     activity: useQuery(unitsQuery("activity")).data?.units ?? [],
   };
   const [chosen, choose] = useState<string | null>(null);
+  const taken = new Set<string>(budgets.map(({ purse }) => purse));
   const groups = (["department", "activity"] as const).map((kind) => ({
     group: say(`budget.kind.${kind}`),
     items: units[kind]
       .map((unit) => ({ value: `${kind}:${unit.name}`, label: unitTitle(unit), kind, name: unit.name }))
-      .filter(({ value, name }) => name !== "*" && !budgets.some(({ purse }) => purse === value)),
+      .filter(({ value, name }) => name !== "*" && !taken.has(value)),
   }));
   const owner = groups.flatMap(({ items }) => items).find(({ value }) => value === chosen);
   return (
     <Stack>
-      <Select label={say("budget.open.for")} data={groups} value={chosen} onChange={choose} searchable />
+      <Select
+        label={say("budget.open.for")}
+        data={groups}
+        value={chosen}
+        onChange={choose}
+        searchable
+        limit={50}
+      />
       {owner && <OpenBudgetButton kind={owner.kind} name={owner.name} />}
     </Stack>
   );

@@ -21,7 +21,6 @@ import {
   type PrinterFunction,
   type PrinterSelection,
   printerFunctions,
-  saysOnlyNever,
   type Tick,
   tickAt,
   useTicks,
@@ -66,6 +65,8 @@ export function RightsPage() {
               items: printers.map(({ name, title }) => ({ value: name, label: title ?? name })),
             },
           ]}
+          searchable={printers.length > searchThreshold}
+          limit={maxRows}
           clearable
           clearButtonProps={{ "aria-label": say("right.printer.all") }}
         />
@@ -88,8 +89,8 @@ const groupPrefix = "/";
 export function RightsTable(scope: PrinterSelection) {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({
-    queryKey: ["rights"],
-    queryFn: () => callApi("GET /api/v1/rights"),
+    queryKey: ["rights", scope.printer],
+    queryFn: () => callApi("GET /api/v1/rights", { query: { printer: scope.printer ?? "" } }),
   });
   const { data: printers = [] } = useQuery(printersQuery);
   const { data: groups } = useQuery(unitsQuery("group"));
@@ -212,7 +213,7 @@ function buildRows(rights: readonly GroupRights[], units: readonly UnitView[]): 
     return { ...row, follows, title: unit ? unitTitle(unit) : row.group, parents: unit?.parents ?? [] };
   };
   return [
-    ...ticked.map((row) => toRow(row, saysOnlyNever(row))),
+    ...ticked.map((row) => toRow(row, row.onlyNever === true)),
     rights.find(({ group }) => group === everybody) ?? { group: everybody, ...empty },
     ...units
       .filter(({ name, closed }) => !closed && !known.has(foldForSearch(name)))

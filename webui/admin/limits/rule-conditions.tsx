@@ -109,6 +109,7 @@ export function RuleConditions({ when, change }: ConditionsProps) {
         value={[...(when.printers ?? [])]}
         data={printers.map(({ name }) => ({ value: name, label: printerName(name) }))}
         searchable
+        limit={50}
         onChange={(list) => setCondition("printers", list.length === 0 ? undefined : list)}
       />
     </SimpleGrid>

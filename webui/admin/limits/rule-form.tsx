@@ -147,6 +147,8 @@ function ActionValueInput({
         label={say("rule.printer")}
         value={value === "" ? null : value}
         data={printers.map(({ name, title }) => ({ value: name, label: title ?? name }))}
+        searchable={printers.length > 20}
+        limit={50}
         onChange={(chosen) => change(chosen ?? "")}
       />
     );

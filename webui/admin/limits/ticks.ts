@@ -58,18 +58,6 @@ export function tickAt(
   return Array.isArray(forbidden) && forbidden.includes(name) ? "never" : ticks?.[name];
 }
 
-/** Whether a row has a `never` and nothing else, so that the row of everybody else still applies. */
-export function saysOnlyNever({ all, printers, printerGroups = {}, never }: GroupRights): boolean {
-  if (!never) return false;
-  const set = [all, ...Object.values(printers), ...Object.values(printerGroups)].flatMap(Object.keys);
-  const forbidden = [
-    never.all,
-    ...Object.values(never.printers),
-    ...Object.values(never.printerGroups),
-  ].flat();
-  return set.length === forbidden.length;
-}
-
 const cellKeyOf = ({ group, name, printer, printerGroup }: Omit<Change, "tick">): string =>
   JSON.stringify([group, name, printer, printerGroup]);
 

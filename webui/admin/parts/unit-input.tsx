@@ -2,43 +2,13 @@
 // administrator picks an existing unit by its title, or types a new name.
 import { Autocomplete, type AutocompleteProps, TagsInput } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
-import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useClassChoices } from "./class-groups.ts";
-import { type UnitKind, unitsQuery, unitTitle } from "./unit-kinds.ts";
-
-/**
- * Converts between the names and the display titles of one kind of organisational unit, such as departments.
- * A user's profile stores the names, which may be codes from a directory.
- */
-export function useUnitNames(kind: UnitKind) {
-  const { data } = useQuery(unitsQuery(kind));
-  const units = data?.units ?? [];
-  const titleOf = (unitName: string): string => {
-    const unit = units.find(({ name }) => name === unitName);
-    return unit ? unitTitle(unit) : unitName;
-  };
-  /**
-   * Returns the label for a site, group, department or activity: its title, or its unique name if another one
-   * has the same title.
-   */
-  const shownOf = (unitName: string): string => {
-    const title = titleOf(unitName);
-    return units.filter((unit) => unitTitle(unit) === title).length > 1 ? unitName : title;
-  };
-  return {
-    titleOf,
-    shownOf,
-    /** Converts a picked or typed label back to the name of the site, group, department or activity. */
-    wordOf: (displayName: string): string =>
-      units.find(({ name }) => shownOf(name) === displayName)?.name ?? displayName,
-    isNew: (unitName: string): boolean =>
-      data !== undefined && unitName.trim() !== "" && !units.some(({ name }) => name === unitName.trim()),
-    choices: [...new Set(units.filter(({ closed }) => !closed).map(({ name }) => shownOf(name)))],
-  };
-}
+import type { UnitKind } from "./unit-kinds.ts";
+import { useUnitNames } from "./unit-names.ts";
 
 interface FieldState {
   readonly label?: string;
@@ -58,7 +28,7 @@ interface UnitInputProps extends FieldState {
  */
 export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
   const { say } = useWords();
-  const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
+  const { shownOf, wordOf, isNew, choices } = useUnitNames(kind, value);
   return (
     <Autocomplete
       label={say(`admin.account.${kind}`)}
@@ -83,7 +53,7 @@ interface GroupInputProps
 /** Field for one group. It suggests the groups, and the classes that came in as departments. */
 export function GroupInput({ value, change, ...props }: GroupInputProps) {
   const { say } = useWords();
-  const { shownOf, wordOf, isNew, choices } = useUnitNames("group");
+  const { shownOf, wordOf, isNew, choices } = useUnitNames("group", value);
   const classes = useClassChoices(true);
   return (
     <>
@@ -117,7 +87,8 @@ interface UnitsInputProps extends FieldState {
  */
 export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   const { say } = useWords();
-  const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
+  const [typed, setTyped] = useState("");
+  const { shownOf, wordOf, isNew, choices } = useUnitNames(kind, typed);
   const everyActivityLabel = say("unit.every-activity");
   const toUnitName = (displayName: string): string =>
     kind === "activity" && displayName === everyActivityLabel ? everyActivity : wordOf(displayName);
@@ -145,6 +116,7 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
         onDropdownClose={list.close}
         onOptionSubmit={list.close}
         onClick={list.open}
+        onSearchChange={setTyped}
         data={
           kind === "activity" && choices.length > 0
             ? [everyActivityLabel, ...choices]

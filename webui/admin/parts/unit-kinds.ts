@@ -2,6 +2,8 @@
 import { queryOptions } from "@tanstack/react-query";
 import type { UnitChange, UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { callApi } from "../../shared/api.ts";
+import type { Contract } from "../../../daemon/contract.ts";
+import type { ClientInput } from "../../../daemon/http/route.ts";
 
 export type UnitKind = UnitView["kind"];
 
@@ -20,18 +22,24 @@ export const unitListUrl = (kind: UnitKind): string => `/admin/${pathSegments[ki
 export const unitUrl = (kind: UnitKind, name: string): string =>
   `${unitListUrl(kind)}/${encodeURIComponent(name)}`;
 
-/**
- * Maximum number of sites, groups, departments or activities loaded for a list. Any others are found by
- * searching.
- */
-const maxUnits = 1000;
+type UnitsQuery = NonNullable<ClientInput<Contract["GET /api/v1/groups"]>["query"]>;
 
-/** Query for all organisational units of one kind, such as all departments. */
+export const fetchUnits = (kind: UnitKind, query: UnitsQuery) =>
+  callApi(`GET /api/v1/${pathSegments[kind]}` as "GET /api/v1/groups", { query });
+
+/** Query for all organisational units of one kind, for a page that lists them. To show a name, use `useUnitNames`. */
 export const unitsQuery = (kind: UnitKind) =>
   queryOptions({
     queryKey: ["units", kind],
-    queryFn: () =>
-      callApi(`GET /api/v1/${pathSegments[kind]}` as "GET /api/v1/groups", { query: { limit: maxUnits } }),
+    queryFn: async () => {
+      const units: UnitView[] = [];
+      for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
+        const page = await fetchUnits(kind, { limit: 1000, ...(after === undefined ? {} : { after }) });
+        units.push(...page.units);
+        after = page.next;
+      }
+      return { units };
+    },
   });
 
 /** Query for one site, group, department or activity. */

@@ -5,8 +5,9 @@ import { callApi } from "../../shared/api.ts";
 import { useSession } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { useUnitNames } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
+import { useState } from "react";
 
 type Role = UserView["roles"][number];
 const offeredRoles = {
@@ -117,14 +118,17 @@ interface UnitsInputProps {
 
 function UnitsInput({ kind, label, units, change }: UnitsInputProps) {
   const { say } = useWords();
-  const { shownOf, wordOf, choices } = useUnitNames(kind);
+  const [typed, setTyped] = useState("");
+  const { shownOf, wordOf, choices } = useUnitNames(kind, typed);
   return (
     <TagsInput
       label={label}
       description={say("roles.everywhere")}
       value={units.map(shownOf)}
       onChange={(labels) => change(labels.map(wordOf))}
+      onSearchChange={setTyped}
       data={choices}
+      limit={50}
       maxTags={maxUnits}
       maxLength={200}
       clearable

@@ -17,7 +17,7 @@ import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { RecordColumns, RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
 import { Section } from "../parts/section.tsx";
-import { useUnitNames } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { unitUrl } from "../parts/unit-kinds.ts";
 import { AccountPrivacy } from "../privacy/account-privacy.tsx";
 import { AccountActs } from "./account-acts.tsx";

@@ -13,7 +13,8 @@ import { useWords } from "../../shared/words.tsx";
 import { useDepartmentGroup } from "../parts/class-groups.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { GroupInput, useUnitNames } from "../parts/unit-input.tsx";
+import { GroupInput } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { saveUnit, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 
 interface Move {

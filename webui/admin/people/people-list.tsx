@@ -16,7 +16,7 @@ import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { slowPollMs } from "../parts/queries.ts";
 import { useSchoolGroups } from "../parts/school-groups.ts";
-import { useUnitNames } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl } from "../parts/urls.ts";
 import { findState, StandingBadge } from "./standing.tsx";
 import { UserActions } from "./user-actions.tsx";

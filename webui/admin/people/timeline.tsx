@@ -29,6 +29,8 @@ import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
 /** With the few documents that wait, which the box adds, the first page fits on the screen. */
 const firstPageSize = 6;
 const pageSize = 50;
+/** The list of jobs has the others. */
+const maxLiveJobs = 30;
 
 const marks = {
   waiting: { Icon: IconHourglass },
@@ -57,6 +59,7 @@ const useTimeline = (login: string, query: Query) =>
         query: {
           ...query,
           limit: pageParam === undefined && query.state === undefined ? firstPageSize : pageSize,
+          live: maxLiveJobs,
           ...omitUndefined({ before: pageParam }),
         },
         signal,
@@ -69,8 +72,10 @@ const useTimeline = (login: string, query: Query) =>
 const waitingQuery = { state: "waiting" } as const;
 
 /** Returns how many of a user's documents are waiting, or undefined if none is. */
-export const useWaitingCount = (login: string): number | undefined =>
-  useTimeline(login, waitingQuery).data?.pages[0]?.entries.length || undefined;
+export function useWaitingCount(login: string): number | undefined {
+  const { entries = [], moreLive = 0 } = useTimeline(login, waitingQuery).data?.pages[0] ?? {};
+  return entries.length + moreLive || undefined;
+}
 
 interface Props {
   readonly user: UserView;
@@ -88,6 +93,7 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
     isWaitingOnly ? waitingQuery : filters.query,
   );
   const entries = data?.pages.flatMap((page) => page.entries);
+  const moreLive = data?.pages[0]?.moreLive;
   // A document that was refused several times shows its remedies once, at its newest entry.
   const isOpen = (entry: TimelineEntry): boolean =>
     isBlocked(entry) && entries?.find((each) => each.job === entry.job && isBlocked(each)) === entry;
@@ -98,6 +104,11 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
       {error && !data && <ProblemNotice error={error} />}
       {!entries && !error && <Skeleton h={160} />}
       {entries?.length === 0 && <Text c="dimmed">{say(none)}</Text>}
+      {moreLive !== undefined && (
+        <Anchor component={Link} href={`/admin/jobs?q=${encodeURIComponent(user.login)}`} size="sm">
+          {say("timeline.all-waiting", { n: maxLiveJobs + moreLive })}
+        </Anchor>
+      )}
       <Timeline name={say("timeline.title")}>
         {entries?.map((entry) => (
           <Entry key={entry.id} entry={entry} isOpen={isOpen(entry)} changeCredit={changeCredit} />

@@ -13,7 +13,8 @@ import { MoreMenu } from "../parts/record.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { Section } from "../parts/section.tsx";
-import { UnitInput, UnitsInput, useUnitNames } from "../parts/unit-input.tsx";
+import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { deleteUnit, saveUnit, unitListUrl, unitTitle } from "../parts/unit-kinds.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
 

@@ -53,7 +53,6 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
         name={say(titles[kind])}
         columns={columns}
         rows={data?.units}
-        total={data?.total}
         keyOf={({ name }) => name}
         empty={{ title: say(`units.none.${kind}`), hint: say("units.none.hint") }}
       />

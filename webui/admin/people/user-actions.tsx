@@ -17,7 +17,8 @@ import { EndingKeys } from "../parts/ending-keys.tsx";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
-import { GroupInput, UnitInput, useUnitNames } from "../parts/unit-input.tsx";
+import { GroupInput, UnitInput } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { ActPreviewList, useActPreview } from "./act-preview.tsx";
 import { GiftButton } from "./gift-button.tsx";
 

@@ -47,6 +47,7 @@ export function PrinterChoice({ all, printer, choose }: PrinterChoiceState) {
         allowDeselect={false}
         onChange={choose}
         searchable
+        limit={50}
         data={all.map(({ name, state }) => ({
           value: name,
           label: `${printerName(name)} · ${describePrinterState(state)}`,

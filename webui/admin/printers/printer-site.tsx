@@ -100,6 +100,7 @@ function AddPrinterSelect({
           value={null}
           disabled={isPending}
           searchable
+          limit={50}
           data={others.map(({ name }) => ({ value: name, label: printerName(name) }))}
           onChange={(chosen) => {
             const printer = others.find(({ name }) => name === chosen);

@@ -23,6 +23,7 @@ export function PrintersSelect({ hint, most, printers, change }: Props) {
       data={all.map(({ name }) => ({ value: name, label: printerName(name) }))}
       maxValues={most}
       searchable
+      limit={50}
       clearable
       clearButtonProps={{ "aria-label": say("admin.clear") }}
       nothingFoundMessage={say("admin.printers.none")}

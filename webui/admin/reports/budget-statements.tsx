@@ -91,7 +91,11 @@ function CloseMonthButton({ month, onClosed }: { readonly month: string; readonl
     () => callApi("PUT /api/v1/closed-months/{month}", { params: { month } }),
     onClosed,
   );
-  const { data } = useQuery({ queryKey: ["budgets"], queryFn: () => callApi("GET /api/v1/budgets") });
+  const { data } = useQuery({
+    queryKey: ["budgets"],
+    queryFn: () => callApi("GET /api/v1/budgets"),
+    enabled: isAsking,
+  });
   const uncoded = data?.budgets.flatMap(({ code, title }) => (code ? [] : [title])) ?? [];
   const label = say("statement.close", { month: formatMonth(language, month) });
   return (
@@ -101,7 +105,11 @@ function CloseMonthButton({ month, onClosed }: { readonly month: string; readonl
         <Stack align="flex-start">
           <Text>{say("statement.close.hint")}</Text>
           {uncoded.length > 0 && (
-            <Text fw={550}>{say("statement.close.uncoded", { names: uncoded.join(", ") })}</Text>
+            <Text fw={550}>
+              {say("statement.close.uncoded", {
+                names: [...uncoded.slice(0, 10), ...(uncoded.length > 10 ? ["…"] : [])].join(", "),
+              })}
+            </Text>
           )}
           <ProblemNotice error={close.error} />
           <Button loading={close.isPending} onClick={() => close.mutate()}>

@@ -1,10 +1,11 @@
 // Picker that filters a report to one department, printer, activity or group. The filter is kept in the URL.
 import { Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
-import { useUnitNames } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 
 const kinds = ["department", "activity", "group"] as const;
 
@@ -15,10 +16,11 @@ interface Props {
 export function ReportFilterSelect({ put }: Props) {
   const { say, printerName } = useWords();
   const may = usePermissions();
+  const [typed, setTyped] = useState("");
   const units = {
-    department: useUnitNames("department"),
-    activity: useUnitNames("activity"),
-    group: useUnitNames("group"),
+    department: useUnitNames("department", typed),
+    activity: useUnitNames("activity", typed),
+    group: useUnitNames("group", typed),
   };
   const { data: printers = [] } = useQuery({ ...printersQuery, enabled: may("printers.see") });
   const data = [
@@ -44,6 +46,7 @@ export function ReportFilterSelect({ put }: Props) {
           items: items.map(({ name, label }) => ({ value: `${kind} ${name}`, label })),
         }))}
       searchable
+      onSearchChange={setTyped}
       limit={50}
       nothingFoundMessage={say("report.narrow.none")}
     />

@@ -12,7 +12,7 @@ import type { CopierPoint } from "../copier-controller.ts";
 import type { CopierCodeUser } from "./maker-interface.ts";
 import { findCodeMaker } from "./registry.ts";
 
-const usersPerBatch = 1_000;
+const usersPerBatch = 200;
 
 /** Yields all users in batches, regardless of the caller's scope. */
 export async function* userBatches({ accounting, clock }: Core): AsyncIterable<readonly User[]> {

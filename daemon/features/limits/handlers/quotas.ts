@@ -8,10 +8,13 @@ import { withOwner } from "../quota-owner-lookup.ts";
 import type { quotaRoutes } from "../routes/quotas.ts";
 import type { LimitsContext } from "../service.ts";
 import { flagCutOffBoxes, toQuotaLineViews, toQuotaView } from "../views.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 
 export const quotaHandlers: Handlers<typeof quotaRoutes, LimitsContext> = {
-  "GET /api/v1/quotas": (context) => ({
-    quotas: context.accounting.query({ name: "quotas" }).map((quota) => toQuotaView(context, quota)),
+  "GET /api/v1/quotas": async (context) => ({
+    quotas: await mapInTurns(context.accounting.query({ name: "quotas" }), (quota) =>
+      toQuotaView(context, quota),
+    ),
   }),
 
   "GET /api/v1/quotas/{kind}/{name}": (context, { params, language }) =>

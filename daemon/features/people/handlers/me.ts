@@ -9,6 +9,7 @@ import type { myRoutes } from "../routes/me.ts";
 import type { PeopleContext } from "../service.ts";
 import { assignUserCode } from "../sign-in-code-generator.ts";
 import { confirmCredentials } from "../credential-confirmation.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 
 export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
   "GET /api/v1/me": (context, { me }) => buildMeView(context, me),
@@ -52,7 +53,7 @@ export const myHandlers: Handlers<typeof myRoutes, PeopleContext> = {
     const queues = context.accounting.query({ name: "queues" });
 
     return {
-      printers: listUsablePrinters(context, queues).map((printer) => ({
+      printers: await mapInTurns(listUsablePrinters(context, queues), (printer) => ({
         ...toMyPrinterView(printer, queues, printers),
         ...ownPrices(context, me, printer),
       })),

@@ -15,7 +15,10 @@ import type { UserView, userRoutes } from "../routes/users.ts";
 import type { PeopleContext } from "../service.ts";
 import { buildUserView, buildViewsWithStanding } from "../user-view.ts";
 import { confirmCredentials } from "../credential-confirmation.ts";
-import { finishInTurns } from "../../../runtime/event-loop.ts";
+import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
+
+/** The standings of a batch share their reading of prices and rights. */
+const viewBatchSize = 50;
 
 export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
   "POST /api/v1/users": async (context, { body, by, me }) =>
@@ -42,10 +45,14 @@ export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
       closed: query.closed,
       ...defined({ among }),
     });
+    const batches = Map.groupBy(users, (_, n) => Math.floor(n / viewBatchSize)).values();
+    const views = await mapInTurns(batches, (batch) =>
+      query.standing
+        ? buildViewsWithStanding(context, batch)
+        : batch.map((user) => buildUserView(context, user)),
+    );
     return {
-      users: query.standing
-        ? buildViewsWithStanding(context, users)
-        : users.map((user) => buildUserView(context, user)),
+      users: views.flat(),
       total,
       ...(next ? { next: encodeCursor(query.sort, next) } : {}),
     };

@@ -100,6 +100,7 @@ export const accounts = {
   "timeline.none.found": "Nothing matches these filters.",
   "timeline.missing": "Not enough credit: {missing} more needed.",
   "timeline.spared": { one: "{n} page saved", other: "{n} pages saved" },
+  "timeline.all-waiting": "See all {n} waiting documents",
   "timeline.more": "Show more",
   "timeline.by": "by {name}",
   "timeline.state": "Status",

@@ -103,6 +103,7 @@ export const accounts: Translation<typeof english> = {
   "timeline.none.found": "Rien ne correspond à ces filtres.",
   "timeline.missing": "Crédit insuffisant : il manque {missing}.",
   "timeline.spared": { one: "{n} page économisée", other: "{n} pages économisées" },
+  "timeline.all-waiting": "Voir les {n} documents en attente",
   "timeline.more": "Voir plus",
   "timeline.by": "par {name}",
   "timeline.state": "État",

@@ -9,12 +9,13 @@ import type { PrinterView, printerRoutes } from "../routes/printers.ts";
 import type { PrintersContext } from "../service.ts";
 import { findUnexplainedPages } from "../unexplained-pages-view.ts";
 import { buildPrinterView } from "../views.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 
 export const printerHandlers: Handlers<typeof printerRoutes, PrintersContext> = {
-  "GET /api/v1/printers": (context) => ({
-    printers: context.accounting
-      .query({ name: "printers" })
-      .map((printer) => buildPrinterView(context, printer)),
+  "GET /api/v1/printers": async (context) => ({
+    printers: await mapInTurns(context.accounting.query({ name: "printers" }), (printer) =>
+      buildPrinterView(context, printer),
+    ),
   }),
 
   "GET /api/v1/printer-states": (context, { query }) => {

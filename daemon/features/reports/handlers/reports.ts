@@ -13,7 +13,7 @@ export const reportHandlers: Handlers<typeof reportRoutes, ReportsContext> = {
     const table = await buildReportTable(context, params.report, query, language);
     return isRefusal(table)
       ? table
-      : ({ ...structuredClone(table), site: await getReportSiteName(context) } as unknown as ReportView);
+      : ({ ...table, site: await getReportSiteName(context) } as unknown as ReportView);
   },
 
   "GET /api/v1/reports/{report}/file": async (context, { params, query: { as, ...query }, language }) => {

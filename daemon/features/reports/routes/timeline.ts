@@ -27,11 +27,15 @@ export const timelineRoutes = defineRoutes({
       /** Paging cursor: the `next` value of the previous page. */
       before: nonNegativeInt.exactOptional(),
       limit: count(200).default(50),
+      /** Lists only this many of the jobs that wait or print now, the newest ones. */
+      live: count(1_000).exactOptional(),
     }),
     answer: z.object({
       login: z.string(),
       name: z.string(),
       entries: z.array(timelineEntry),
+      /** How many jobs that wait or print now were left out because of `live`. */
+      moreLive: z.int().exactOptional(),
       next: z.int().exactOptional(),
     }),
   },

@@ -7,12 +7,13 @@ import type { terminalRoutes } from "../routes/terminals.ts";
 import { streamScreen } from "../screen-stream.ts";
 import type { TerminalsContext } from "../service.ts";
 import { buildScreenView, buildTerminalView } from "../terminal-view.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 
 export const terminalHandlers: Handlers<typeof terminalRoutes, TerminalsContext> = {
-  "GET /api/v1/terminals": (context, { language }) => ({
-    terminals: context.accounting
-      .query({ name: "terminals" })
-      .map((terminal) => buildTerminalView(context, terminal, language)),
+  "GET /api/v1/terminals": async (context, { language }) => ({
+    terminals: await mapInTurns(context.accounting.query({ name: "terminals" }), (terminal) =>
+      buildTerminalView(context, terminal, language),
+    ),
   }),
 
   "PUT /api/v1/terminals/{terminal}": async (context, { params, body, by, language }) => {

@@ -16,6 +16,7 @@ import { buildJobReportTable } from "../../../../daemon/features/reports/table.t
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
+import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
 
 const maliciousNames = [
   "=cmd|' /C calc'!A0",
@@ -38,23 +39,25 @@ const lines: readonly ReportLine[] = Array.from({ length: count }, (_, n) => ({
 const sum = (count * (count + 1)) / 2;
 
 const tableWith = (some: readonly ReportLine[]) =>
-  buildJobReportTable({
-    name: "departments",
-    definition: jobReportDefinitions.departments,
-    by: "department",
-    dayOf: (at) => at,
-    nameOf: (key) => key,
-    result: {
-      lines: some,
-      total: { ...noSums, mono: some.reduce((all, { mono }) => all + mono, 0) },
-      unknown: noSums,
-      upTo: 1,
-    },
-    language: "fr",
-    currency: "EUR",
-    period: { from: "2026-02-01", to: "2026-02-28" },
-    paper: { sheetsPerTree: 8_333, source: "Conservatree" },
-  });
+  finishAtOnce(
+    buildJobReportTable({
+      name: "departments",
+      definition: jobReportDefinitions.departments,
+      by: "department",
+      dayOf: (at) => at,
+      nameOf: (key) => key,
+      result: {
+        lines: some,
+        total: { ...noSums, mono: some.reduce((all, { mono }) => all + mono, 0) },
+        unknown: noSums,
+        upTo: 1,
+      },
+      language: "fr",
+      currency: "EUR",
+      period: { from: "2026-02-01", to: "2026-02-28" },
+      paper: { sheetsPerTree: 8_333, source: "Conservatree" },
+    }),
+  );
 
 test("thousands of departments with odd names are text in every file and in the mail, and add up", async () => {
   const table = tableWith(lines);

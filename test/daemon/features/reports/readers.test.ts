@@ -14,6 +14,7 @@ import { renderReportPdf } from "../../../../daemon/features/reports/pdf.ts";
 import { buildJobReportTable, type ReportTable } from "../../../../daemon/features/reports/table.ts";
 import { reportToXlsx } from "../../../../daemon/features/reports/xlsx.ts";
 import { needs } from "../../../setup/tools.ts";
+import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
 
 const run = promisify(execFile);
 const paper = { sheetsPerTree: 8_333, source: "Conservatree" };
@@ -40,20 +41,22 @@ const tables: readonly ReportTable[] = jobReports.map((name) => {
   const definition = jobReportDefinitions[name];
   const { key: _key, last: _last, ...total } = line("", 7);
   const result = { lines, total, unknown: noSums, upTo: 9 };
-  return buildJobReportTable({
-    name,
-    definition,
-    by: definition.by,
-    result,
-    before: result,
-    complete: lines,
-    paper,
-    dayOf: (at) => at,
-    nameOf: (key) => key,
-    language: "en",
-    currency: "EUR",
-    period: { from: "2026-01-01", to: "2026-12-31" },
-  });
+  return finishAtOnce(
+    buildJobReportTable({
+      name,
+      definition,
+      by: definition.by,
+      result,
+      before: result,
+      complete: lines,
+      paper,
+      dayOf: (at) => at,
+      nameOf: (key) => key,
+      language: "en",
+      currency: "EUR",
+      period: { from: "2026-01-01", to: "2026-12-31" },
+    }),
+  );
 });
 
 /**

@@ -51,5 +51,7 @@ export function useOverview(): Overview {
 }
 
 /** Lists the budgets that pay for a group's people, or that are set to. */
-export const listBudgetsOf = ({ budgets }: Overview, { purses, payer }: Card): readonly Budget[] =>
-  budgets.filter(({ purse }) => purse === payer?.pays || purses.includes(purse));
+export function listBudgetsOf({ budgets }: Overview, { purses, payer }: Card): readonly Budget[] {
+  const paying = new Set<string | undefined>([payer?.pays, ...purses]);
+  return budgets.filter(({ purse }) => paying.has(purse));
+}

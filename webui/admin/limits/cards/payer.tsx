@@ -1,8 +1,9 @@
 // The sentences about who pays for a group, and the forms behind their words.
-import { Anchor, Checkbox, NativeSelect, Stack, Switch } from "@mantine/core";
+import { Anchor, Checkbox, Stack, Switch } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { Link } from "wouter";
 import { callApi } from "../../../shared/api.ts";
+import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords, type Words } from "../../../shared/words.tsx";
 import { unitUrl } from "../../parts/unit-kinds.ts";
 import {
@@ -116,16 +117,21 @@ export function PayerForm({
   const { pays, allowsCredit } = form.values;
   const params = { kind: card.kind ?? "group", name: payer?.name ?? card.name } as const;
   const body = { pays, allowsCredit: allowsCredit || pays === "credit", version: payer?.version ?? 0 };
+  const byPurse = Map.groupBy(budgets, ({ purse }): string => purse);
   const choices = new Set([...generalPayers, ...budgets.map(({ purse }) => purse), first]);
   return (
     <WordForm
       save={() => callApi("PUT /api/v1/payers/{kind}/{name}", { params, body })}
       remove={payer && (() => callApi("DELETE /api/v1/payers/{kind}/{name}", { params }))}
     >
-      <NativeSelect
+      <LongSelect
         label={words.say(card.kind ? "may.exception.payer" : "may.payer.label")}
-        {...form.getInputProps("pays")}
-        data={Array.from(choices, (value) => ({ value, label: describePurse(words, budgets, value) }))}
+        value={pays}
+        change={(value) => form.setFieldValue("pays", value as typeof pays)}
+        data={Array.from(choices, (value) => ({
+          value,
+          label: describePurse(words, byPurse.get(value) ?? [], value),
+        }))}
       />
       {budgets.length === 0 && (
         <Anchor component={Link} href="/admin/budgets?add=1" size="sm">

@@ -3,6 +3,7 @@ import { NativeSelect, Radio, Stack } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import type { ReactNode } from "react";
 import { callApi } from "../../../shared/api.ts";
+import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import {
   type PrinterFunction,
@@ -159,13 +160,11 @@ export function RightWordForm({ card, ...first }: FormProps) {
           <Radio value="never" label={say("right.never")} description={say("right.never.hint")} />
         </Stack>
       </Radio.Group>
-      <NativeSelect
+      <LongSelect
         label={say("right.printer")}
         value={JSON.stringify(place)}
         data={choices}
-        onChange={(event) =>
-          form.setValues({ place: JSON.parse(event.currentTarget.value) as PrinterSelection })
-        }
+        change={(chosen) => form.setValues({ place: JSON.parse(chosen) as PrinterSelection })}
       />
     </WordForm>
   );

@@ -6,6 +6,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useId } from "react";
 import type { TrialView } from "../../../../daemon/features/limits/routes/trial.ts";
 import { callApi } from "../../../shared/api.ts";
+import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { LoadError } from "../../parts/load-error.tsx";
 import { PersonSelect } from "../../parts/person-select.tsx";
@@ -74,10 +75,10 @@ export function Trial({ show }: Props) {
           {...form.getInputProps("isTwoSided", { type: "checkbox" })}
         />
       </Group>
-      <NativeSelect
+      <LongSelect
         label={say("right.printer")}
-        {...form.getInputProps("chosen")}
-        value={printer}
+        change={(chosen) => form.setFieldValue("chosen", chosen)}
+        value={printer ?? ""}
         data={printers.map(({ name, title }) => ({ value: name, label: title }))}
       />
       {error && <LoadError error={error} again={() => void refetch()} />}

@@ -1,0 +1,79 @@
+// Converts between the names and the titles of sites, groups, departments or activities. A person's record stores
+// the names, which may be codes from a directory.
+import { useDebouncedValue } from "@mantine/hooks";
+import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
+import { useRef, useState } from "react";
+import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
+import { fetchUnits, type UnitKind, unitTitle } from "./unit-kinds.ts";
+
+/** A site with more units of a kind is asked for the others by name, or by what is typed. */
+const firstPageSize = 100;
+const namesPerRequest = 40;
+
+/** Returns the units that the page knows, and a function that asks the box for one more. */
+function useKnownUnits(kind: UnitKind, typed: string) {
+  const first = useQuery({
+    queryKey: ["units", kind, "first"],
+    queryFn: () => fetchUnits(kind, { limit: firstPageSize }),
+  }).data;
+  const hasMore = first?.next !== undefined;
+  const [search] = useDebouncedValue(typed.trim().slice(0, 64), 150);
+  const found = useQuery({
+    queryKey: ["units", kind, "search", search],
+    queryFn: () => fetchUnits(kind, { search, limit: 50 }),
+    enabled: hasMore && search !== "",
+    placeholderData: keepPreviousData,
+  }).data;
+  const [batches, setBatches] = useState<readonly (readonly string[])[]>([]);
+  const named = useQueries({
+    queries: batches.map((names) => ({
+      queryKey: ["units", kind, "named", names],
+      queryFn: () => fetchUnits(kind, { names: names.join("\n") }),
+      meta: { isCostly: () => true },
+    })),
+  });
+  const asked = useRef({ all: new Set<string>(), unsent: [] as string[] }).current;
+  const sendNames = (): void => {
+    const added: string[][] = [];
+    while (asked.unsent.length > 0) added.push(asked.unsent.splice(0, namesPerRequest));
+    setBatches((before) => [...before, ...added]);
+  };
+  const units = [found, first, ...named.map(({ data }) => data)].flatMap((page) => page?.units ?? []);
+  const byName = new Map(units.map((unit) => [unit.name, unit]));
+  const answered = new Set(batches.flatMap((names, n) => (named[n]?.data ? names : [])));
+  return {
+    byName,
+    /** Returns the unit, null if there is none of that name, or undefined until the box has answered. */
+    find: (name: string): UnitView | null | undefined => {
+      const unit = byName.get(name);
+      if (unit || !first) return unit;
+      if (!hasMore || name === "" || answered.has(name)) return null;
+      // Names are met while the page is drawn. They are sent together once that is done.
+      if (!asked.all.has(name) && asked.unsent.push(name) === 1) queueMicrotask(sendNames);
+      asked.all.add(name);
+      return undefined;
+    },
+  };
+}
+
+/** `typed` is the text of a field that suggests units. */
+export function useUnitNames(kind: UnitKind, typed = "") {
+  const { byName, find } = useKnownUnits(kind, typed);
+  const titleCounts = new Map<string, number>();
+  for (const title of byName.values().map(unitTitle))
+    titleCounts.set(title, (titleCounts.get(title) ?? 0) + 1);
+  const titleOf = (name: string): string => unitTitle(find(name) ?? { name });
+  /** Returns a unit's label: its title, or its unique name if another one has the same title. */
+  const shownOf = (name: string): string =>
+    (titleCounts.get(titleOf(name)) ?? 0) > 1 ? name : titleOf(name);
+  const units = [...byName.values()];
+  const namesByLabel = new Map(units.toReversed().map(({ name }) => [shownOf(name), name]));
+  return {
+    titleOf,
+    shownOf,
+    /** Converts a picked or typed label back to the unit's name. */
+    wordOf: (label: string): string => namesByLabel.get(label) ?? label,
+    isNew: (name: string): boolean => name.trim() !== "" && find(name.trim()) === null,
+    choices: [...new Set(units.filter(({ closed }) => !closed).map(({ name }) => shownOf(name)))],
+  };
+}

@@ -1,0 +1,45 @@
+// A drop-down that shows the first choices which match what is typed.
+import { type ComboboxItem, Select } from "@mantine/core";
+import { foldForSearch } from "../../daemon/words/index.ts";
+import { useWords } from "./words.tsx";
+
+export interface ChoiceProps {
+  readonly label: string;
+  readonly value: string;
+  readonly change: (value: string) => void;
+  /** A choice whose value is empty asks the user to choose. */
+  readonly data: readonly ComboboxItem[];
+  /** Is told what is typed, if the box finds further choices for it. */
+  readonly search?: (typed: string) => void;
+  readonly size?: "md";
+  readonly disabled?: boolean;
+}
+
+const maxShown = 50;
+
+export function SearchedSelect({ value, change, data, search, ...props }: ChoiceProps) {
+  const { say } = useWords();
+  const chosen = data.find((choice) => choice.value === value)?.label;
+  return (
+    <Select
+      {...props}
+      value={value === "" ? null : value}
+      placeholder={data.find((choice) => choice.value === "")?.label ?? ""}
+      data={data.filter((choice) => choice.value !== "")}
+      onChange={(picked) => picked !== null && change(picked)}
+      onSearchChange={(typed) => search?.(typed === chosen ? "" : typed)}
+      onFocus={(event) => event.currentTarget.select()}
+      filter={({ options, search: typed }) => {
+        const words = foldForSearch(typed).split(" ");
+        const isFound = ({ label, value: name }: ComboboxItem): boolean =>
+          words.every((word) => foldForSearch(`${label} ${name}`).includes(word));
+        return (options as ComboboxItem[]).filter(isFound).slice(0, maxShown);
+      }}
+      // In a portal, a click on a choice would close the popover around this field.
+      comboboxProps={{ keepMounted: false, withinPortal: false, floatingStrategy: "fixed" }}
+      searchable
+      allowDeselect={false}
+      nothingFoundMessage={say("table.none")}
+    />
+  );
+}
