@@ -9,7 +9,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { consolePages, mayOpenPage } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
-import { useUnitNames } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { accountUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
 import { queuesQuery } from "../printers/queries.ts";
 import type { PaletteCommand } from "./commands.ts";

@@ -8,7 +8,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
-import { useUnitNames } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 
 export function MissingGroups({ user }: { readonly user: UserView }) {
   const { say } = useWords();

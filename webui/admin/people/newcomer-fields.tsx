@@ -9,7 +9,8 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { CreditOriginInput, newCreditOrigins } from "../parts/credit-origin.tsx";
 import { useSchoolGroups } from "../parts/school-groups.ts";
-import { UnitInput, UnitsInput, useUnitNames } from "../parts/unit-input.tsx";
+import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
+import { useUnitNames } from "../parts/unit-names.ts";
 import { findKind, type Newcomer, toProposalQuery } from "./newcomer.ts";
 
 interface Props {
