@@ -12,7 +12,7 @@ import {
 import type { Account } from "./domain/account.ts";
 import type { ConversionEngine } from "./domain/conversion-plan.ts";
 import { defined } from "./domain/defined.ts";
-import type { BoxId, JobId, UserId } from "./domain/ids.ts";
+import type { AccountId, BoxId, JobId, UserId } from "./domain/ids.ts";
 import type { Job } from "./domain/job.ts";
 import type { Row } from "./domain/ledger.ts";
 import type { Domains } from "./domain/login.ts";
@@ -312,7 +312,7 @@ export class BoxAccounting implements Accounting {
     if (!store) return 0;
     let amended = 0;
     let checked = 0;
-    for (const { key, value, revision } of [...replica.scan(prefix)]) {
+    for (const { key, value, revision } of replica.scan(prefix)) {
       if (++checked % amendBatchSize === 0) await breathe?.();
       // A prefix without a final slash is the key of a single record.
       if (!prefix.endsWith("/") && key !== prefix) continue;
@@ -347,10 +347,15 @@ export class BoxAccounting implements Accounting {
   }
 
   /**
-   * Lists every account that holds money, with its current balance. Accounts that track quotas are skipped.
+   * Lists the accounts that hold money, with their current balances: those of `ids`, or all. Accounts that
+   * track quotas are skipped.
    */
-  *accounts(): Iterable<Account> {
-    for (const { value } of this.#deps.replica.scan("/q/account/")) {
+  *accounts(ids?: Iterable<AccountId>): Iterable<Account> {
+    const { replica } = this.#deps;
+    const records = ids
+      ? [...ids].flatMap((id) => replica.get(keys.account(id)) ?? [])
+      : replica.scan("/q/account/");
+    for (const { value } of records) {
       const account = JSON.parse(value) as Account;
       if (!isQuotaAccount(account.id)) yield account;
     }

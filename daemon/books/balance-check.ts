@@ -11,6 +11,9 @@ import type {
   VerifiedBooks,
 } from "./ledger-verification.ts";
 
+const accountsPerSlice = 1_000;
+const unusedPosition: AccountPosition = { n: 0, balance: 0 };
+
 export interface VerifiableBooks {
   readonly rows: number;
   verifyGently(pause: PauseBetweenSlices): Promise<VerifiedBooks>;
@@ -19,13 +22,15 @@ export interface VerifiableBooks {
 
 /** The methods of Accounting that are needed to compare the ledger with the accounts' current balances. */
 export interface ComparedAccounting {
-  accounts(): Iterable<Account>;
+  /** Lists all accounts, or only those with the given ids. */
+  accounts(ids?: Iterable<AccountId>): Iterable<Account>;
   rows(limit: number): readonly { readonly row: Row }[];
 }
 
 /**
  * Verifies the ledger's hash chain a slice of rows at a time, pausing for other work in between. Then
- * compares the ledger's balances with the accounts in one synchronous step.
+ * compares the ledger's balances with the accounts, also in slices. Money moves meanwhile, so the accounts
+ * that differ or have newer rows are compared once more, in one synchronous step.
  */
 export async function verifyLedgerAgainstAccounts(
   books: VerifiableBooks,
@@ -34,11 +39,17 @@ export async function verifyLedgerAgainstAccounts(
 ): Promise<Verification> {
   const { verdict, ends } = await books.verifyGently(pause);
   if (!verdict.ok) return verdict;
-  const sentence = findAccountMismatch(
-    accounting.accounts(),
-    rowsSinceVerification(books, verdict.rows, accounting),
-    ends,
-  );
+  const doubted = new Set<AccountId>();
+  let compared = 0;
+  for (const { id, n, balance } of accounting.accounts()) {
+    const end = ends.get(id) ?? unusedPosition;
+    if (end.n !== n || end.balance !== balance) doubted.add(id);
+    if (++compared % accountsPerSlice === 0) await pause(verdict.rows);
+  }
+  const newerRows = [...rowsSinceVerification(books, verdict.rows, accounting)];
+  for (const row of newerRows)
+    for (const { account } of isMoneyRow(row) ? row.legs : []) doubted.add(account);
+  const sentence = findAccountMismatch(accounting.accounts(doubted), newerRows, ends);
   return sentence === undefined ? verdict : { ok: false, sentence };
 }
 
@@ -67,7 +78,7 @@ export function findAccountMismatch(
 ): string | undefined {
   const advancedPositions = new Map<AccountId, AccountPosition>();
   const endOf = (account: AccountId): AccountPosition =>
-    advancedPositions.get(account) ?? ends.get(account) ?? { n: 0, balance: 0 };
+    advancedPositions.get(account) ?? ends.get(account) ?? unusedPosition;
   for (const row of newerRows) {
     for (const { account, n, balance } of isMoneyRow(row) ? row.legs : []) {
       // Apply a ledger row only if its number is the next one for this account, so that a missing row is

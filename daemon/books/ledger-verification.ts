@@ -36,7 +36,7 @@ export interface AccountPosition {
 }
 
 /** Rows checked before yielding to other work: about 10 ms. */
-const rowsPerSlice = 1_000;
+const rowsPerSlice = 200;
 /**
  * Number of legs (a ledger row's amounts, one per account) summed in SQL before yielding to other work: about
  * 5 ms.
