@@ -1,4 +1,5 @@
 // Runs periodic tasks. Runs never overlap, and errors are logged instead of thrown.
+import { channel } from "node:diagnostics_channel";
 import type { Clock } from "./clock.ts";
 import type { Log } from "./log.ts";
 
@@ -9,6 +10,18 @@ export interface ScheduledTask {
   stop(): Promise<void>;
 }
 
+/** The next run of a periodic task. */
+export interface PlannedRun {
+  readonly name: string;
+  task(): Promise<void> | void;
+  /** Drops this run. The task then waits until something calls `runNow`. */
+  cancel(): void;
+  stop(): Promise<void>;
+}
+
+/** Announces each {@link PlannedRun}, so that a benchmark can list a box's timers and fire them one by one. */
+const plannedRuns = channel("quoin:planned-run");
+
 /** Runs `task` repeatedly, `ms` after the end of each run. The first run is after `ms`. Errors are logged. */
 export function runEvery(
   ms: number,
@@ -18,7 +31,12 @@ export function runEvery(
 ): ScheduledTask {
   let running: Promise<void> | undefined;
   let stopped = false;
-  let cancel = clock.after(ms, () => void run());
+  let cancel: () => void;
+
+  const planNextRun = (): void => {
+    cancel = clock.after(ms, () => void run());
+    plannedRuns.publish({ name, task, cancel, stop } satisfies PlannedRun);
+  };
 
   const run = (): Promise<void> => {
     if (running) return running;
@@ -31,18 +49,18 @@ export function runEvery(
         log.error("scheduled work failed", { work: name, error });
       } finally {
         running = undefined;
-        if (!stopped) cancel = clock.after(ms, () => void run());
+        if (!stopped) planNextRun();
       }
     })();
     return running;
   };
 
-  return {
-    runNow: run,
-    stop: async () => {
-      stopped = true;
-      cancel();
-      await running;
-    },
+  const stop = async (): Promise<void> => {
+    stopped = true;
+    cancel();
+    await running;
   };
+
+  planNextRun();
+  return { runNow: run, stop };
 }

@@ -236,7 +236,10 @@ const startupRules: readonly IForbiddenRuleType[] = [
       "Only daemon/main.ts starts a box, because it handles signals and exit codes. Start `main.ts run` as a process instead.",
     // box-host.ts is the process that runs the boxes of end-to-end tests. The bench reads the processor time
     // of each turn of a box's event loop, which it can do only in the box's own process.
-    from: { pathNot: "^(daemon/main|test/e2e/box-host|test/bench/overview)\\.ts$" },
+    from: {
+      pathNot:
+        "^(daemon/main|test/e2e/box-host|test/bench/overview|test/bench/university/counted-work\\.test)\\.ts$",
+    },
     to: { path: "^daemon/box\\.ts$", ...valuesOnly },
   },
   {

@@ -3,7 +3,7 @@
 // indexes are built afterwards, which is fastest in SQLite.
 import { hash } from "node:crypto";
 import type { SQLInputValue } from "node:sqlite";
-import { toCanonicalJson } from "../../daemon/books/hash-chain.ts";
+import { computeChainHash, toCanonicalJson } from "../../daemon/books/hash-chain.ts";
 import { BooksFile } from "../../daemon/books/ledger-database.ts";
 import { insertReportSql } from "../../daemon/books/schema.ts";
 
@@ -14,6 +14,23 @@ export interface LargeLedger {
   /** Time of the first row, in ms since 1970. */
   readonly from: number;
   readonly to: number;
+  /**
+   * Names the real people and printers of job `n`. The rows then get salts, which takes longer, and the
+   * ledger verifies. Without it the names are made up.
+   */
+  readonly describeJob?: (n: number, amount: number) => JobNames;
+}
+
+export interface JobNames {
+  readonly job: string;
+  readonly box: string;
+  readonly user: string;
+  readonly department: string;
+  readonly activity: string;
+  readonly printer: string;
+  readonly group: string;
+  /** The account after this charge, and its owner's login. */
+  readonly account?: { readonly login: string; readonly n: number; readonly balance: number };
 }
 
 const departments = 60;
@@ -36,22 +53,24 @@ interface WrittenJob {
  * Builds the rows as text, with the fields in canonical order, because serialising millions of objects would
  * take minutes.
  */
-function buildJobRows(n: number, at: number, people: number): WrittenJob {
-  const person = (n * 7919) % people;
+function buildJobRows(n: number, at: number, { people, describeJob }: LargeLedger): WrittenJob {
   const mono = 1 + (n % 9);
   const color = n % 4 === 0 ? 2 : 0;
   const amount = 500 * mono + 2_000 * color;
-  const user = `u${person}`;
-  const department = `d${person % departments}`;
-  const activity = `a${n % activities}`;
-  const printer = `p${n % printers}`;
-  const by = '"by":{"kind":"box","name":"b"}';
-  const legs = `[{"account":"user.${user}","amount":${-amount},"currency":"money"},{"account":"revenue","amount":${amount},"currency":"money"}]`;
-  const charge = `{"at":${at},"box":"b",${by},"id":"settle.r${n}/0","job":"j${n}","kind":"charge","legs":${legs},"reservation":"r${n}","user":"${user}"}`;
+  const names = describeJob?.(n, amount) ?? makeUpNames(n, people);
+  const { box, user, department, activity, printer, group, account } = names;
+  const by = `"box":"${box}","by":{"kind":"box","name":"b"}`;
+  const login = account ? `"login":"${account.login}",` : "";
+  const salt = account ? `"salt":"${String(n).padStart(22, "s")}",` : "";
+  const place = account
+    ? `"balance":${account.balance},"currency":"money","n":${account.n}`
+    : '"currency":"money"';
+  const legs = `[{"account":"user.${user}","amount":${-amount},${place}},{"account":"revenue","amount":${amount},"currency":"money"}]`;
+  const charge = `{"at":${at},${by},"id":"settle.r${n}/0","job":"${names.job}","kind":"charge","legs":${legs},${login}"reservation":"r${n}",${salt}"user":"${user}"}`;
   const pages = `"impressions":${mono + color},"impressionsColor":${color}`;
   const sizes = `{"a4":[${mono},${color}]}`;
-  const report = `{"department":"${department}","format":"application/pdf","groups":["students"],"sides":${sizes},"source":"ipp","twoSided":0}`;
-  const job = `{"activity":"${activity}","at":${at},"box":"b",${by},"charged":${amount},"ended":"completed","id":"job.j${n}/0",${pages},"job":"j${n}","kind":"job","named":"x","number":${n},"printer":"${printer}","queue":"q","report":${report},"reservation":"r${n}","sheets":${mono + color},"spoolBox":"b","strength":"proven","title":"","user":"${user}"}`;
+  const report = `{"department":"${department}","format":"application/pdf","groups":["${group}"],"sides":${sizes},"source":"ipp","twoSided":0}`;
+  const job = `{"activity":"${activity}","at":${at},${by},"charged":${amount},"ended":"completed","id":"job.j${n}/0",${pages},"job":"${names.job}","kind":"job",${login}"named":"x","number":${n},"printer":"${printer}","queue":"q","report":${report},"reservation":"r${n}",${salt}"sheets":${mono + color},"spoolBox":"${box}","strength":"proven","title":"","user":"${user}"}`;
   const facts = [
     at,
     user,
@@ -67,10 +86,24 @@ function buildJobRows(n: number, at: number, people: number): WrittenJob {
     amount,
     "{}",
   ];
-  return { charge, job, user, amount, facts: [...facts, '["students"]', sizes, null] };
+  return { charge, job, user, amount, facts: [...facts, `["${group}"]`, sizes, null, 0, 0] };
 }
 
-export function writeLedger({ file, rows, people, from, to }: LargeLedger): void {
+function makeUpNames(n: number, people: number): JobNames {
+  const person = (n * 7919) % people;
+  return {
+    job: `j${n}`,
+    box: "b",
+    user: `u${person}`,
+    department: `d${person % departments}`,
+    activity: `a${n % activities}`,
+    printer: `p${n % printers}`,
+    group: "students",
+  };
+}
+
+export function writeLedger(ledger: LargeLedger): void {
+  const { file, rows, from, to, describeJob } = ledger;
   const books = new BooksFile(file);
   const { database } = books;
   const indexes = database
@@ -89,18 +122,17 @@ export function writeLedger({ file, rows, people, from, to }: LargeLedger): void
   let seq = books.rows;
   let last = books.end;
   const put = (id: string, at: number, kind: string, reservation: string, json: string): void => {
-    last = hash("sha256", Buffer.concat([last, Buffer.from(json)]), "buffer");
+    last = describeJob
+      ? computeChainHash(last, JSON.parse(json), json)
+      : hash("sha256", Buffer.concat([last, Buffer.from(json)]), "buffer");
     putRow.run(++seq, id, last, at, kind, reservation, json);
   };
-  for (const text of Object.values(buildJobRows(7, from, people)).filter((part) =>
-    String(part).startsWith("{"),
-  ))
-    if (toCanonicalJson(JSON.parse(String(text))) !== text)
-      throw new Error(`not as the ledger writes it: ${text}`);
   database.exec("BEGIN");
   for (let n = 1; n <= rows / 2; n++) {
     const at = from + Math.floor(((n - 1) / (rows / 2)) * (to - from));
-    const { charge, job, facts, user, amount } = buildJobRows(n, at, people);
+    const { charge, job, facts, user, amount } = buildJobRows(n, at, ledger);
+    for (const text of n === 1 ? [charge, job] : [])
+      if (toCanonicalJson(JSON.parse(text)) !== text) throw new Error(`not as the ledger writes it: ${text}`);
     put(`settle.r${n}/0`, at, "charge", `r${n}`, charge);
     putDebit.run(`user.${user}`, seq, amount);
     put(`job.j${n}/0`, at, "job", `r${n}`, job);

@@ -6,6 +6,7 @@ import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import {
   type BoxProcess,
+  type TestBox,
   furnishBox,
   hallConfig,
   printJob,
@@ -38,7 +39,11 @@ export async function runBenchmarks(): Promise<Figure[]> {
     await furnishBox(box, printer.uri);
     await populate(box);
     figures.push(
-      latencyFigure("card read → list, 10 000 users, 1 000 held jobs", await measureCardToList(box), 100),
+      latencyFigure(
+        "card read → list, 10 000 users, 1 000 held jobs",
+        await measureCardToList(box, { count: sessions, cardOf: (i) => cardOf(i % printingUsers) }),
+        100,
+      ),
     );
     figures.push(
       latencyFigure(
@@ -147,50 +152,59 @@ async function populate(box: BoxProcess): Promise<void> {
   );
 }
 
-const hallTerminal = { params: { terminal: "hall" } };
+interface Sessions {
+  readonly count: number;
+  readonly cardOf: (i: number) => string;
+  readonly terminal?: string;
+}
 
 /** Times card taps. The call returns once the screen shows the job list with its prices. */
-async function measureCardToList({ client }: BoxProcess): Promise<number[]> {
+export async function measureCardToList(
+  { client }: TestBox,
+  { count, cardOf, terminal = "hall" }: Sessions,
+): Promise<number[]> {
+  const atTerminal = { params: { terminal } };
   const times: number[] = [];
-  for (let i = 0; i < sessions; i++) {
+  for (let i = 0; i < count; i++) {
     const start = systemClock.monotonic();
     const screen = await client.call("POST /api/v1/terminals/{terminal}/card", {
-      ...hallTerminal,
-      body: { number: cardOf(i % printingUsers) },
+      ...atTerminal,
+      body: { number: cardOf(i) },
     });
     times.push(systemClock.monotonic() - start);
     if (screen.state !== "list") throw new Error(`the terminal shows ${screen.state}`);
-    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...hallTerminal, body: { keys: "*" } });
+    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...atTerminal, body: { keys: "*" } });
   }
   return times;
 }
 
 /** Times releases of one job each: select the first job, open it, print it. */
 export async function measureReleaseToFirstByte(
-  { client }: BoxProcess,
+  { client }: TestBox,
   firstByteAt: () => number,
-  { count, cardOf }: { readonly count: number; readonly cardOf: (i: number) => string },
+  { count, cardOf, terminal = "hall" }: Sessions,
 ): Promise<number[]> {
+  const atTerminal = { params: { terminal } };
   const times: number[] = [];
   for (let i = 0; i < count; i++) {
     await client.call("POST /api/v1/terminals/{terminal}/card", {
-      ...hallTerminal,
+      ...atTerminal,
       body: { number: cardOf(i) },
     });
-    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...hallTerminal, body: { keys: "1#" } });
+    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...atTerminal, body: { keys: "1#" } });
     const start = systemClock.monotonic();
     const pressed = client.call("POST /api/v1/terminals/{terminal}/keys", {
-      ...hallTerminal,
+      ...atTerminal,
       body: { keys: "#" },
     });
     await until("the first byte", async () => (firstByteAt() > start ? true : undefined));
     times.push(firstByteAt() - start);
     await pressed;
     await until("the result", async () => {
-      const { state } = await client.call("GET /api/v1/terminals/{terminal}/screen", hallTerminal);
+      const { state } = await client.call("GET /api/v1/terminals/{terminal}/screen", atTerminal);
       return state === "result" ? true : undefined;
     });
-    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...hallTerminal, body: { keys: "**" } });
+    await client.call("POST /api/v1/terminals/{terminal}/keys", { ...atTerminal, body: { keys: "**" } });
   }
   return times;
 }

@@ -1,5 +1,6 @@
 // `npm run bench`: runs the benchmarks and prints each result beside its target or baseline, as a table or,
-// with `-- --json`, as one JSON object. Names after `--` select benchmarks.
+// with `-- --json`, as one JSON object. Names after `--` select benchmarks. `--keep`, `--only` and `--profile`
+// are options of the benchmark `university`.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { prepareBundledBoxes } from "../e2e/bundled-boxes.ts";
@@ -31,6 +32,17 @@ import { runBenchmarks as scans } from "./scans.ts";
 import { runBenchmarks as schoolYear } from "./school-year.ts";
 import { runBenchmarks as spool } from "./spool.ts";
 import { runBenchmarks as store } from "./store.ts";
+import { runBenchmarks as university } from "./university/run.ts";
+
+const { values, positionals } = parseArgs({
+  options: {
+    json: { type: "boolean", default: false },
+    keep: { type: "string" },
+    only: { type: "string" },
+    profile: { type: "boolean", default: false },
+  },
+  allowPositionals: true,
+});
 
 const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   decide,
@@ -55,13 +67,10 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   spool,
   store,
   written: diskWrites,
+  university: () => university(values),
   cluster: runBenchmarks,
 };
 
-const { values, positionals } = parseArgs({
-  options: { json: { type: "boolean", default: false } },
-  allowPositionals: true,
-});
 const unknown = positionals.filter((name) => !Object.hasOwn(benchmarks, name));
 if (unknown.length > 0) {
   console.error(`There is no bench ${unknown.join(", ")}. There are: ${Object.keys(benchmarks).join(", ")}.`);

@@ -1,0 +1,70 @@
+// A furnished box that is running, with everybody who calls it signed in.
+import { newDirectory, removeDirectory, type TestBox } from "../../e2e/box-process.ts";
+import { Caller } from "./caller.ts";
+import {
+  administrator,
+  busiest,
+  groupOf,
+  loginOf,
+  password,
+  type Size,
+  siteAdministrator,
+  terminalOf,
+} from "./size.ts";
+
+export interface Campus {
+  readonly box: TestBox;
+  readonly size: Size;
+  readonly owner: Caller;
+  readonly administrator: Caller;
+  readonly siteAdministrator: Caller;
+  /** The person with the waiting jobs. */
+  readonly person: Caller;
+  /** The touch screen of the first terminal. */
+  readonly kiosk: Caller;
+  /** A folder for backups and paper. */
+  readonly scratch: string;
+  /** Ends the simulated servers that recipes have started, and removes the folder. */
+  readonly servers: AsyncDisposableStack;
+  /** Returns a number that it has not returned before. */
+  nextNumber(): number;
+}
+
+export async function signIn(box: TestBox, login: string): Promise<Caller> {
+  const browser = new Caller(box, "browser");
+  await browser.call("POST /session", { body: { login, password } });
+  return browser;
+}
+
+let lastNumber = 0;
+
+export async function openCampus(box: TestBox, size: Size): Promise<Campus> {
+  const owner = new Caller(box, "owner");
+  const kiosk = new Caller(box, "browser");
+  const { token } = await owner.call("POST /terminals/{terminal}/screens", {
+    params: { terminal: terminalOf(0) },
+  });
+  await kiosk.call("POST /kiosk", { body: { token } });
+  const servers = new AsyncDisposableStack();
+  return {
+    box,
+    size,
+    owner,
+    kiosk,
+    servers,
+    scratch: servers.adopt(await newDirectory(), removeDirectory),
+    administrator: await signIn(box, administrator),
+    siteAdministrator: await signIn(box, siteAdministrator),
+    person: await signIn(box, busiest),
+    nextNumber: () => ++lastNumber,
+  };
+}
+
+/** Changes a person, an account and a group, so that what the box has kept about them is out of date. */
+export async function changeSomething({ owner, nextNumber }: Campus): Promise<void> {
+  const n = nextNumber();
+  const params = { login: loginOf(1), name: groupOf(1) };
+  await owner.call("PATCH /users/{login}", { params, body: { name: `Name ${n}`, groups: [groupOf(n % 2)] } });
+  await owner.call("POST /users/{login}/top-ups", { params, body: { amount: 100, reason: "Change" } });
+  await owner.call("PUT /groups/{name}", { params, body: { title: `Title ${n}` } });
+}

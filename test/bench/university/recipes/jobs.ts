@@ -1,0 +1,205 @@
+// Recipes for the routes of jobs, orders, scans and the touch screen.
+import { randomUUID } from "node:crypto";
+import { onePagePdf } from "../../one-page.ts";
+import type { Campus } from "../campus.ts";
+import { listRules } from "../furnish.ts";
+import type { Recipe, Recipes } from "../route-cases.ts";
+import {
+  administrator,
+  busiest,
+  cardOf,
+  countTo,
+  loginOf,
+  password,
+  printerOf,
+  queue,
+  terminalOf,
+} from "../size.ts";
+import { after, putAndDelete } from "./paired.ts";
+import {
+  addScanner,
+  beginScan,
+  leaveTerminal,
+  listWaitingJobs,
+  makeScan,
+  onceFor,
+  openList,
+  openPrintRoom,
+  printJob,
+  printRoom,
+  scanOrder,
+  sendJob,
+  waitUntilPrinted,
+  waitUntilScanned,
+} from "./props.ts";
+import { waitingJob } from "./reads.ts";
+
+const printer = printerOf(0);
+const newJob: Recipe = async (campus) => ({ params: { job: await sendJob(campus) } });
+const strangersJob: Recipe = async (campus) => ({ params: { job: await sendJob(campus, "stranger") } });
+
+const release: Recipe = async (campus) => {
+  const job = await sendJob(campus);
+  return {
+    params: { job },
+    body: { shown: 500, purse: "credit" },
+    finish: () => waitUntilPrinted(campus, job),
+  };
+};
+
+/** Releases a job at a printer that is out of paper, so that there is something to stop. */
+const stuckJob: Recipe = async (campus) => {
+  const job = await sendJob(campus);
+  const setTrouble = (body: object) =>
+    campus.kiosk.call("PUT /kiosk/simulation/printers/{printer}", { params: { printer }, body });
+  await setTrouble({ trouble: "empty" });
+  await campus.owner.call("POST /jobs/{job}/release", {
+    params: { job },
+    body: { printer, purse: "credit" },
+  });
+  return { params: { job }, finish: () => setTrouble({}) };
+};
+
+/** Replaces the last rule by one that sends jobs of two copies to the administrator for approval. */
+const addApprovalRule = ({ owner, size }: Campus) => {
+  const rule = {
+    id: "approval",
+    when: { pagesOver: 1 },
+    action: { do: "approve", approver: { kind: "person", name: administrator } },
+  };
+  return owner.call("PUT /rules", { body: { rules: [...listRules(size).slice(1), rule] } });
+};
+
+async function sendJobToApprove(campus: Campus): Promise<{ params: { job: string }; body: object }> {
+  await addApprovalRule(campus);
+  const params = { job: await sendJob(campus) };
+  await campus.person.call("PATCH /me/jobs/{job}", { params, body: { copies: 2 } });
+  return { params, body: { printer } };
+}
+
+const decideApproval: Recipe = async (campus) => {
+  const input = await sendJobToApprove(campus);
+  await campus.person.call("POST /me/jobs/{job}/approval", input);
+  const { requests } = await campus.owner.call("GET /print-approvals");
+  const { number } = requests.find(({ job }: { job: string }) => job === input.params.job);
+  return { caller: campus.administrator, params: input.params, body: { number } };
+};
+
+async function placeOrder(campus: Campus): Promise<{ params: { order: string } }> {
+  await openPrintRoom(campus);
+  const { id } = await campus.person.call("POST /me/orders", {
+    body: { job: await sendJob(campus), copies: 1 },
+  });
+  return { params: { order: id } };
+}
+
+const quote: Recipe = async (campus) => ({ ...(await placeOrder(campus)), body: { price: 500 } });
+const acceptQuote: Recipe = async (campus) => {
+  const { params } = await placeOrder(campus);
+  await campus.owner.call("PUT /orders/{order}/quote", { params, body: { price: 500 } });
+  return { caller: campus.person, params, body: { price: 500, purse: "credit" } };
+};
+
+const atList =
+  (body?: object): Recipe =>
+  async (campus) => {
+    await openList(campus);
+    return body ? { body } : {};
+  };
+
+const atIdleScreen =
+  (body: object): Recipe =>
+  async (campus) => {
+    await leaveTerminal(campus, { willShowCard: "number" in body });
+    return { body };
+  };
+
+const addScreen: Recipe = async ({ owner }) => {
+  const params = { terminal: terminalOf(1) };
+  const { token } = await owner.call("POST /terminals/{terminal}/screens", { params });
+  const { screens } = await owner.call("GET /terminals/{terminal}/screens", { params });
+  return { params: { ...params, screen: screens[0].id }, body: { token } };
+};
+
+const scan = onceFor(makeScan);
+
+export const jobRecipes: Recipes = {
+  "POST /me/documents": () => ({ document: onePagePdf() }),
+  "POST /print-servers/driver-trials": () => ({ document: onePagePdf() }),
+  "POST /print-offers": () => ({ document: onePagePdf() }),
+  "DELETE /print-offers/{job}": () => ({ params: { job: randomUUID() } }),
+  "POST /jobs/acts": async (campus) => ({
+    body: { jobs: await listWaitingJobs(campus), what: { act: "keep" } },
+  }),
+  "POST /jobs/{job}/release": release,
+  "POST /me/jobs/{job}/release": release,
+  "DELETE /jobs/{job}": newJob,
+  "DELETE /me/jobs/{job}": newJob,
+  "POST /jobs/{job}/keep": waitingJob,
+  "POST /me/jobs/{job}/keep": newJob,
+  "PATCH /me/jobs/{job}": async (campus, trial) => ({
+    ...(await newJob(campus, trial)),
+    body: { color: "monochrome" },
+  }),
+  "POST /jobs/{job}/stop": stuckJob,
+  "POST /me/jobs/{job}/stop": stuckJob,
+  "POST /jobs/{job}/queue": async (campus, trial) => ({
+    ...(await newJob(campus, trial)),
+    body: { queue: `${queue}-${campus.size.printersOfQueue}` },
+  }),
+  "POST /jobs/{job}/assignment": strangersJob,
+  "POST /me/unclaimed/{job}": strangersJob,
+  "POST /me/jobs/{job}/approval": sendJobToApprove,
+  "POST /me/approvals/{job}": decideApproval,
+  "POST /print-approvals/{job}": decideApproval,
+  "DELETE /me/messages/{message}": async (campus) => {
+    const params = { job: await printJob(campus) };
+    await campus.owner.call("PUT /jobs/{job}/refund", { params, body: { reason: "Streaks" } });
+    return { params: { message: (await campus.person.call("GET /me/messages")).messages[0]?.id ?? "read" } };
+  },
+  "PUT /print-room": () => ({ body: printRoom }),
+  "POST /me/orders": async (campus) => {
+    await openPrintRoom(campus);
+    return { body: { job: await sendJob(campus) } };
+  },
+  "PUT /orders/{order}/quote": quote,
+  "PUT /me/orders/{order}": acceptQuote,
+  "PUT /orders/{order}/state": async (campus, trial) => ({
+    ...(await after("PUT /me/orders/{order}", acceptQuote)(campus, trial)),
+    caller: campus.owner,
+  }),
+  "POST /print-logs": ({ size, nextNumber }) => ({
+    document: countTo(size.people / 50)
+      .map(
+        (n) =>
+          `${printerOf(n % size.printers)} ${loginOf(n)} ${nextNumber()} [01/Dec/2025:10:00:00 +0000] total 1 - localhost Notes A4 one-sided`,
+      )
+      .join("\n"),
+  }),
+  "POST /terminals/{terminal}/card": atIdleScreen({ number: cardOf(0) }),
+  "POST /kiosk/card": atIdleScreen({ number: cardOf(0) }),
+  "POST /kiosk/sign-in": atIdleScreen({ login: busiest, secret: password }),
+  "POST /terminals/{terminal}/keys": atList({ keys: "0#" }),
+  "POST /kiosk/keys": atList({ keys: "0#" }),
+  "POST /kiosk/activity": atList(),
+  "POST /kiosk/read": atList(),
+  "POST /kiosk/unlock": atList({ secret: "1234" }),
+  "POST /terminals/{terminal}/screens": () => ({ params: { terminal: terminalOf(1) } }),
+  "DELETE /terminals/{terminal}/screens/{screen}": addScreen,
+  "POST /kiosk": addScreen,
+  ...putAndDelete("/scanning/scanners/{scanner}", () => ({
+    params: { scanner: "other" },
+    body: { title: "Other" },
+  })),
+  "POST /kiosk/scan": async (campus) => {
+    await addScanner(campus);
+    await openList(campus);
+    return { body: scanOrder, finish: () => waitUntilScanned(campus) };
+  },
+  "PUT /kiosk/scan": (campus) => beginScan(campus).then(() => ({})),
+  "DELETE /kiosk/scan": (campus) => beginScan(campus).then(() => ({})),
+  "DELETE /scans/{scan}": makeScan,
+  "DELETE /me/scans/{scan}": makeScan,
+  "PUT /me/scans/{scan}": scan,
+  "POST /me/scans/{scan}/keep": makeScan,
+};

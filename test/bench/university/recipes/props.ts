@@ -1,0 +1,189 @@
+// Makes the records that several recipes need: a person, a job, a scan, a payment.
+import {
+  startStripe,
+  stripeKey,
+  stripeWebhookSecret,
+} from "../../../../daemon/demo/payments/stripe-server.ts";
+import { sameCardMs } from "../../../../daemon/terminals/states-and-timeouts.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { until } from "../../../e2e/box-process.ts";
+import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
+import { scannedPage } from "../../../fakes/scanned-page.ts";
+import { type Answer, Caller } from "../caller.ts";
+import { type Campus, signIn } from "../campus.ts";
+import { sendJobs } from "../furnish.ts";
+import { busiest, cardOf, groupOf, password, printerOf, terminalOf, tillOf } from "../size.ts";
+
+type Json = Answer["json"];
+
+/** Runs `make` once for each running box. */
+export function onceFor<Result>(
+  make: (campus: Campus) => Promise<Result>,
+): (campus: Campus) => Promise<Result> {
+  const results = new WeakMap<Campus, Promise<Result>>();
+  return (campus) => {
+    const result = results.get(campus) ?? make(campus);
+    results.set(campus, result);
+    return result;
+  };
+}
+
+export const newName = ({ nextNumber }: Campus): string => `new-${nextNumber()}`;
+export const newCard = ({ nextNumber }: Campus): string => `FEED${String(nextNumber()).padStart(6, "0")}`;
+export const newDigits = ({ nextNumber }: Campus): string => String(83_920_617 + 1_009 * nextNumber());
+
+export async function addPerson(campus: Campus): Promise<{ login: string; id: string }> {
+  const login = newName(campus);
+  const body = { login, limited: true, groups: [groupOf(1)], email: `${login}@university.example` };
+  return { login, id: (await campus.owner.call("POST /users", { body })).id };
+}
+
+/** For requests that change how somebody signs in. */
+export async function signInNewPerson(campus: Campus): Promise<{ login: string; caller: Caller }> {
+  const { login } = await addPerson(campus);
+  await campus.owner.call("PUT /users/{login}/password", { params: { login }, body: { password } });
+  return { login, caller: await signIn(campus.box, login) };
+}
+
+export async function beginVisit({ box }: Campus): Promise<{ login: string; caller: Caller }> {
+  const caller = new Caller(box, "browser");
+  return { caller, login: (await caller.call("POST /visits")).login };
+}
+
+export async function listUserIds({ owner }: Campus, limit: number): Promise<string[]> {
+  const { users } = await owner.call("GET /users", { query: { group: groupOf(0), limit } });
+  return users.map(({ id }: Json) => id);
+}
+
+/** Returns the ids of the oldest jobs that wait. Recipes that end a job send one of their own. */
+export const listWaitingJobs = onceFor(async ({ owner }): Promise<string[]> => {
+  const { jobs } = await owner.call("GET /jobs", {
+    query: { held: true, user: busiest, sort: "number", limit: 500 },
+  });
+  return jobs.map(({ id }: Json) => id);
+});
+
+export async function sendJob({ box, owner }: Campus, login = busiest): Promise<string> {
+  const [job] = await sendJobs(box, [login]);
+  return (await owner.call("GET /jobs/{job}", { params: { job } })).id;
+}
+
+export const waitUntilPrinted = ({ owner }: Campus, job: string): Promise<true> =>
+  until("the end of a job", async () => {
+    const { state } = await owner.call("GET /jobs/{job}", { params: { job } });
+    return state === "completed" || undefined;
+  });
+
+export async function printJob(campus: Campus): Promise<string> {
+  const job = await sendJob(campus);
+  const body = { printer: printerOf(0), purse: "credit" };
+  await campus.owner.call("POST /jobs/{job}/release", { params: { job }, body });
+  await waitUntilPrinted(campus, job);
+  return job;
+}
+
+export async function payAtTill({ owner }: Campus): Promise<{ receipt: string; payment: string }> {
+  const params = { till: tillOf(0) };
+  const { receipt } = await owner.call("POST /tills/{till}/payments", {
+    params,
+    body: { login: busiest, amount: 100 },
+  });
+  const { lines } = await owner.call("GET /tills/{till}/lines", { params, query: { limit: 1 } });
+  return { receipt, payment: lines[0].id };
+}
+
+export const addSource = onceFor(async ({ owner }) => {
+  const params = { source: "registry" };
+  await owner.call("PUT /sources/{source}", { params, body: { scim: {} } });
+  return { params };
+});
+
+export const copier = { address: "simulated:copier", interface: "codes" };
+export const addCopier = onceFor(async ({ owner }) => {
+  const params = { copier: "copier" };
+  await owner.call("PUT /copiers/{copier}", { params, body: copier });
+  return { params };
+});
+
+export const printRoom = { open: true, papers: [], bindings: [] };
+export const openPrintRoom = onceFor(({ owner }) => owner.call("PUT /print-room", { body: printRoom }));
+
+export const addContract = onceFor(async ({ owner, servers }) => {
+  const stripe = servers.use(await startStripe());
+  const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };
+  const input = { params: { contract: "cards" }, body: { provider: "stripe", offered: true, fields } };
+  await owner.call("PUT /payment-contracts/{contract}", input);
+  return { ...input, stripe, checkout: { contract: "cards", amount: 50_000 } };
+});
+
+/** Pays on the web, and returns the payment once the box has booked it. */
+export async function payOnline(campus: Campus): Promise<{ params: { payment: string } }> {
+  const { stripe, checkout } = await addContract(campus);
+  const { payment } = await campus.person.call("POST /me/payments", { body: checkout });
+  Object.assign(stripe.payments.at(-1) ?? {}, { end: "paid" });
+  await campus.owner.call("POST /payments/{payment}/question", { params: { payment } });
+  return { params: { payment } };
+}
+
+const firstTerminal = { terminal: terminalOf(0) };
+
+export const pressKeys = ({ owner }: Campus, keys: string): Promise<Json> =>
+  owner.call("POST /terminals/{terminal}/keys", { params: firstTerminal, body: { keys } });
+
+export const showCard = ({ owner }: Campus, number = cardOf(0)): Promise<Json> =>
+  owner.call("POST /terminals/{terminal}/card", { params: firstTerminal, body: { number } });
+
+export const waitForScreen = ({ owner }: Campus, wanted: string): Promise<Json> =>
+  until(
+    `the screen "${wanted}"`,
+    async () => {
+      const screen = await owner.call("GET /terminals/{terminal}/screen", { params: firstTerminal });
+      return screen.state === wanted ? screen : undefined;
+    },
+    8_000,
+  );
+
+/** Signs out at the first terminal. A terminal ignores a card that comes again at once, hence the pause. */
+export async function leaveTerminal(campus: Campus, { willShowCard = true } = {}): Promise<void> {
+  await until(
+    "the idle screen",
+    async () => (await pressKeys(campus, "*")).state === "idle" || undefined,
+    8_000,
+  );
+  if (willShowCard) await systemClock.sleep(sameCardMs);
+}
+
+/** Signs the busiest person in at the first terminal, and reads their messages. */
+export async function openList(campus: Campus): Promise<void> {
+  await leaveTerminal(campus, { willShowCard: false });
+  await campus.kiosk.call("POST /kiosk/sign-in", { body: { login: busiest, secret: password } });
+  const { messages } = await campus.person.call("GET /me/messages");
+  for (const { id } of messages) await campus.kiosk.call("POST /kiosk/read", { body: { message: id } });
+  await waitForScreen(campus, "list");
+}
+
+export const addScanner = onceFor(async ({ owner, servers }) => {
+  const { address } = servers.use(await startEsclScanner(scannedPage));
+  const input = { params: { scanner: "scanner" }, body: { ...firstTerminal, escl: address } };
+  await owner.call("PUT /scanning/scanners/{scanner}", input);
+  return input;
+});
+
+export const scanOrder = { scanner: "scanner", color: "grey", duplex: false, to: "portal" };
+
+export const waitUntilScanned = ({ kiosk }: Campus): Promise<true> =>
+  until("a scan", async () => (await kiosk.call("GET /kiosk/scan")).state === "ready" || undefined, 8_000);
+
+export async function beginScan(campus: Campus): Promise<void> {
+  await addScanner(campus);
+  await openList(campus);
+  await campus.kiosk.call("POST /kiosk/scan", { body: scanOrder });
+  await waitUntilScanned(campus);
+}
+
+export async function makeScan(campus: Campus): Promise<{ params: { scan: string } }> {
+  await beginScan(campus);
+  await campus.kiosk.call("PUT /kiosk/scan", { body: { act: "send" } });
+  await leaveTerminal(campus, { willShowCard: false });
+  return { params: { scan: (await campus.person.call("GET /me/scans")).scans[0].id } };
+}

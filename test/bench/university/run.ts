@@ -1,0 +1,109 @@
+// `npm run bench -- university`: measures every route, screen and timer of a box that serves a university,
+// and of one with a tenth of it. Prints the offenders, worst first, and fails if there is one.
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
+import type { Figure } from "../figure.ts";
+import type { Case } from "./case.ts";
+import { furnishOnce } from "./furnished-data.ts";
+import { summarizeProfile } from "./profile.ts";
+import { listRouteCases } from "./route-cases.ts";
+import { divideSize } from "./size.ts";
+import { listScreenCases, unmeasuredScreens } from "./screen-cases.ts";
+import { listTimerCases } from "./timer-cases.ts";
+import { unmeasuredRoutes } from "./unmeasured.ts";
+import { measureWaitsWhileBrowsing } from "./browsing.ts";
+import { Stage } from "./stage.ts";
+import {
+  computeExcess,
+  computeGrowth,
+  formatResult,
+  formatResults,
+  maxGrowth,
+  minJudgedMs,
+  type Result,
+  summarizeResults,
+} from "./verdict.ts";
+
+interface UniversityOptions {
+  /** A folder in which the furnished data stay for the next run. */
+  readonly keep?: string;
+  /** A regular expression that selects cases by their names. */
+  readonly only?: string;
+  /** Also writes a processor profile of each case. */
+  readonly profile?: boolean;
+}
+
+export async function runBenchmarks({ keep, only = "", profile }: UniversityOptions): Promise<Figure[]> {
+  const folder = keep ?? (await newDirectory());
+  const openStage = async (name: string, divisor: number): Promise<Stage> => {
+    await furnishOnce(join(folder, name), divideSize(divisor));
+    return new Stage(join(folder, name), divideSize(divisor));
+  };
+  const tenth = await openStage("tenth", 10);
+  const full = await openStage("full", 1);
+  const isChosen = (name: string): boolean => new RegExp(only).test(name);
+  const results: Result[] = [];
+  const waits: Figure[] = [];
+  try {
+    const cases = (await listCases(full)).filter(({ name }) => isChosen(name));
+    if (cases.length === 0 && !isChosen(browsing))
+      throw new Error(`No route, screen or timer matches ${only}.`);
+    for (const each of cases) {
+      const result = await measureAtBothSizes(each, full, tenth);
+      results.push(result);
+      console.error(formatResult(result));
+      if (profile && !("failure" in result)) await writeProfile(each, full);
+    }
+    if (isChosen(browsing)) {
+      // The writing routes have changed the copy, so this begins with a new one.
+      if (cases.length > 0) await full.close();
+      waits.push(...(await measureWaitsWhileBrowsing((await full.open()).campus)));
+    }
+  } finally {
+    await Promise.all([full.close(), tenth.close()]);
+    if (keep === undefined) await removeDirectory(folder);
+  }
+  for (const [name, reason] of listUnmeasured())
+    if (isChosen(name)) console.error(`Not measured: ${name}: ${reason}.`);
+  const offenders = results.filter((result) => computeExcess(result) > 1);
+  if (offenders.length > 0) console.error(`\nOffenders, worst first:\n\n${formatResults(offenders)}\n`);
+  if (offenders.length > 0 || waits.some(({ ratio }) => ratio > 1)) process.exitCode = 1;
+  return [...summarizeResults(results), ...waits];
+}
+
+/** The name by which `--only` selects the waits at a terminal. */
+const browsing = "waits while browsing";
+
+/** Writing routes come last, because they change the university. */
+async function listCases(stage: Stage): Promise<Case[]> {
+  const isWrite = ({ name }: Case): number => Number(/^(POST|PUT|PATCH|DELETE) /.test(name));
+  const timers = await listTimerCases((await stage.open()).box);
+  return [...listRouteCases(), ...listScreenCases(), ...timers].toSorted((a, b) => isWrite(a) - isWrite(b));
+}
+
+const listUnmeasured = (): [string, string][] =>
+  Object.entries({ ...unmeasuredRoutes, ...unmeasuredScreens });
+
+async function measureAtBothSizes(each: Case, full: Stage, tenth: Stage): Promise<Result> {
+  const { name } = each;
+  const large = await full.measure(each);
+  if ("failure" in large || large.cold.isCutShort || large.cold.total <= minJudgedMs)
+    return { name, ...large };
+  const small = await tenth.measure(each);
+  if ("failure" in small) return { name, failure: `at a tenth: ${small.failure}` };
+  let growth = computeGrowth(large.cold, small.cold);
+  // A garbage collection on either side changes the ratio, so a narrow miss is measured again.
+  if (growth > maxGrowth && growth < 2 * maxGrowth)
+    growth = Math.min(
+      growth,
+      computeGrowth(await full.sample(each, "cold"), await tenth.sample(each, "cold")),
+    );
+  return { name, ...large, growth };
+}
+
+async function writeProfile(each: Case, stage: Stage): Promise<void> {
+  const file = join(tmpdir(), `${each.name.replaceAll(/\W+/g, "-")}.cpuprofile`);
+  await stage.sample(each, "cold", file);
+  console.error(`${file}\n${await summarizeProfile(file)}`);
+}

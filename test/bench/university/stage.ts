@@ -1,0 +1,92 @@
+// Runs a probed box on a copy of the furnished data, and measures cases on it.
+import { errorMessage } from "../../../daemon/domain/error-message.ts";
+import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
+import { type Campus, changeSomething, openCampus } from "./campus.ts";
+import type { Case } from "./case.ts";
+import { configOf } from "./furnish.ts";
+import { copyFurnished } from "./furnished-data.ts";
+import { askProbe, measureAct, type Sample, startProbedBox } from "./probe.ts";
+import type { Size } from "./size.ts";
+import { type Measured, maxHoldMs, minJudgedMs } from "./verdict.ts";
+
+/** An act that costs more than this is measured once. */
+const longMs = 1_500;
+
+const takeLesser = (a: Sample, b: Sample): Sample => ({
+  ...b,
+  hold: Math.min(a.hold, b.hold),
+  total: Math.min(a.total, b.total),
+});
+
+export class Stage {
+  readonly #folder: string;
+  readonly #size: Size;
+  #data: string | undefined;
+  #running: { readonly box: BoxProcess; readonly campus: Campus } | undefined;
+
+  constructor(folder: string, size: Size) {
+    this.#folder = folder;
+    this.#size = size;
+  }
+
+  /** Starts the box unless it is running. */
+  async open(): Promise<{ readonly box: BoxProcess; readonly campus: Campus }> {
+    if (this.#running) return this.#running;
+    this.#data ??= await copyFurnished(this.#folder);
+    const box = await startProbedBox(this.#data, configOf(this.#size));
+    await askProbe(box, "settle");
+    this.#running = { box, campus: await openCampus(box, this.#size) };
+    return this.#running;
+  }
+
+  async close(): Promise<void> {
+    await this.#kill();
+    if (this.#data) await removeDirectory(this.#data);
+    this.#data = undefined;
+  }
+
+  async #kill(): Promise<void> {
+    await this.#running?.box.kill();
+    await this.#running?.campus.servers.disposeAsync();
+    this.#running = undefined;
+  }
+
+  async sample(each: Case, state: "cold" | "warm", profile?: string): Promise<Sample> {
+    const { box, campus } = await this.open();
+    const act = await each.prepare(campus);
+    if (state === "cold") await changeSomething(campus);
+    if (profile) await askProbe(box, "profile");
+    const sample = await measureAct(box, act);
+    if (profile) await askProbe(box, "save", profile);
+    if (sample.isCutShort) await this.#kill();
+    return sample;
+  }
+
+  /**
+   * Measures a case for the first time, warm, and cold after a change. A turn near the bound may be the garbage
+   * collector's, so it is measured again and the lesser figure counts.
+   */
+  async measure(each: Case): Promise<Measured | { readonly failure: string }> {
+    try {
+      const first = await this.sample(each, "cold");
+      if (first.isCutShort || first.total > longMs) {
+        const isOnce = first.isCutShort || first.total > 4 * longMs;
+        const cold = isOnce ? first : await this.sample(each, "cold");
+        return { first, cold, warm: cold };
+      }
+      const repeat = async (state: "cold" | "warm"): Promise<Sample> => {
+        const sample = await this.sample(each, state);
+        const isDoubtful = sample.hold > maxHoldMs && sample.hold < 4 * maxHoldMs;
+        return isDoubtful ? takeLesser(sample, await this.sample(each, state)) : sample;
+      };
+      const warm = await repeat("warm");
+      return {
+        first,
+        warm,
+        cold: first.total < minJudgedMs ? first : takeLesser(first, await repeat("cold")),
+      };
+    } catch (error) {
+      return { failure: errorMessage(error) };
+    }
+  }
+}

@@ -1,0 +1,69 @@
+// Judges what was measured against the bounds, and prints it.
+import { type Figure, figureAtMost } from "../figure.ts";
+import type { Sample } from "./probe.ts";
+
+export const maxHoldMs = 50;
+/** A line of an answer may cost this many times what it costs at a tenth of the size. */
+export const maxGrowth = 12;
+/** The growth of what costs less than this is not judged. */
+export const minJudgedMs = 10;
+
+export interface Measured {
+  /** The first time since the box started, which also loads and compiles code. */
+  readonly first: Sample;
+  /** After a change of a person, an account and a group. */
+  readonly cold: Sample;
+  readonly warm: Sample;
+}
+
+export type Result = { readonly name: string } & (
+  | (Measured & { readonly growth?: number })
+  | { readonly failure: string }
+);
+
+export const computeGrowth = (full: Sample, tenth: Sample): number =>
+  full.total / full.lines / (tenth.total / tenth.lines);
+
+/** Returns how many times a result exceeds its bounds. Above 1 it is an offender. */
+export function computeExcess(result: Result): number {
+  if ("failure" in result) return Number.POSITIVE_INFINITY;
+  const { first, cold, warm, growth = 0 } = result;
+  return Math.max(Math.max(first.hold, cold.hold, warm.hold) / maxHoldMs, growth / maxGrowth);
+}
+
+export function formatResult(result: Result): string {
+  if ("failure" in result) return `| ${result.name} | not measured: ${result.failure} | | | | | |`;
+  const { name, first, cold, warm, growth } = result;
+  const times = [first.hold, cold.hold, warm.hold, cold.total].map((ms) => Math.round(ms));
+  const lines = cold.isCutShort ? "cut short" : cold.lines;
+  return `| ${[name, ...times, lines, growth?.toFixed(1) ?? ""].join(" | ")} |`;
+}
+
+export const formatResults = (results: readonly Result[]): string =>
+  [
+    "| case | longest turn, first (ms) | cold | warm | in all | lines | growth a line |",
+    "|---|---|---|---|---|---|---|",
+    ...results.toSorted((a, b) => computeExcess(b) - computeExcess(a) || 0).map(formatResult),
+  ].join("\n");
+
+export function summarizeResults(results: readonly Result[]): Figure[] {
+  if (results.length === 0) return [];
+  const offenders = results.filter((result) => computeExcess(result) > 1).length;
+  const measured = results.flatMap((result) => ("failure" in result ? [] : [result]));
+  const hold = Math.max(
+    0,
+    ...measured.flatMap(({ first, cold, warm }) => [first.hold, cold.hold, warm.hold]),
+  );
+  const growth = Math.max(0, ...measured.map((result) => result.growth ?? 0));
+  const note = `at most; ${offenders} of ${results.length} cases exceed a bound or failed`;
+  return [
+    figureAtMost("university: the longest turn of any case", hold, "ms", maxHoldMs, note),
+    figureAtMost(
+      "university: cost of a line against a tenth of the size",
+      growth,
+      "times",
+      maxGrowth,
+      "at most",
+    ),
+  ];
+}
