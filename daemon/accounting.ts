@@ -25,10 +25,12 @@ import type { Command, CommandName, Outcome } from "./state/commands.ts";
 import { type EndedJob, JobIndex } from "./state/job-index.ts";
 import { KeptRecords } from "./state/kept-records.ts";
 import { keys, type OutboxRow, type Records } from "./state/keys.ts";
+import { listTextWrites, mayBeLong, parseStored } from "./state/long-records.ts";
 import { People } from "./state/people.ts";
 import { type Answer, answerQuery, type Query, type QueryName } from "./state/queries.ts";
 import type { StateReader } from "./state/reader.ts";
 import { prepareRights } from "./state/rights.ts";
+import { hasTables } from "./state/tables.ts";
 
 /** A change to the replicated state. Subscribers receive changes in the order of their commits. */
 export type Fact =
@@ -124,14 +126,16 @@ const pollIntervalMs = 50;
 type TrimmedPrefix =
   | ("/k/receipt/" | "/q/lock/" | "/q/session/" | "/q/delegation/" | "/q/account/" | "/q/allowance/")
   | ("/q/payment/" | "/q/paid/" | "/q/refund/" | "/q/user/" | "/q/order/")
-  | ("/q/token/" | "/q/linked/" | "/q/usage/");
+  | ("/q/token/" | "/q/linked/" | "/q/usage/" | "/q/received-mail/" | "/q/received-mails")
+  | ("/q/mail-order/mail/" | "/q/mail-order/push/" | "/q/mail-orders");
 
 /** Key prefixes of records in which only some parts expire. */
 export type AmendedPrefix =
   | ("/q/message/" | "/q/erased/" | "/q/rules" | "/q/rules-before/" | "/q/voucher-batch/" | "/q/till-state/")
   | ("/q/order/" | "/q/refund/" | "/q/large-acts" | "/q/api-keys" | "/q/report-mails" | "/q/mail-orders")
   | ("/q/run/" | "/k/receipt/" | "/q/user/" | "/q/unit/" | "/q/printer/" | "/q/queue/" | "/q/terminal/")
-  | ("/q/copier/" | "/q/till/" | "/q/source/" | "/q/rule-part/");
+  | ("/q/copier/" | "/q/till/" | "/q/source/" | "/q/rule-part/")
+  | ("/q/mail-order/mail/" | "/q/mail-order/push/");
 
 export interface AccountingDeps {
   /** This box's id, if it is part of a cluster. */
@@ -316,10 +320,18 @@ export class BoxAccounting implements Accounting {
       if (++checked % amendBatchSize === 0) await breathe?.();
       // A prefix without a final slash is the key of a single record.
       if (!prefix.endsWith("/") && key !== prefix) continue;
-      const after = change(JSON.parse(value), key.slice(prefix.length));
+      // The parts of a long record must be those of the same moment as its own value.
+      if (mayBeLong(key) && replica.get(key)?.revision !== revision) continue;
+      const before = parseStored(key, value, (part) => replica.get(part)) as Records[P];
+      const was = JSON.stringify(before);
+      const after = change(before, key.slice(prefix.length));
       const text = after === undefined ? undefined : JSON.stringify(after);
-      if (text === value) continue;
-      const answer = await store.commit({ compares: [{ key, revision }], writes: [{ key, value: text }] });
+      if (text === was) continue;
+      const writes = listTextWrites(key, text, value, hasTables(this.#reader));
+      const answer = await store.commit({
+        compares: [{ key, revision }],
+        writes: writes.map(([key, value]) => ({ key, value })),
+      });
       if (answer.committed) amended += 1;
     }
     return amended;

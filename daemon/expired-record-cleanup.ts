@@ -6,6 +6,13 @@ import type { Account } from "./domain/account.ts";
 import { readBookedPayment } from "./domain/booked-payment.ts";
 import { dateAt, firstDayOfNextSpan } from "./domain/calendar.ts";
 import { type CommandId, ownerOf, type UserId, isUserAccount } from "./domain/ids.ts";
+import {
+  isMailOrderOld,
+  type MailOrder,
+  mailWays,
+  type ReceivedMail,
+  receivedMailRetentionMs,
+} from "./domain/mail-queue.ts";
 import { type Allowance, outstandingAllowance } from "./domain/offline-allowance.ts";
 import { type Payment, type PaymentState, reversalWindowMs } from "./domain/payment.ts";
 import { isOpenOrder, type PrintRoomOrder } from "./domain/print-room-order.ts";
@@ -113,6 +120,7 @@ export async function trimStore({
   if (isClockRight) await trimMoney({ accounting, clock });
   await trimPayments({ accounting, books, clock, allHave });
   await trimVisits({ accounting, clock });
+  if (isClockRight) await trimMails({ accounting, clock });
   return { receipts, locks, sessions };
 }
 
@@ -126,6 +134,18 @@ const isOldAt =
     Math.abs(now - at) >= retentionMs;
 
 type TrimmingAccess = Pick<TrimmingParts, "accounting" | "clock">;
+
+/** Deletes the queued mails that no box has sent in time, and forgets old incoming mails. */
+async function trimMails({ accounting, clock }: TrimmingAccess): Promise<void> {
+  const now = clock.now();
+  const breathe = (): Promise<void> => clock.sleep(0);
+  const isUnsent = (order: MailOrder): boolean => isMailOrderOld(order, now);
+  for (const way of mailWays) await accounting.trim(`/q/mail-order/${way}/`, isUnsent, breathe);
+  await accounting.trim("/q/mail-orders", (orders) => orders.every(isUnsent), breathe);
+  const isForgotten = ({ at }: ReceivedMail): boolean => isOldAt(now)(at, receivedMailRetentionMs);
+  await accounting.trim("/q/received-mail/", isForgotten, breathe);
+  await accounting.trim("/q/received-mails", (mails) => Object.values(mails).every(isForgotten), breathe);
+}
 
 /** Deletes refund requests and print-room orders that ended some weeks ago. */
 async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {

@@ -1,5 +1,6 @@
 // Sums the statements of a closed month. A budget's row stands in the first statement whose month ends after the
 // row's date and whose closing comes after the row in the ledger.
+import { assert } from "../domain/bug.ts";
 import { dateAt } from "../domain/calendar.ts";
 import {
   type BudgetStatement,
@@ -14,6 +15,7 @@ import {
   type StatementLineKind,
   statementLineKinds,
   sumStatementLines,
+  toBudgetListAct,
 } from "../domain/closed-month.ts";
 import { defined } from "../domain/defined.ts";
 import { type AccountId, revenueAccount, rowId, type UserId } from "../domain/ids.ts";
@@ -52,13 +54,16 @@ function findClosing(books: BooksFile, month: string): StoredClosing | undefined
   const found = books.database
     .prepare(`SELECT seq, at, ${fieldSql("closing")} AS closing FROM row WHERE id = ?`)
     .get(rowId(`${closingIdPrefix}${month}`, 0));
-  return (
-    found && {
-      seq: Number(found["seq"]),
-      at: Number(found["at"]),
-      closing: JSON.parse(String(found["closing"])) as MonthClosing,
-    }
-  );
+  if (!found) return undefined;
+  const { more, ...closing } = JSON.parse(String(found["closing"])) as MonthClosing;
+  const select = books.database.prepare(`SELECT ${fieldSql("budgets")} AS budgets FROM row WHERE id = ?`);
+  const further = Array.from({ length: more?.rows ?? 0 }, (_, n) => {
+    const row = select.get(rowId(toBudgetListAct(month, more?.list ?? "", n), 0));
+    assert(row !== undefined, `the budgets of ${month} stand in the ledger before its closing`);
+    return JSON.parse(String(row["budgets"])) as readonly ClosedBudget[];
+  });
+  const budgets = closing.budgets.concat(...further);
+  return { seq: Number(found["seq"]), at: Number(found["at"]), closing: { ...closing, budgets } };
 }
 
 /** Sums a closed month's statements, in the order of their numbers. Undefined if the month is not closed. */

@@ -9,7 +9,7 @@ import type { Decide, Engine } from "./engine.ts";
  * Matches the store keys of records that hold document titles. Other records, such as printers, have a
  * `title` that is not secret.
  */
-const titleKeyPattern = /^\/(?:q\/(?:job|message|order)\/|q\/mail-orders$|k\/(?:row|receipt)\/)/;
+const titleKeyPattern = /^\/(?:q\/(?:job|message|order|mail-order)\/|q\/mail-orders$|k\/(?:row|receipt)\/)/;
 
 /** Encrypts (`seal`) and decrypts (`open`) the titles inside a JSON text. */
 export interface TitleTexts {

@@ -44,7 +44,7 @@ export interface ApiKey {
   readonly seenAt?: number;
 }
 
-export const maxApiKeys = 100;
+export const maxApiKeys = 500;
 /** Prefix of every key's token, so that secret scanners can recognise a leaked one. */
 export const keyPrefix = "quoin_";
 

@@ -50,7 +50,7 @@ export interface LargeAct {
 
 /** Time after which an unapproved action is dropped. */
 export const approvalTimeoutMs = 7 * 24 * 60 * 60 * 1000;
-export const maxLargeActs = 200;
+export const maxLargeActs = 1_000;
 
 /**
  * Whether a new rule for two-person approval raises or removes one of the limits above which approval is

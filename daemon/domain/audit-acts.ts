@@ -116,6 +116,7 @@ export const auditActs = {
   "quota reset": { thing: "limits", person: "subject" },
   "budget set": { thing: "money" },
   "budget removed": { thing: "money" },
+  "month prepared": { thing: "money" },
   "month closed": { thing: "money" },
   "budget member added": { thing: "money", person: "subject" },
   "budget member removed": { thing: "money", person: "subject" },

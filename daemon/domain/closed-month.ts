@@ -22,7 +22,9 @@ export interface MonthClosing {
   readonly site: string;
   /** Letters that change with a restore, because numbers of a closing that was lost may be on paper. */
   readonly series?: string;
+  /** The first budgets. The others stand in the rows that `more` names, which come before the closing. */
   readonly budgets: readonly ClosedBudget[];
+  readonly more?: { readonly list: string; readonly rows: number };
   /** The names of the boxes that had not reported since before the month's end. */
   readonly silentBoxes: readonly string[];
 }
@@ -35,6 +37,28 @@ export const lastDayOfMonth = (month: string): string => addDays(`${nextMonth(mo
 
 /** Starts the id of the ledger row that closes a month. The month follows. */
 export const closingIdPrefix = "month.";
+
+/** The operation that writes one row of a month's further budgets. `list` differs for each attempt to close it. */
+export const toBudgetListAct = (month: string, list: string, n: number): string =>
+  `month-budgets.${month}.${list}.${n}`;
+
+/** A row takes budgets until their text has this length. */
+const budgetsLengthPerRow = 32_000;
+
+/** Divides a month's budgets among rows of the ledger. There is always a first row. */
+export function divideBudgets(budgets: readonly ClosedBudget[]): ClosedBudget[][] {
+  const rows: ClosedBudget[][] = [[]];
+  let length = 0;
+  for (const budget of budgets) {
+    if (length >= budgetsLengthPerRow) {
+      rows.push([]);
+      length = 0;
+    }
+    rows.at(-1)?.push(budget);
+    length += JSON.stringify(budget).length + 1;
+  }
+  return rows;
+}
 
 /** Formats a number such as `2026-11-KQZ-003`. `place` counts the month's statements from 1. */
 export const formatStatementNumber = ({ month, series }: MonthClosing, place: number): string =>

@@ -5,7 +5,7 @@
 import type { Actor } from "./actor.ts";
 import type { Alert } from "./alert.ts";
 import type { AuditChange } from "./audit-changes.ts";
-import type { MonthClosing } from "./closed-month.ts";
+import type { ClosedBudget, MonthClosing } from "./closed-month.ts";
 import type { DocumentFormat, SizeClass } from "./document.ts";
 import type { Grant } from "./grant.ts";
 import type {
@@ -290,6 +290,8 @@ export interface AuditRow extends RowBase {
   readonly receipt?: string;
   /** Set on the row that closes a month. */
   readonly closing?: MonthClosing;
+  /** Set on a row that lists further budgets of a month that is being closed. */
+  readonly budgets?: readonly ClosedBudget[];
 }
 
 /**

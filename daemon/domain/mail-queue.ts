@@ -1,6 +1,7 @@
 // The queue of outgoing mails and push messages: notifications to users, and alerts about incidents. Each
 // queued message is sent by exactly one box of the cluster.
 import type { BoxId, UserId } from "./ids.ts";
+import { dayMs } from "./time-units.ts";
 import type { Message } from "./user-notification.ts";
 
 /** An incident's description and remedy, by language. */
@@ -20,6 +21,25 @@ export type MailOrder = {
       readonly isOver: boolean;
     }
 );
+
+/** The two queues. A box without a mail server takes only from that of push messages. */
+export const mailWays = ["mail", "push"] as const;
+export type MailWay = (typeof mailWays)[number];
+
+/** A box claims this many queued mails in one command, which reads two keys for each. */
+export const mailOrdersPerClaim = 200;
+
+/** A queued mail that no box has sent within a day is dropped. */
+export const isMailOrderOld = ({ at }: Pick<MailOrder, "at">, now: number): boolean => now - at >= dayMs;
+
+/** An incoming mail, remembered so that it is processed once although it is delivered twice. */
+export interface ReceivedMail {
+  readonly at: number;
+  readonly isOver: boolean;
+}
+
+/** Mail servers retry a delivery for up to five days. */
+export const receivedMailRetentionMs = 5 * dayMs;
 
 /**
  * How long a box has to send the mails of a queue entry that it has claimed. After that, another box sends
@@ -46,6 +66,9 @@ export interface Incident {
   /** When the last mail announcing this incident was sent. */
   readonly mailedAt?: number;
 }
+
+/** The most incidents that are open, or have just ended, in a cluster. */
+export const maxIncidents = 20_000;
 
 /** A flapping incident is mailed at most once in this interval. */
 export const mailPauseMs = 60 * 60_000;

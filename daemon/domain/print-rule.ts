@@ -83,6 +83,8 @@ export interface Rule {
 
 /** Every release runs all rules, so their number is limited. */
 export const maxRules = 2_000;
+/** The most groups, departments, logins, queues or printers that one condition lists. */
+export const maxNamesInCondition = 1_000;
 
 /** All of a site's rules, in order. */
 export interface RuleBook {

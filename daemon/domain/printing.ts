@@ -174,3 +174,6 @@ export interface TerminalScreen {
   readonly terminal: TerminalName;
   readonly createdAt: number;
 }
+
+/** One queue can hold every printer of a large site. */
+export const maxQueuePrinters = 5_000;

@@ -57,7 +57,7 @@ export interface Scanning {
   readonly version?: number;
 }
 
-export const maxScanners = 500;
+export const maxScanners = 2_500;
 const MB = 1_000_000;
 export const noScanning: Scanning = { scanners: [], to: "portal", mailBytes: 10 * MB };
 

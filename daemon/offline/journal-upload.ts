@@ -1,7 +1,7 @@
 // Uploads the offline journal to the cluster, in order and in batches, as soon as a voting box answers. The
 // upload is retried until then, so it also detects the end of an outage.
 import type { BoxId } from "../domain/ids.ts";
-import { isRefusal, type Refusal } from "../domain/refusal.ts";
+import { isRefusal, type Refusal, isStoreLimitRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
@@ -166,6 +166,9 @@ export class JournalDrain {
     const by = { kind: "box", name: box } as const;
     const { outcome } = await online({ name: "drain", by, box, entries });
     this.#linked = true;
+    // The caller answers an error with a smaller batch.
+    if (isRefusal(outcome) && isStoreLimitRefusal(outcome))
+      throw new RangeError(`${entries.length} entries of the journal do not fit one transaction`);
     if (isRefusal(outcome)) return this.#handleRefusal(outcome);
     const before = this.#drained;
     await this.#applyClusterPosition(outcome as DrainPosition);

@@ -15,6 +15,7 @@ import { type Command, type Outcome, offlineRuleOf } from "../state/commands.ts"
 import type { JournaledWithAmounts, PlainAct } from "../state/decide/command-table.ts";
 import type { JournalFact } from "../state/journal.ts";
 import { keys } from "../state/keys.ts";
+import { parseStored } from "../state/long-records.ts";
 import type { Stamp } from "../state/transaction-view.ts";
 import type { Decide, ReadText } from "./cluster-interface.ts";
 import type { LocalCredit, LocalHoldings } from "./local-credit.ts";
@@ -109,7 +110,7 @@ const runDecision = (
 
 const readRecord = <T>(read: ReadText, key: string): T | undefined => {
   const found = read(key);
-  return found && (JSON.parse(found.value) as T);
+  return found && (parseStored(key, found.value, read) as T);
 };
 
 /**

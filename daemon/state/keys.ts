@@ -41,7 +41,7 @@ import type {
 import type { Job } from "../domain/job.ts";
 import type { JobField } from "../domain/job-field.ts";
 import type { Row } from "../domain/ledger.ts";
-import type { Incident, MailOrder } from "../domain/mail-queue.ts";
+import type { Incident, MailOrder, MailWay, ReceivedMail } from "../domain/mail-queue.ts";
 import type { Money } from "../domain/money.ts";
 import type { BackupSecrets, NightlyBackup } from "../domain/nightly-backup.ts";
 import type { DayTakings } from "../domain/observer-takings-limit.ts";
@@ -161,6 +161,9 @@ export interface IdempotencyRecord {
 /** The print rules as they are stored: `rules` is followed by those of `moreParts` records (`rule-books.ts`). */
 export type StoredRuleBook = RuleBook & { readonly moreParts?: number };
 
+/** Makes an id of any length and characters fit into a key. */
+const toKeyPart = (id: string): string => id.slice(0, 300).toWellFormed();
+
 export const keys = {
   meta: "/q/meta",
   levels: "/q/levels",
@@ -188,6 +191,8 @@ export const keys = {
   page: (table: TableName, page: number) => `/q/page/${table}/${page}` as const,
   rightCells: (row: number, kind: string, page: number) =>
     `/q/page/right-cells/${row}/${kind}/${page}` as const,
+  /** A part of the text of the long record under `key`. */
+  part: (key: string, part: number) => `/q/page/part${key}/${part}` as const,
   groupQuotas: "/q/quotas/group",
   grantPlans: "/q/grant-plans",
   budget: (account: AccountId) => `/q/budget/${account}` as const,
@@ -203,9 +208,11 @@ export const keys = {
   largeActs: "/q/large-acts",
   administratorRemovals: "/q/administrator-removals",
   mailOrders: "/q/mail-orders",
+  mailOrder: (way: MailWay, id: string) => `/q/mail-order/${way}/${toKeyPart(id)}` as const,
   incidents: "/q/incidents",
   alerts: ({ kind, name }: AlertDevice) => `/q/alert/${kind}/${name}` as const,
   receivedMails: "/q/received-mails",
+  receivedMail: (id: string) => `/q/received-mail/${toKeyPart(id)}` as const,
   rules: "/q/rules",
   /** Earlier versions of the rules. */
   formerRules: (version: number) => `/q/rules-before/${version}` as const,
@@ -335,10 +342,14 @@ export interface Records extends TableRecords {
   "/q/large-acts": Readonly<Record<string, LargeAct>>;
   /** The people who took another administrator's rights away, each with the time. */
   "/q/administrator-removals": RecentActs;
-  /** Outgoing mails that wait for a box to send them, oldest first. */
+  /** Outgoing mails and push messages that wait for a box to send them. */
+  "/q/mail-order/mail/": MailOrder;
+  "/q/mail-order/push/": MailOrder;
+  /** Recently received mails with documents. */
+  "/q/received-mail/": ReceivedMail;
+  /** The next three are what older boxes keep in place of the above, and of the table of incidents. */
   "/q/mail-orders": readonly MailOrder[];
-  /** Recently received mails with documents, by their id. */
-  "/q/received-mails": Readonly<Record<string, { readonly at: number; readonly isOver: boolean }>>;
+  "/q/received-mails": Readonly<Record<string, ReceivedMail>>;
   "/q/incidents": Readonly<Record<string, Incident>>;
   /** Alerts of a printer or a box that have not ended. */
   "/q/alert/": readonly OpenAlert[];

@@ -1,5 +1,6 @@
 // Reads records from the state and caches the parsed value until the record changes.
 import type { Prefix, Records } from "./keys.ts";
+import { parseStored } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
 
 /**
@@ -21,6 +22,7 @@ export interface ReadableKeys {
 export function createRecordReader(projection: ReadableKeys): Pick<StateReader, "get" | "scan"> {
   let cache = new Map<string, { asOf: number; readonly revision: number; readonly record: unknown }>();
   let older: typeof cache = new Map();
+  const readText = (key: string) => projection.get(key);
   const read = (key: string): unknown => {
     const asOf = projection.revision;
     const recent = cache.get(key);
@@ -29,7 +31,7 @@ export function createRecordReader(projection: ReadableKeys): Pick<StateReader, 
       const found = projection.get(key);
       const revision = found?.revision ?? 0;
       if (entry?.revision === revision) entry.asOf = asOf;
-      else entry = { asOf, revision, record: found && JSON.parse(found.value) };
+      else entry = { asOf, revision, record: found && parseStored(key, found.value, readText) };
     }
     if (entry !== recent) {
       if (cache.size >= maxCachedRecords) [older, cache] = [cache, new Map()];
@@ -40,7 +42,8 @@ export function createRecordReader(projection: ReadableKeys): Pick<StateReader, 
   return {
     get: <T>(key: string): T | undefined => read(key) as T | undefined,
     *scan<P extends Prefix>(prefix: P, options?: { after?: string; limit?: number }): Iterable<Records[P]> {
-      for (const item of projection.scan(prefix, options)) yield JSON.parse(item.value) as Records[P];
+      for (const item of projection.scan(prefix, options))
+        yield parseStored(item.key, item.value, readText) as Records[P];
     },
   };
 }

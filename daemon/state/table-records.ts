@@ -2,6 +2,7 @@
 import type { Ticks } from "../domain/access-right.ts";
 import type { GrantPlan } from "../domain/grant-plan.ts";
 import type { NestedGroup } from "../domain/group-nesting.ts";
+import type { Incident } from "../domain/mail-queue.ts";
 import type { OwnedPayerSetting } from "../domain/purse.ts";
 import type { Quota } from "../domain/quota.ts";
 
@@ -16,6 +17,8 @@ export interface Tables {
   "group-parents": NestedGroup;
   /** Repeats, for a department, the groups whose records name it. */
   "department-groups": readonly string[];
+  /** Problems that boxes report, by their ids. */
+  incidents: Incident;
   /** A group has one row for each way in which its name was spelled. */
   rights: readonly RightsRow[];
 }
@@ -52,6 +55,8 @@ export interface RightsRow {
 export type TableRecords = { [N in TableName as `/q/page/${N}/`]: Page<Tables[N]> } & {
   "/q/table/": TableHead;
   "/q/page/right-cells/": Page<Ticks>;
+  /** A part of the text of a long record (`long-records.ts`). */
+  "/q/page/part/": string;
 };
 
 export const isTableHead = (key: string): boolean => key.startsWith("/q/table/");

@@ -17,6 +17,7 @@ type Records = Pick<View, "get">;
 const singleRecords: { readonly [N in TableName]?: Key } = {
   "group-quotas": keys.groupQuotas,
   "grant-plans": keys.grantPlans,
+  incidents: keys.incidents,
 };
 
 const entriesPerPage = 16;

@@ -3,7 +3,7 @@
 import type { PrinterName } from "../../domain/ids.ts";
 import { maySeePrinter } from "../../domain/role-permissions.ts";
 import { hash } from "node:crypto";
-import { isMailClaimable, type MailOrder } from "../../domain/mail-queue.ts";
+import { type MailOrder, mailWays } from "../../domain/mail-queue.ts";
 import { approvalStepOf, isAboutBudget, type Message } from "../../domain/user-notification.ts";
 import { roles } from "../../domain/user.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
@@ -36,10 +36,7 @@ export async function sendQueuedMessages(
   send = createPushSender(context),
 ): Promise<void> {
   const { accounting, mailer, log } = context;
-  const now = context.clock.now();
-  const waiting = accounting
-    .query({ name: "mail-orders" })
-    .filter((order) => isMailClaimable(order, now) && (order.kind === "push" || mailer.isSetUp));
+  const waiting = accounting.query({ name: "mail-orders", ways: mailer.isSetUp ? mailWays : ["push"] });
   if (waiting.length === 0) return;
   const claim = { name: "claim-mail-orders", by: { kind: "box", name: context.box } } as const;
   const claimed = await accounting.execute({ ...claim, ids: waiting.map(({ id }) => id) });

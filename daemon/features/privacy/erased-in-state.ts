@@ -6,6 +6,7 @@ import type { LargeAct } from "../../domain/approval.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Erasure } from "../../domain/erasure.ts";
 import type { UserId } from "../../domain/ids.ts";
+import { mailWays } from "../../domain/mail-queue.ts";
 import type { Unit } from "../../domain/organisational-unit.ts";
 import type { Rule, RuleBook } from "../../domain/print-rule.ts";
 import type { IdempotencyRecord } from "../../state/keys.ts";
@@ -73,6 +74,15 @@ export async function eraseFromState(
     const remaining = orders.filter((order) => !("user" in order && erased.has(order.user, order.at)));
     return withoutNames(remaining, erased, undatedAt);
   });
+  for (const way of mailWays)
+    await accounting.amend(
+      `/q/mail-order/${way}/`,
+      (order) =>
+        "user" in order && erased.has(order.user, order.at)
+          ? undefined
+          : { ...withoutNames(order, erased, undatedAt), id: order.id },
+      breathe,
+    );
   for (const prefix of ["/q/rules", "/q/rules-before/", "/q/rule-part/"] as const)
     await accounting.amend(
       prefix,

@@ -14,6 +14,7 @@ import {
   time,
   typedLogin,
   version,
+  maxSettingsBodyBytes,
 } from "../../http/schemas/shapes.ts";
 
 const target = z.enum(scanTargets);
@@ -139,6 +140,7 @@ export const routes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
+    maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
       to: target.exactOptional(),
       groups: z.record(groupName, target).exactOptional(),

@@ -16,6 +16,7 @@ import type { CommandEntry, CommandOf, CommandTable } from "./command-table.ts";
 import { type CopyCommands, copyCommands } from "./copier-charges.ts";
 import { type CopierCommands, copierCommands } from "./copier-setup.ts";
 import { type CredentialCommands, credentialCommands } from "./credentials.ts";
+import { type IncidentCommands, incidentCommands } from "./incidents.ts";
 import { type SlipCommands, slipCommands } from "./slips.ts";
 import { type DeadBoxCommands, deadBoxCommands } from "./dead-boxes.ts";
 import { type HeldPaymentCommands, heldPaymentCommands } from "./held-payments.ts";
@@ -126,6 +127,7 @@ export interface AllCommands
     PrintServerCommands,
     ReportMailCommands,
     NotificationCommands,
+    IncidentCommands,
     MailOrderCommands,
     ApiKeyCommands,
     WebhookCommands,
@@ -214,6 +216,7 @@ const commands: CommandTable<AllCommands> = {
   ...reportMailCommands,
   // Notifications
   ...notificationCommands,
+  ...incidentCommands,
   ...mailOrderCommands,
   // Integrations
   ...apiKeyCommands,

@@ -1,6 +1,13 @@
 // Closes a month for the finance office. Months are closed once each, in their order.
 import { dateAt } from "../../domain/calendar.ts";
-import { closingIdPrefix, type MonthClosing, monthPattern, nextMonth } from "../../domain/closed-month.ts";
+import {
+  closingIdPrefix,
+  type MonthClosing,
+  monthPattern,
+  nextMonth,
+  type ClosedBudget,
+  toBudgetListAct,
+} from "../../domain/closed-month.ts";
 import { defined } from "../../domain/defined.ts";
 import { toIncarnationTag } from "../../domain/receipt-numbers.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -12,7 +19,15 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 export interface MonthClosingCommands {
   /** The sender lists the budgets, because a decision cannot. Closing a month again changes nothing. */
   "close-month": { input: { closing: Omit<MonthClosing, "series"> }; answer: { done: true } };
+  /** Writes one row of the budgets that the closing's own row has no room for. Refused as the closing would be. */
+  "list-month-budgets": {
+    input: { closing: ClosedPeriod; list: string; n: number; budgets: readonly ClosedBudget[] };
+    answer: { done: true };
+  };
 }
+
+type ClosedPeriod = Pick<MonthClosing, "month" | "to" | "zone">;
+type Command<N extends keyof MonthClosingCommands> = CommandOf<MonthClosingCommands, N>;
 
 export const monthClosingCommands: CommandTable<MonthClosingCommands> = {
   "close-month": {
@@ -23,13 +38,21 @@ export const monthClosingCommands: CommandTable<MonthClosingCommands> = {
     offline: "never",
     repeat: "idempotent",
   },
+  "list-month-budgets": {
+    decide: listMonthBudgets,
+    level: 3,
+    observer: "administrator",
+    permission: "administrator",
+    offline: "never",
+    repeat: "by-id",
+  },
 };
 
 /** Every later month must follow the first, so a mistyped year would leave hundreds to close. */
 const maxAgeOfFirstMs = 366 * dayMs;
 
-function closeMonth({ closing, by }: CommandOf<MonthClosingCommands>, view: View): { done: true } | Refusal {
-  const { month, to, zone } = closing;
+/** Returns the answer for a month that is closed already or cannot be closed, and undefined for any other. */
+function checkClosable(view: View, { month, to, zone }: ClosedPeriod): { done: true } | Refusal | undefined {
   if (!monthPattern.test(month)) return refuse("bad-input", { field: "month" });
   const closed = view.get(keys.closedMonths);
   if (closed && month >= closed.first && month <= closed.last) return { done: true };
@@ -38,6 +61,23 @@ function closeMonth({ closing, by }: CommandOf<MonthClosingCommands>, view: View
   if (to > view.today || month >= dateAt(view.today, zone).slice(0, 7))
     return refuse("month-not-closable", { running: month });
   if (!closed && to < view.today - maxAgeOfFirstMs) return refuse("month-not-closable", { old: month });
+  return undefined;
+}
+
+function listMonthBudgets(command: Command<"list-month-budgets">, view: View): { done: true } | Refusal {
+  const { closing, list, n, budgets, by } = command;
+  const answer = checkClosable(view, closing);
+  if (answer) return answer;
+  const row = { kind: "audit", act: "month prepared", subject: closing.month, by, budgets } as const;
+  view.append(toBudgetListAct(closing.month, list, n), row);
+  return { done: true };
+}
+
+function closeMonth({ closing, by }: Command<"close-month">, view: View): { done: true } | Refusal {
+  const answer = checkClosable(view, closing);
+  if (answer) return answer;
+  const { month, to } = closing;
+  const closed = view.get(keys.closedMonths);
   view.put(keys.closedMonths, { first: closed?.first ?? month, last: month, to });
   const series = toIncarnationTag(view.get(keys.meta)?.incarnation ?? "");
   view.append(`${closingIdPrefix}${month}`, {

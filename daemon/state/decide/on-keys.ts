@@ -2,18 +2,20 @@
 // that are written are serialised as JSON.
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
-import { keys } from "../keys.ts";
+import { type Key, keys } from "../keys.ts";
+import { listTextWrites, mayBeLong, parseStored } from "../long-records.ts";
 import { isTableHead } from "../table-records.ts";
+import { hasTables } from "../tables.ts";
 import { type Stamp, View } from "../transaction-view.ts";
 import { decide } from "./index.ts";
 import type { EarlierRows } from "./repeated-commands.ts";
-import { checkStoreLimits } from "./store-limits.ts";
+import { checkStoreLimits, transactionLimits } from "./store-limits.ts";
 
 export interface DecisionOnKeys {
   readonly outcome: Outcome;
   /** Every key that the decision read, with its revision (0 if it did not exist). */
   readonly reads: ReadonlyMap<string, number>;
-  /** The heads of the tables that the decision read. Each stands for pages that are not among `reads`. */
+  /** Those of `reads` that stand for further keys, such as the head of a table for its pages. */
   readonly guards?: readonly string[];
   /** The writes; undefined deletes a key. A refusal writes at most its idempotency record. */
   readonly writes: ReadonlyMap<string, string | undefined>;
@@ -23,6 +25,15 @@ type ReadText = (key: string) => { readonly value: string; readonly revision: nu
 
 const absent = { value: undefined, revision: 0 };
 
+const isGuard = (key: string): boolean => key === keys.config || isTableHead(key) || mayBeLong(key);
+
+/** A queue can have more printers than a transaction has conditions. `/q/config` changes with each of them. */
+function dropSetupConditions(view: View): void {
+  view.getStored(keys.config);
+  for (const key of view.reads.keys())
+    if (/^\/q\/(?:printer|price|queue|terminal)\//.test(key) && !view.writes.has(key)) view.reads.delete(key);
+}
+
 export function decideOnKeys(
   command: Command,
   read: ReadText,
@@ -31,16 +42,24 @@ export function decideOnKeys(
 ): DecisionOnKeys {
   const view = new View((key) => {
     const found = read(key);
-    return found ? { value: JSON.parse(found.value), revision: found.revision } : absent;
+    return found ? { value: parseStored(key, found.value, read), revision: found.revision } : absent;
   }, stamp);
   const outcome = decide(command, view, stamp, past);
   const writes = new Map<string, string | undefined>();
   const idempotencyKey = command.id && keys.receipt(command.id);
-  for (const [key, value] of view.writes)
-    if (!isRefusal(outcome) || key === idempotencyKey)
-      writes.set(key, value === undefined ? undefined : JSON.stringify(value));
-  const tooLarge = checkStoreLimits(view, writes);
+  for (const [key, value] of view.writes) {
+    if (isRefusal(outcome) && key !== idempotencyKey) continue;
+    const text = value === undefined ? undefined : JSON.stringify(value);
+    if (!mayBeLong(key)) writes.set(key, text);
+    else {
+      // Which parts are deleted depends on the stored record, so that has to be a condition.
+      view.getStored(key as Key);
+      for (const write of listTextWrites(key, text, read(key)?.value, hasTables(view))) writes.set(...write);
+    }
+  }
+  if (view.reads.size > transactionLimits.operations) dropSetupConditions(view);
+  const tooLarge = stamp.preview ? undefined : checkStoreLimits(view, writes);
   // This refusal has no conditions, because they might not fit either.
   if (tooLarge) return { outcome: tooLarge, reads: new Map(), writes: new Map() };
-  return { outcome, reads: view.reads, guards: [...view.reads.keys()].filter(isTableHead), writes };
+  return { outcome, reads: view.reads, guards: [...view.reads.keys()].filter(isGuard), writes };
 }

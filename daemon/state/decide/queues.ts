@@ -49,6 +49,14 @@ export const queueCommands: CommandTable<QueueCommands> = {
 
 type Command<N extends keyof QueueCommands> = CommandOf<QueueCommands, N>;
 
+/** The audit row names this many printers, and counts the others. */
+const maxPrintersInRow = 100;
+
+function listSomePrinters({ printers }: Queue): string {
+  const more = printers.length - maxPrintersInRow;
+  return [...printers.slice(0, maxPrintersInRow), ...(more > 0 ? [`+${more}`] : [])].join(" ");
+}
+
 /** Adds or changes a queue. It becomes the default queue if there is none. */
 function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
   const before = view.get(keys.queue(command.queue.name));
@@ -76,7 +84,7 @@ function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
     command,
     "queue set",
     queue.name,
-    `${queue.mode} ${queue.printers.join(" ")}${originalsNote(queue)}`,
+    `${queue.mode} ${listSomePrinters(queue)}${originalsNote(queue)}`,
   );
   return queue;
 }

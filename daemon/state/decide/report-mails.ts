@@ -47,7 +47,7 @@ export const reportMailCommands: CommandTable<ReportMailCommands> = {
 
 type Command<N extends keyof ReportMailCommands> = CommandOf<ReportMailCommands, N>;
 
-const maxReportMails = 100;
+const maxReportMails = 1_000;
 
 const listReportMails = (view: View): Readonly<Record<string, ReportMail>> =>
   view.get(keys.reportMails) ?? {};

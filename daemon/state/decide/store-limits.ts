@@ -1,6 +1,7 @@
 // Refuses a command whose transaction the store would not take, so that its sender gets a sentence.
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
+import { mayBeLong } from "../long-records.ts";
 import { hasTables } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 
@@ -18,6 +19,7 @@ const singleRecords: ReadonlySet<string> = new Set([
   keys.groupQuotas,
   keys.grantPlans,
   keys.rules,
+  keys.incidents,
 ]);
 
 const encoder = new TextEncoder();
@@ -38,7 +40,8 @@ export function checkStoreLimits(
   const values: string[] = [];
   for (const [key, value = ""] of writes) {
     if (value.length <= valueLength) values.push(value);
-    else if (singleRecords.has(key) && !hasTables(view)) return refuse("upgrade-under-way", { full: "full" });
+    else if ((singleRecords.has(key) || mayBeLong(key)) && !hasTables(view))
+      return refuse("upgrade-under-way", { full: "full" });
     else return refuse("too-large-to-store");
   }
   if (view.reads.size > operations || writes.size > operations || exceedsBytes(values, valueBytes))

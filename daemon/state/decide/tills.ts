@@ -99,7 +99,7 @@ export const tillCommands: CommandTable<TillCommands> = {
 type Command<N extends keyof TillCommands> = CommandOf<TillCommands, N>;
 
 /** Well above the number of cash desks in any school. */
-const maxTills = 200;
+const maxTills = 2_000;
 
 /**
  * Adds or changes a till. Moving a till to another box starts a new series of receipt numbers. An open till

@@ -1,7 +1,16 @@
 // Queries about notifications and incidents.
+import type { StateReader } from "../reader.ts";
+import { readTable } from "../tables.ts";
 import { emptyInScope, ifUserInScope } from "./scope-rules.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { Incident, MailOrder } from "../../domain/mail-queue.ts";
+import {
+  type Incident,
+  isMailClaimable,
+  isMailOrderOld,
+  type MailOrder,
+  type MailWay,
+  mailOrdersPerClaim,
+} from "../../domain/mail-queue.ts";
 import type { PushAddress } from "../../domain/push-address.ts";
 import type { Message, NoticeDefaults } from "../../domain/user-notification.ts";
 import { keys } from "../keys.ts";
@@ -12,7 +21,7 @@ export interface NotificationQueries {
   messages: { input: { user: UserId }; answer: readonly Message[] };
   notices: { input: object; answer: NoticeDefaults | undefined };
   /** Outgoing mails that no box has claimed yet, oldest first. */
-  "mail-orders": { input: object; answer: readonly MailOrder[] };
+  "mail-orders": { input: { ways: readonly MailWay[] }; answer: readonly MailOrder[] };
   "push-addresses": { input: { user: UserId }; answer: readonly PushAddress[] };
   incidents: { input: object; answer: Readonly<Record<string, Incident>> };
 }
@@ -23,10 +32,30 @@ export const notificationQueries: QueryTable<NotificationQueries> = {
     scope: ifUserInScope([]),
   },
   notices: { answer: (state) => state.get(keys.notices), scope: "unscoped" },
-  "mail-orders": { answer: (state) => state.get(keys.mailOrders) ?? [], scope: emptyInScope },
+  "mail-orders": { answer: listClaimableOrders, scope: emptyInScope },
   "push-addresses": {
     answer: (state, query) => state.get(keys.pushAddresses(query.user)) ?? [],
     scope: ifUserInScope([]),
   },
-  incidents: { answer: (state) => state.get(keys.incidents) ?? {}, scope: "unscoped" },
+  incidents: {
+    answer: (state) => Object.fromEntries(readTable(state, "incidents").entries()),
+    scope: "unscoped",
+  },
 };
+
+function listClaimableOrders(
+  state: StateReader,
+  { ways }: { readonly ways: readonly MailWay[] },
+): MailOrder[] {
+  const isDue = (order: MailOrder): boolean =>
+    isMailClaimable(order, state.at) && !isMailOrderOld(order, state.at);
+  const orders = ways.flatMap((way) => [
+    ...(state.get(keys.mailOrders) ?? []).filter(
+      (order) => (order.kind === "push") === (way === "push") && isDue(order),
+    ),
+    ...Iterator.from(state.scan(`/q/mail-order/${way}/`))
+      .filter(isDue)
+      .take(mailOrdersPerClaim),
+  ]);
+  return orders.sort((a, b) => a.at - b.at).slice(0, mailOrdersPerClaim);
+}

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { readClosedMonth } from "../../../daemon/books/closed-months.ts";
 import { BooksFile } from "../../../daemon/books/ledger-database.ts";
 import { withoutPersonalFields } from "../../../daemon/books/personal-fields.ts";
-import type { BudgetStatement } from "../../../daemon/domain/closed-month.ts";
+import { type BudgetStatement, divideBudgets } from "../../../daemon/domain/closed-month.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
 import { keys } from "../../../daemon/state/keys.ts";
@@ -18,6 +18,7 @@ import {
 } from "../state/budget-fixtures.ts";
 import { beforeUpgrade, print, refund } from "../state/counted-jobs.ts";
 import { operator } from "../state/school.ts";
+import { mustStore } from "../state/stored-world.ts";
 import type { World } from "../state/world.ts";
 
 const close = (world: World, month: string, zone?: string) =>
@@ -139,4 +140,20 @@ test("a month that is closed again after a restore gets other numbers", () => {
   });
   for (const number of numbers) assert.match(number, /^2025-12-[A-Z]{3}-001$/);
   assert.notEqual(numbers[0], numbers[1]);
+});
+
+test("a month closes with 5,000 budgets, and each statement has its code", () => {
+  const world = createBudgetSchool(50_000);
+  world.now = Date.UTC(2026, 1, 2);
+  const all = Array.from(
+    { length: 5_000 },
+    (_, n) => ({ kind: "activity", name: `a${n}`, code: `c${n}` }) as const,
+  );
+  const [budgets = [], ...further] = divideBudgets(all);
+  const closing = { ...closingOf("2026-01"), budgets, more: { list: "l", rows: further.length } };
+  for (const [n, part] of further.entries())
+    mustStore(world, { name: "list-month-budgets", by: operator, closing, list: "l", n, budgets: part });
+  mustStore(world, { name: "close-month", by: operator, closing });
+  const codes = new Set(readStatements(world.rows, "2026-01").map(({ budget }) => budget.code));
+  assert.ok(all.every(({ code }) => codes.has(code)));
 });

@@ -2,10 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, UserId } from "../../../daemon/domain/ids.ts";
-import type { MailOrder } from "../../../daemon/domain/mail-queue.ts";
 import type { Rule } from "../../../daemon/domain/print-rule.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { keys } from "../../../daemon/state/keys.ts";
 import { hall } from "../state/school.ts";
 import { amelie, asAmelie, Cluster, OfflineBox, operator as by } from "./offline-box.ts";
 
@@ -48,7 +46,7 @@ test("a cut-off box honours an earlier yes, takes no answer, and passes a reques
       approves: true,
     });
   const countMails = (): number =>
-    (JSON.parse(cluster.durable.keys.get(keys.mailOrders)?.value ?? "[]") as MailOrder[]).length;
+    [...cluster.durable.keys.keys()].filter((key) => key.startsWith("/q/mail-order/")).length;
   await place.accept("early");
   await ask("early");
   await approve("early");

@@ -106,6 +106,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "set-budget": ["an administrator", { owner: letters, change: { pays: true } }],
   "allocate-budget": ["an administrator", { owner: letters, amount: money(100), reason: "term" }],
   "refill-budget": ["nobody there", { owner: letters }],
+  "list-month-budgets": ["an administrator", { closing: closingOf("2025-12"), list: "l", n: 0, budgets: [] }],
   "close-month": ["an administrator", { closing: closingOf("2025-12") }],
   "remove-budget": ["an administrator", { owner: letters }],
   "open-budget": ["an administrator", { owner: letters, amount: money(100), reason: "imported" }],

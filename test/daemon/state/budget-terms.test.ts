@@ -4,7 +4,6 @@ import { test } from "node:test";
 import { actorOfKey } from "../../../daemon/domain/api-key.ts";
 import type { Refill } from "../../../daemon/domain/budget.ts";
 import type { CommandId, UserId } from "../../../daemon/domain/ids.ts";
-import type { MailOrder } from "../../../daemon/domain/mail-queue.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { BudgetOwner } from "../../../daemon/domain/purse.ts";
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
@@ -25,6 +24,7 @@ import {
 } from "./budget-fixtures.ts";
 import { isRefused, print, release, sendJob } from "./counted-jobs.ts";
 import { amelie, byBox, operator } from "./school.ts";
+import { listMailOrders } from "./stored-world.ts";
 import type { World } from "./world.ts";
 
 const sentenceOf = (outcome: unknown): string => refusalSentence("en", outcome as Refusal, "EUR");
@@ -135,7 +135,7 @@ test("the head is mailed once when a tenth is left, and again after the next all
   const manager = addUser(world, "head", { email: "head@school.example" });
   world.must({ name: "set-unit", by: operator, unit: { ...letters, manager } });
   const mails = (): string[] =>
-    ((world.get(keys.mailOrders) ?? []) as MailOrder[]).flatMap((mail) =>
+    listMailOrders(world).flatMap((mail) =>
       mail.kind === "message" && mail.user === manager ? messageSentence("en", mail.message, "EUR", "") : [],
     );
   print(world, 90);

@@ -87,6 +87,7 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     reason: "term",
   }),
   "refill-budget": () => ({ by: byBox, owner: letters }),
+  "list-month-budgets": (_, n) => ({ by, closing: closingOf("2025-12"), list: "l", n, budgets: [] }),
   "close-month": () => ({ by, closing: closingOf("2025-12") }),
   "remove-budget": () => ({ by, owner: letters }),
   "open-budget": (world) => ({

@@ -54,6 +54,7 @@ import {
   printedEvidence,
   reportMail,
 } from "./school.ts";
+import { listMailOrders } from "./stored-world.ts";
 import { box } from "./world.ts";
 
 export const pushedGroup = { source: "okta" as SourceName, type: "Group", id: "g" } as const;
@@ -168,7 +169,7 @@ export const samples: Samples<CommandName> = {
   "end-act": (_, n) => ({ by, act: `a${n % 3}`, box }),
   "claim-mail-orders": (world) => ({
     by,
-    ids: ((world.get(keys.mailOrders) ?? []) as { id: string }[]).map(({ id }) => id),
+    ids: listMailOrders(world).map(({ id }) => id),
   }),
   "begin-visit": (world) => ({
     by,

@@ -11,6 +11,7 @@ import { type Message, withMessage } from "../../../daemon/domain/user-notificat
 import { keys } from "../../../daemon/state/keys.ts";
 import { messageSentence } from "../../../daemon/words/messages.ts";
 import { acceptTestJob, amelie, byBox, createSchool, hall, operator } from "./school.ts";
+import { setFeatureLevel } from "./stored-world.ts";
 import { box, type World } from "./world.ts";
 
 const notices = {
@@ -190,6 +191,8 @@ test("mails that no box can send yet fit into their record, whatever the documen
     notice: "info",
     mail: true,
   });
+  // Only older boxes keep all queued mails in one record.
+  setFeatureLevel(world, 2);
   const refusal = { refused: "spool-full" } as const;
   for (let n = 0; n < 250; n++)
     world.must({

@@ -4,7 +4,6 @@ import { test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import type { JobId, OrderId, PriceName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
-import type { MailOrder } from "../../../daemon/domain/mail-queue.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Approver } from "../../../daemon/domain/print-approval.ts";
 import { withMonochrome } from "../../../daemon/domain/print-rule.ts";
@@ -23,6 +22,7 @@ import {
   jobOf,
   operator as by,
 } from "./school.ts";
+import { listMailOrders } from "./stored-world.ts";
 import { box, type World } from "./world.ts";
 
 const job = "j1" as JobId;
@@ -95,7 +95,7 @@ const answer = (world: World, login: string, more: Partial<Command<"answer-print
 
 const wordMessage = (message: Message): string => messageSentence("en", message, "EUR", message.title ?? "");
 const listMails = (world: World): readonly (readonly string[])[] =>
-  ((world.get(keys.mailOrders) ?? []) as MailOrder[]).flatMap((order) =>
+  listMailOrders(world).flatMap((order) =>
     order.kind === "message" ? [[order.user, wordMessage(order.message)]] : [],
   );
 const listMessages = (world: World): readonly string[] =>

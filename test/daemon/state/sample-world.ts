@@ -14,7 +14,7 @@ import {
   hall,
   jobOf,
 } from "./school.ts";
-import type { World } from "./world.ts";
+import { World } from "./world.ts";
 
 /**
  * Sets up data for later sample commands: a visitor with credit, a print room order that awaits printing, and
@@ -51,8 +51,8 @@ function spendLater(world: World): void {
     world.must({ name: kind, ...samples[kind](world, 1) } as Command);
 }
 
-export function createSampleWorld(): World {
-  const world = acceptTestJob(createSchool());
+export function createSampleWorld(empty = new World()): World {
+  const world = acceptTestJob(createSchool(undefined, undefined, undefined, empty));
   for (const id of [second, third]) {
     world.must({ name: "add-join-token", by, hash: id });
     world.must({ name: "join-box", ...joinCommand(id, id) });

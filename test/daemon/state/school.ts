@@ -67,8 +67,8 @@ export const createSchool = (
   credit: Money = money(50_000),
   mode: QueueMode = "pull",
   limited = true,
+  world = new World(),
 ): World => {
-  const world = new World();
   world.must({ name: "init-box", by: byBox, box, boxName: "box", incarnation: "i-1", currency: "EUR" });
   world.must({
     name: "set-price",

@@ -1,22 +1,22 @@
 // Runs commands on a `World` as a box does: through JSON, and within the limits of the store.
 import assert from "node:assert/strict";
+import type { MailOrder } from "../../../daemon/domain/mail-queue.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { type DecisionOnKeys, decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
-import { keys, type Meta, type Prefix } from "../../../daemon/state/keys.ts";
+import { keys, type Meta } from "../../../daemon/state/keys.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
+import { createRecordReader } from "../../../daemon/state/records.ts";
 import { box, type World } from "./world.ts";
+
+function readText(world: World, key: string): { value: string; revision: number } | undefined {
+  const found = world.records.get(key);
+  return found && { value: JSON.stringify(found.value), revision: found.revision };
+}
 
 /** Decides a command without applying it. */
 export const decideAside = (world: World, command: Command): DecisionOnKeys =>
-  decideOnKeys(
-    command,
-    (key) => {
-      const found = world.records.get(key);
-      return found && { value: JSON.stringify(found.value), revision: found.revision };
-    },
-    { at: world.now, box, order: 0 },
-  );
+  decideOnKeys(command, (key) => readText(world, key), { at: world.now, box, order: 0 });
 
 export function executeStored(world: World, command: Command): Outcome {
   const { outcome, writes } = decideAside(world, command);
@@ -30,12 +30,27 @@ export function mustStore(world: World, command: Command): Outcome {
   return outcome;
 }
 
-export const readerOf = (world: World): StateReader =>
-  ({
-    get: (key: string) => world.get(key),
-    scan: (prefix: Prefix) => world.scan(prefix),
-    at: world.now,
-  }) as never;
+/** Reads the world as queries read a box's copy of the state. It has no indexes of people or jobs. */
+export function readerOf(world: World): StateReader {
+  const records = createRecordReader({
+    get: (key) => readText(world, key),
+    scan: (prefix) =>
+      [...world.records.keys()]
+        .filter((key) => key.startsWith(prefix))
+        .sort()
+        .map((key) => ({ key, value: JSON.stringify(world.get(key)) })),
+    get revision() {
+      return world.revision;
+    },
+  });
+  return { ...records, at: world.now } as StateReader;
+}
 
 export const setFeatureLevel = (world: World, level: number): void =>
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as Meta), level }]]));
+
+/** Lists the mails and push messages that wait for a box, in the order in which they were queued. */
+export const listMailOrders = (world: World): MailOrder[] =>
+  [...world.records].flatMap(([key, { value }]) =>
+    key.startsWith("/q/mail-order") ? (value as MailOrder) : [],
+  );

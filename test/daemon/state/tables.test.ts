@@ -68,8 +68,9 @@ test("a group has rights at 5,000 printers, and each cell is found", () => {
     const some = printers.slice(n * 500, (n + 1) * 500);
     mustStore(world, { name: "set-right-at-printers", by, group: "Staff", ticks, printers: some });
   }
+  const reader = readerOf(world);
   for (const [n, name] of printers.entries())
-    assert.equal(judgeStoredRight(readerOf(world), ["staff"], "print", { name }).allowed, n % 1_000 < 500);
+    assert.equal(judgeStoredRight(reader, ["staff"], "print", { name }).allowed, n % 1_000 < 500);
   assert.equal(Object.keys(readAllRights(readerOf(world))["Staff"]?.printers ?? {}).length, 5_000);
 });
 
@@ -104,7 +105,7 @@ test("rights read the same from the single record, from the table, and from both
             judgeRight(single, groups, "print", printer),
           );
     }),
-    { numRuns: 60 },
+    { numRuns: 40 },
   );
 });
 

@@ -98,8 +98,7 @@ export function checkPerson(
     if (long !== undefined) report("too-long", long);
     const short = usable.filter((name) => name.length <= maxGroupNameLength);
     const kept = field === "groups" ? fitOwnGroups(short) : short.slice(0, maxActivities);
-    if (field === "groups" && kept.length < short.length)
-      report("too-long", short.slice(kept.length).join(", "));
+    if (kept.length < short.length) report("too-long", short.slice(kept.length).join(", "));
     fields[field] = kept;
   }
   const cards = found.cards && checkCards(found.cards, report);

@@ -1,7 +1,7 @@
 // Print rules, and their simulation on past jobs.
 import { z } from "zod";
 import { jobSources } from "../../../domain/job.ts";
-import { maxRules } from "../../../domain/print-rule.ts";
+import { maxRules, maxNamesInCondition } from "../../../domain/print-rule.ts";
 import { unrecordedFacts } from "../../../domain/rule-trial.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";
@@ -16,10 +16,11 @@ import {
   time,
   version,
   byName,
+  maxSettingsBodyBytes,
 } from "../../../http/schemas/shapes.ts";
 
 const count = z.int().min(0).max(1_000_000);
-const names = z.array(text).min(1).max(50);
+const names = z.array(text).min(1).max(maxNamesInCondition);
 
 /**
  * Builds the schema of a print rule's conditions from the given schemas for a queue, a printer and an amount
@@ -33,8 +34,8 @@ const conditionSchema = <Q extends z.ZodType, P extends z.ZodType, M extends z.Z
   groups: names.exactOptional(),
   departments: names.exactOptional(),
   logins: names.exactOptional(),
-  queues: z.array(queue).min(1).max(50).exactOptional(),
-  printers: z.array(printer).min(1).max(50).exactOptional(),
+  queues: z.array(queue).min(1).max(maxNamesInCondition).exactOptional(),
+  printers: z.array(printer).min(1).max(maxNamesInCondition).exactOptional(),
   pagesOver: count.exactOptional(),
   colorPagesOver: count.exactOptional(),
   costOver: money.exactOptional(),
@@ -161,7 +162,7 @@ export const ruleRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
-    maxBodyBytes: 1_000_000,
+    maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({ rules: z.array(rule).max(maxRules), version: version.exactOptional() }),
     answer: rulesView,
   },

@@ -1,5 +1,6 @@
 // Commands `guest`: create and list temporary accounts, each with a code to hand to the guest.
 
+import { readAllPages } from "../../../cli/all-pages.ts";
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import type { Cli, RunCommand } from "../../../cli/context.ts";
 import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
@@ -64,9 +65,10 @@ export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cl
         say(language, "cli.help.guest.list"),
         (y) => y,
         run(async (context) => {
-          const value = await context.client.call("GET /api/v1/users", {
-            query: { guests: true, limit: 1000 },
-          });
+          const pages = await readAllPages((paging) =>
+            context.client.call("GET /api/v1/users", { query: { guests: true, ...paging } }),
+          );
+          const value = { ...pages.at(-1), users: pages.flatMap(({ users }) => users) };
           const rows = value.users.map(({ login, name, endsAt, balance }) => [
             login,
             name,

@@ -1,5 +1,6 @@
 // Commands `group`, `department`, `activity` and `site`, which all have the same subcommands.
 
+import { readAllPages } from "../../../cli/all-pages.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { splitNames, withWords } from "../../../cli/parsing.ts";
 import { formatPairs, formatTable } from "../../../cli/text-columns.ts";
@@ -83,9 +84,10 @@ const unitVerbs = (
       say(language, "cli.help.unit.list"),
       (y) => y,
       run(async (context) => {
-        const { units } = await context.client.call(`GET /api/v1/${nouns[kind]}` as "GET /api/v1/groups", {
-          query: { limit: 1000 },
-        });
+        const pages = await readAllPages((query) =>
+          context.client.call(`GET /api/v1/${nouns[kind]}` as "GET /api/v1/groups", { query }),
+        );
+        const units = pages.flatMap((page) => page.units);
         return { value: { units }, lines: formatUnitTable(context, units) };
       }),
     )
@@ -207,9 +209,12 @@ async function buildLinks(
 ): Promise<Pick<UnitChange, "parents" | "department" | "version">> {
   if (joins === undefined && leaves === undefined) return defined({ department });
   const find = async (noun: "groups" | "departments"): Promise<UnitView | undefined> => {
-    const query = { search: name.slice(0, 64), limit: 1000 };
-    const { units } = await client.call(`GET /api/v1/${noun}` as "GET /api/v1/groups", { query });
-    return units.find((unit) => unit.name === name);
+    const pages = await readAllPages((paging) =>
+      client.call(`GET /api/v1/${noun}` as "GET /api/v1/groups", {
+        query: { ...paging, search: name.slice(0, 64) },
+      }),
+    );
+    return pages.flatMap(({ units }) => units).find((unit) => unit.name === name);
   };
   const group = await find("groups");
   return {

@@ -1,7 +1,15 @@
 // Routes of price profiles.
 import { z } from "zod";
 import { defineRoutes, note } from "../../../http/route.ts";
-import { amount, done, groupName, moneyOut, priceName, version } from "../../../http/schemas/shapes.ts";
+import {
+  amount,
+  done,
+  groupName,
+  moneyOut,
+  priceName,
+  version,
+  maxSettingsBodyBytes,
+} from "../../../http/schemas/shapes.ts";
 import { finishPrices, paperTypePrices } from "./print-options.ts";
 
 const buildSizeFactorsSchema = (size: z.ZodExactOptional<z.ZodInt>) =>
@@ -73,6 +81,7 @@ export const priceRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: z.object({ price: priceName }),
+    maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
       mono: amount.exactOptional(),
       color: amount.exactOptional(),

@@ -1,7 +1,15 @@
 // Routes of queues: the addresses that users print to.
 import { z } from "zod";
+import { maxQueuePrinters } from "../../../domain/printing.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
-import { done, printerName, queryBoolean, queueName, version } from "../../../http/schemas/shapes.ts";
+import {
+  done,
+  printerName,
+  queryBoolean,
+  queueName,
+  version,
+  maxSettingsBodyBytes,
+} from "../../../http/schemas/shapes.ts";
 import { queueDriver, queueDriverIn } from "./drivers.ts";
 import { isOneSite } from "./networks.ts";
 import { queueDefaults } from "./print-options.ts";
@@ -92,12 +100,13 @@ export const queueRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: queue,
+    maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
       mode: z.enum(["direct", "pull", "tracked"]),
       printers: z
         .array(printerName)
         .min(1)
-        .max(64)
+        .max(maxQueuePrinters)
         .meta(
           note(
             "several make a direct or tracked queue a pool",
@@ -107,7 +116,7 @@ export const queueRoutes = defineRoutes({
       title: titleIn,
       trustedComputers: z
         .array(trustedComputer)
-        .max(64)
+        .max(maxQueuePrinters)
         .exactOptional()
         .meta(
           note(

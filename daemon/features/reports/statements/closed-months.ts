@@ -7,6 +7,7 @@ import {
   nextMonth,
   previousMonth,
   sumStatementLines,
+  divideBudgets,
 } from "../../../domain/closed-month.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
@@ -14,6 +15,7 @@ import type { Actor } from "../../../domain/ledger.ts";
 import { budgetAccount } from "../../../domain/purse.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { beginningOf, dayAt } from "../../../runtime/days.ts";
+import { uuidv7 } from "../../../runtime/random.ts";
 import type { Language } from "../../../words/index.ts";
 import type { ReportSources } from "../report-sources.ts";
 import type { BudgetStatementsView, BudgetStatementView } from "../routes/budget-statements.ts";
@@ -39,13 +41,32 @@ export async function closeMonth(
     zone,
     currency,
     site: await getReportSiteName(context),
-    budgets: accounting.query({ name: "budgets" }).map(({ owner, code }) => {
+    silentBoxes: (await listSilentBoxes(context, to, language)).map(({ name }) => name),
+  };
+  const [budgets = [], ...further] = divideBudgets(
+    accounting.query({ name: "budgets" }).map(({ owner, code }) => {
       const title = accounting.query({ name: "unit-title", kind: owner.kind, unit: owner.name });
       return { ...owner, ...defined({ code, title: title === owner.name ? undefined : title }) };
     }),
-    silentBoxes: (await listSilentBoxes(context, to, language)).map(({ name }) => name),
-  };
-  const outcome = await accounting.execute({ name: "close-month", by, closing });
+  );
+  const list = uuidv7(context.clock.now(), context.random);
+  for (const [n, part] of further.entries()) {
+    const listed = await accounting.execute({
+      name: "list-month-budgets",
+      by,
+      closing: { month, to, zone },
+      list,
+      n,
+      budgets: part,
+    });
+    if (isRefusal(listed)) return listed;
+  }
+  const more = further.length > 0 ? { more: { list, rows: further.length } } : {};
+  const outcome = await accounting.execute({
+    name: "close-month",
+    by,
+    closing: { ...closing, budgets, ...more },
+  });
   if (isRefusal(outcome)) return outcome;
   await context.catchUp();
   return listStatements(context, { month });

@@ -84,6 +84,7 @@ export const auditActs = {
   "audit.act.quota removed": "{by} removed the quota of {subject}.",
   "audit.act.budget set": "{by} set the budget of {subject}.",
   "audit.act.budget removed": "{by} removed the budget of {subject}.",
+  "audit.act.month prepared": "{by} listed budgets for the closing of {subject}.",
   "audit.act.month closed": "{by} closed the month {subject}.",
   "audit.act.budget member added": "{by} added {subject} to the budget of {other}.",
   "audit.act.budget member removed": "{by} removed {subject} from the budget of {other}.",

@@ -85,6 +85,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.quota removed": "{by} a supprimé le quota de {subject}.",
   "audit.act.budget set": "{by} a réglé le budget de {subject}.",
   "audit.act.budget removed": "{by} a supprimé le budget de {subject}.",
+  "audit.act.month prepared": "{by} a relevé des budgets pour la clôture de {subject}.",
   "audit.act.month closed": "{by} a clôturé le mois {subject}.",
   "audit.act.budget member added": "{by} a ajouté {subject} au budget de {other}.",
   "audit.act.budget member removed": "{by} a retiré {subject} du budget de {other}.",

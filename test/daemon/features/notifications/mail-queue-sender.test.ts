@@ -132,5 +132,5 @@ test("a person who chose mail for low credit gets one, in their language, with t
   assert.deepEqual(mail.to, ["amelie@school.example"]);
   assert.match(mail.text, /^Subject: Low credit$/m);
   assert.match(mail.text, /^https?:\/\/print\.school\.example\S*\/my\/account$/m);
-  assert.equal(deps.accounting.query({ name: "mail-orders" }).length, 0);
+  assert.equal(deps.accounting.query({ name: "mail-orders", ways: ["mail", "push"] }).length, 0);
 });

@@ -1,0 +1,48 @@
+// Long records: settings that are read and changed as a whole, and whose lists follow the size of the site,
+// such as a queue with all printers. The store holds the text of a long one in parts, and their number under
+// the record's own key. That key is written at every change, so it guards the parts as a table's head does.
+import { keys } from "./keys.ts";
+
+type ReadText = (key: string) => { readonly value: string } | undefined;
+type TextWrite = [key: string, value: string | undefined];
+
+const longKinds = /^\/q\/(?:(?:queue|price)\/|(?:scanning|api-keys|webhooks|report-mails|large-acts)$)/;
+const partLength = 16_000;
+
+/** Whether the record under this key may be stored in parts. */
+export const mayBeLong = (key: string): boolean => longKinds.test(key);
+
+const countParts = (stored: string | undefined): number =>
+  Number(stored?.match(/^\{"parts":(\d+)\}$/)?.[1] ?? 0);
+
+/** Parses what the store holds under a key, with its parts if it has any. */
+export function parseStored(key: string, stored: string, read: ReadText): unknown {
+  const parts = stored.length < 20 && mayBeLong(key) ? countParts(stored) : 0;
+  if (parts === 0) return JSON.parse(stored);
+  const texts = Array.from({ length: parts }, (_, n) => JSON.parse(read(keys.part(key, n))?.value ?? '""'));
+  return JSON.parse(texts.join(""));
+}
+
+/**
+ * Lists the writes that replace what is `stored` under a key with `text`, or delete it. Without `maySplit` the
+ * text stays whole, because older boxes know no parts.
+ */
+export function listTextWrites(
+  key: string,
+  text: string | undefined,
+  stored: string | undefined,
+  maySplit: boolean,
+): TextWrite[] {
+  if (!mayBeLong(key)) return [[key, text]];
+  const parts = maySplit && text && text.length > partLength ? Math.ceil(text.length / partLength) : 0;
+  return [
+    [key, parts > 0 ? JSON.stringify({ parts }) : text],
+    ...Array.from(
+      { length: Math.max(parts, countParts(stored)) },
+      (_, n): TextWrite => [
+        keys.part(key, n),
+        n < parts ? JSON.stringify(text?.slice(n * partLength, (n + 1) * partLength)) : undefined,
+      ],
+    ),
+  ];
+}
