@@ -3,14 +3,9 @@
 import { defined } from "../domain/defined.ts";
 import { type UserId, userAccount, uuidTimeOf } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
+import { maxExportedRows } from "../domain/personal-data-retention.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { maxClockSkewMs } from "./personal-data-expiry.ts";
-
-/**
- * Maximum number of ledger rows listed for one user. Enough for years of printing; more would be of no use in
- * an export that people read.
- */
-const maxRows = 50_000;
 
 /**
  * Lists the ledger rows about a user, oldest first. Audit rows are matched by `logins`, but only from the
@@ -27,7 +22,13 @@ export function listPersonRows(books: BooksFile, user: UserId, logins: readonly 
            UNION SELECT seq FROM row WHERE kind = 'audit' AND at >= ?5 AND json_extract(json, '$.subject') IN (SELECT value FROM json_each(?3))
          ) ORDER BY seq DESC LIMIT ?4`,
       )
-      .all(user, userAccount(user), JSON.stringify(logins), maxRows, uuidTimeOf(user) - maxClockSkewMs),
+      .all(
+        user,
+        userAccount(user),
+        JSON.stringify(logins),
+        maxExportedRows,
+        uuidTimeOf(user) - maxClockSkewMs,
+      ),
   );
   return found.map(({ json }) => books.row(json)).reverse();
 }

@@ -43,3 +43,6 @@ export const closedUserRetentionDays = ({ history }: Pick<Retention, "history">)
 export const daysAgo = (now: number, days: number): number => now - days * dayMs;
 /** Returns the time `days` × 24 hours after `at`, in ms since 1970. */
 export const daysAfter = (at: number, days: number): number => at + days * dayMs;
+
+/** The export of a person's data holds this many ledger rows, the newest. It says so if there may be more. */
+export const maxExportedRows = 50_000;

@@ -84,6 +84,12 @@ const joinRows = (
     ...rows.toSorted((a, b) => a.id - b.id).map((row) => [row.group, read(row)]),
   ]);
 
+/** A release asks several times for the rights of the same list of groups at the same printer. */
+const lastRightsByGroups = new WeakMap<
+  readonly string[],
+  { readonly head: unknown; readonly single: unknown; readonly where: unknown; readonly rights: Rights }
+>();
+
 /**
  * Reads the rights that can apply to the members of these groups: at one printer, at `every` printer, or,
  * without a printer, only what is set for all printers.
@@ -93,15 +99,20 @@ export function readRightsOf(
   groups: readonly string[],
   where?: GroupedPrinter | "every",
 ): Rights {
-  const table = readTable(view, "rights");
+  const head = view.get(keys.table("rights"));
   const single = view.get(keys.rights);
-  if (table.isEmpty && !single) return {};
+  if (!head && !single) return {};
+  const last = lastRightsByGroups.get(groups);
+  if (last && last.head === head && last.single === single && last.where === where) return last.rights;
+  const table = readTable(view, "rights");
   const names = new Set([defaultRightsGroup, ...groups.map(foldForSearch)]);
-  return joinRows(
+  const rights = joinRows(
     Object.entries(single ?? {}).filter(([group]) => names.has(foldForSearch(group))),
     [...names].flatMap((name) => table.get(name) ?? []),
     (row) => (where === "every" ? readWholeRow(view, row) : readRowAt(view, row, where)),
   );
+  lastRightsByGroups.set(groups, { head, single, where, rights });
+  return rights;
 }
 
 /** Reads the rights of all groups, at one printer or at `every` printer. */

@@ -32,6 +32,9 @@ function readSingleRecord<N extends TableName>(view: Records, table: N): Page<Ta
   return key && (view.get(key) as Page<Tables[N]> | undefined);
 }
 
+/** The entries that were looked up under a head. Every change of a table gives it a new head. */
+const foundByHead = new WeakMap<object, Map<string, unknown>>();
+
 export interface Table<T> {
   readonly isEmpty: boolean;
   get(name: string): T | undefined;
@@ -43,6 +46,12 @@ export interface Table<T> {
 /** Opens a table for reading. Do not keep the result beyond a change of the state. */
 export function readTable<N extends TableName>(view: Records, table: N): Table<Tables[N]> {
   const size = view.get(keys.table(table)) ?? emptyMap;
+  const found = (foundByHead.get(size) ?? new Map()) as Map<string, Tables[N] | undefined>;
+  foundByHead.set(size, found);
+  const find = (name: string): Tables[N] | undefined => {
+    if (size.entries > 0 && !found.has(name)) found.set(name, findMapEntry(view, layout, size, name));
+    return found.get(name);
+  };
   const single = readSingleRecord(view, table);
   const layout = layoutOf(table);
   const entries = () =>
@@ -51,7 +60,7 @@ export function readTable<N extends TableName>(view: Records, table: N): Table<T
     );
   return {
     isEmpty: size.entries === 0 && single === undefined,
-    get: (name) => findMapEntry<Tables[N]>(view, layout, size, name) ?? entryOf(single, name),
+    get: (name) => find(name) ?? entryOf(single, name),
     entries,
     values: () => entries().map(([, entry]) => entry),
   };

@@ -8,7 +8,7 @@ import { type RowId, rowId, type UserId } from "../domain/ids.ts";
 import type { AuditRow, Row } from "../domain/ledger.ts";
 import { featureLevelOf, saltedRowsFrom } from "./feature-levels.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
-import { isTableHead, isTablePage } from "./table-records.ts";
+import { isTablePage } from "./table-records.ts";
 
 /**
  * Reads a key from the underlying state: the parsed record and the revision of its last change, or revision 0
@@ -26,8 +26,8 @@ export type NewRow = Row extends infer R
 export class View {
   readonly reads = new Map<string, number>();
   readonly writes = new Map<string, unknown>();
-  /** The heads and pages that were read. A decision asks for the same ones many times. */
-  readonly #tableRecords = new Map<string, unknown>();
+  /** What was read so far. A decision asks for the same records many times, and each read parses one. */
+  readonly #stored = new Map<string, { readonly value: unknown }>();
   #rowCount = 0;
   /** How many ledger rows have been appended for each operation id (`act`). */
   readonly #rowsByAct = new Map<string, number>();
@@ -72,11 +72,11 @@ export class View {
 
   /** Reads a key as it was before this command wrote to it. */
   getStored<K extends Key>(key: K): RecordOf<K> | undefined {
-    if (this.#tableRecords.has(key)) return this.#tableRecords.get(key) as RecordOf<K> | undefined;
+    const known = this.#stored.get(key);
+    if (known) return known.value as RecordOf<K> | undefined;
     const found = this.#readBase(key);
-    const isPage = isTablePage(key);
-    if (isPage || isTableHead(key)) this.#tableRecords.set(key, found.value);
-    if (!isPage) this.reads.set(key, found.revision);
+    this.#stored.set(key, found);
+    if (!isTablePage(key)) this.reads.set(key, found.revision);
     return found.value as RecordOf<K> | undefined;
   }
 

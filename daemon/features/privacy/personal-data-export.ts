@@ -8,6 +8,7 @@ import { endOfJob, isMoneyRow, type MoneyRow, type JobRow, type Row } from "../.
 import { money } from "../../domain/money.ts";
 import type { Passkey } from "../../domain/passkey.ts";
 import type { Payment } from "../../domain/payment.ts";
+import { maxExportedRows } from "../../domain/personal-data-retention.ts";
 import { type BudgetOwner, toBudgetName } from "../../domain/purse.ts";
 import type { RefundRequest } from "../../domain/refund-request.ts";
 import type { BrowserSession } from "../../domain/session-lifetime.ts";
@@ -149,6 +150,9 @@ export function renderPersonalDataPage(data: PersonData, settings: PersonalDataS
       ]),
     ),
     ...payingTables(data.paying, settings, date),
+    ...(data.rows.length < maxExportedRows
+      ? []
+      : [`<p>${escapeHtml(say(language, "privacy.file.cut", { at: date(data.rows[0]?.at) }))}</p>`]),
     ...ledgerTables(data, settings, date),
   ];
   return `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>

@@ -55,6 +55,7 @@ export const privacy = {
 
   "privacy.file": "Personal data of {name}",
   "privacy.file.made": "Made on {at}.",
+  "privacy.file.cut": "The history is too long for this file. What happened before {at} is left out.",
   "privacy.file.profile": "Profile",
   "privacy.file.cards": "Cards",
   "privacy.file.devices": "Devices",

@@ -6,6 +6,8 @@ import { defineRoutes, note } from "../../../http/route.ts";
 import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { done, groupName, text, typedLogin, version } from "../../../http/schemas/shapes.ts";
 
+const maxSiteBoxes = 500;
+
 export const unitView = z
   .object({
     kind: z.enum(unitKinds),
@@ -63,7 +65,7 @@ const change = z.strictObject({
 });
 const siteChange = change.extend({
   zone: z.string().trim().max(64).exactOptional(),
-  boxes: z.array(z.string().min(1).max(64)).max(500).exactOptional(),
+  boxes: z.array(z.string().min(1).max(64)).max(maxSiteBoxes).exactOptional(),
 });
 const groupChange = change.extend({
   /** Replaces the groups that this group is in. */

@@ -25,9 +25,11 @@ import { peopleColumns } from "../../../state/people-index.ts";
 import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 
+const maxUnitsInScope = 50;
+
 const release = z.enum(["default", "manual", "automatic"]);
 const roles = z.array(z.enum(roleNames));
-const unitNames = z.array(text).max(50);
+const unitNames = z.array(text).max(maxUnitsInScope);
 /**
  * The sites and departments to which a user's roles are limited. If there are none, the roles apply
  * everywhere.

@@ -17,6 +17,8 @@ import {
 } from "../../../http/schemas/shapes.ts";
 import { loadedTray } from "./print-options.ts";
 
+const maxGroupsOfPrinter = 20;
+
 /**
  * A supply as the printer reports it: toner, ink, a drum or a waste box. `level` is in percent, if known.
  * `some` means that the printer only reports "not empty".
@@ -196,7 +198,7 @@ export const printerRoutes = defineRoutes({
         .meta(note("site where it stands; empty: none", "site où elle se trouve ; vide : aucun")),
       hours: z
         .array(hours)
-        .max(20)
+        .max(maxGroupsOfPrinter)
         .exactOptional()
         .meta(
           note("times at which it prints; empty: always", "heures auxquelles elle imprime ; vide : toujours"),
@@ -207,7 +209,7 @@ export const printerRoutes = defineRoutes({
         .meta(note("it prints confidential documents", "elle imprime les documents confidentiels")),
       groups: z
         .array(z.string().trim().min(1).max(64))
-        .max(20)
+        .max(maxGroupsOfPrinter)
         .exactOptional()
         .meta(
           note(

@@ -5,6 +5,8 @@ import { mailedRoles, mailSpans } from "../../../domain/report-mail.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { done } from "../../../http/schemas/shapes.ts";
 
+const maxRecipients = 50;
+
 const params = z.object({ mail: z.string().max(100) });
 /** A mail address, or a role, which stands for all users with that role. */
 const recipient = z.union([z.email().max(254), z.enum(mailedRoles)]);
@@ -12,7 +14,7 @@ const fields = {
   report: z.enum(mailedReports),
   span: z.enum(mailSpans),
   as: z.enum(reportFormats),
-  to: z.array(recipient).max(50),
+  to: z.array(recipient).max(maxRecipients),
 };
 
 const reportMail = z

@@ -3,6 +3,8 @@ import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { cardNumber, done, printerName, terminalName, time, version } from "../../../http/schemas/shapes.ts";
 
+const maxTerminalPrinters = 16;
+
 const terminal = z.object({ terminal: terminalName });
 
 /**
@@ -69,7 +71,10 @@ export const terminalRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: terminal,
-    body: z.strictObject({ printers: z.array(printerName).min(1).max(16), version: version.exactOptional() }),
+    body: z.strictObject({
+      printers: z.array(printerName).min(1).max(maxTerminalPrinters),
+      version: version.exactOptional(),
+    }),
     answer: terminalView,
   },
   "DELETE /api/v1/terminals/{terminal}": {
