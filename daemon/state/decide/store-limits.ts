@@ -13,7 +13,7 @@ export const transactionLimits = {
   valueBytes: 1_000_000,
 } as const;
 
-/** The records that have room for any site once all boxes know tables. */
+/** The records that have more room once all boxes know tables. */
 const singleRecords: ReadonlySet<string> = new Set([
   keys.rights,
   keys.groupQuotas,

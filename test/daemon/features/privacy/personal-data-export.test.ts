@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobRow } from "../../../../daemon/domain/ledger.ts";
 import { money } from "../../../../daemon/domain/money.ts";
+import { maxExportedRows } from "../../../../daemon/domain/personal-data-retention.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
 import {
   type PersonData,
@@ -67,4 +68,12 @@ test("copies, scans, budgets and approvals stand in the tables and in the data f
   assert.doesNotMatch(file, /a hash/);
   const json = /<script type="application\/json" id="data">(.*)<\/script>/.exec(file)?.[1] ?? "";
   assert.deepEqual(JSON.parse(json).scans[0].name, "Contract <1>.pdf");
+
+  assert.doesNotMatch(file, /is left out/);
+  const rows = Array<JobRow>(maxExportedRows).fill({ kind: "alert", at } as never);
+  const long = renderPersonalDataPage(
+    { ...data, rows },
+    { language: "en", currency: "EUR", zone: "UTC", now: at },
+  );
+  assert.match(long, /What happened before .* is left out/);
 });

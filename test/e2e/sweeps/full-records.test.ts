@@ -1,0 +1,62 @@
+// Tests a cluster in which a box of the last release still decides: its single records fill up, the upgraded box
+// says so, and after the last upgrade they take more.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { proxyLinks } from "../../rig/proxies.ts";
+import { Site, until } from "../../rig/site.ts";
+import { needs } from "../../setup/tools.ts";
+import { createJumpingClock } from "../jumping-clock.ts";
+
+const current = join(import.meta.dirname, "../../../daemon/main.ts");
+const nameOf = (n: number): string => `${n}`.padStart(60, "g");
+const changes = [
+  { list: "quotas", path: "quotas/group", body: { pages: 100 } },
+  { list: "rights", path: "rights", body: { ticks: { print: true, copy: true }, printer: "p".repeat(60) } },
+] as const;
+
+test("quotas and rights that fill the last release's records are refused with a sentence, until the upgrade", {
+  skip: needs("etcd", "faketime", "tar") || needsLastRelease(),
+  timeout: 480_000,
+}, async (t) => {
+  await using release = await checkOutLastRelease();
+  const clock = await createJumpingClock(t);
+  await using site = await Site.start({
+    boxes: 2,
+    links: proxyLinks(),
+    program: release.program,
+    env: clock.env,
+  });
+  await site.formCluster(1);
+  const upgrade = async (i: number): Promise<void> => {
+    await site.stop(i);
+    await site.restart(i, current);
+    await site.waitUntilConnected();
+  };
+  const countAt = async (i: number, list: string): Promise<number> =>
+    ((await site.sendWithRetries(i, "GET", list))[list] as unknown[]).length;
+
+  await upgrade(1);
+  const counts = new Map<string, number>();
+  for (const { list, path, body } of changes) {
+    const send = (n: number) => site.sendRequest(1, "PUT", `${path}/${nameOf(n)}`, { body });
+    let n = 0;
+    await site.sendWithRetries(1, "PUT", `${path}/${nameOf(n)}`, body);
+    while (n < 1_000 && (await send(n)).fate === "done") n++;
+    assert.match(String((await send(n)).body?.["detail"]), /full until every box is updated/);
+    assert.equal(await countAt(0, list), n);
+    counts.set(list, n);
+  }
+
+  await upgrade(0);
+  await until(async () => {
+    await clock.forward(site.running(0), 4 * 60);
+    return (await site.view(1))?.level === 3;
+  }, "what is new begins");
+  for (const { list, path, body } of changes) {
+    const n = counts.get(list) ?? 0;
+    for (const each of [0, n, n + 1]) await site.sendWithRetries(1, "PUT", `${path}/${nameOf(each)}`, body);
+    for (const i of [0, 1]) assert.equal(await countAt(i, list), n + 2);
+  }
+});
