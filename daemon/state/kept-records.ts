@@ -3,6 +3,7 @@
 import { defined } from "../domain/defined.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import type { Prefix, Records } from "./keys.ts";
+import { parseEarlier } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
 import { createRecordReader, type ReadableKeys } from "./records.ts";
 import { SortedIndex } from "./sorted-index.ts";
@@ -40,9 +41,11 @@ class KeptList {
   readonly loader: LongWork<void>;
   isLoaded = false;
   readonly #sorted = new SortedIndex<Entry>(() => 0, []);
+  readonly #projection: ReadableKeys;
   #records: readonly unknown[] | undefined;
 
   constructor(projection: ReadableKeys, prefix: string) {
+    this.#projection = projection;
     this.loader = this.#loadBatches(projection, prefix);
   }
 
@@ -55,13 +58,15 @@ class KeptList {
 
   write(key: string, value: string | undefined): void {
     const known = this.entries.get(key);
+    const record =
+      value === undefined ? undefined : parseEarlier(key, value, (part) => this.#projection.get(part));
     this.#records = undefined;
-    if (value === undefined) {
+    if (record === undefined) {
       if (known) this.#sorted.delete(known);
       this.entries.delete(key);
-    } else if (known) known.record = JSON.parse(value);
+    } else if (known) known.record = record;
     else {
-      const entry = { id: key, record: JSON.parse(value) };
+      const entry = { id: key, record };
       this.entries.set(key, entry);
       this.#sorted.add(entry);
     }

@@ -15,12 +15,25 @@ export const mayBeLong = (key: string): boolean => longKinds.test(key);
 const countParts = (stored: string | undefined): number =>
   Number(stored?.match(/^\{"parts":(\d+)\}$/)?.[1] ?? 0);
 
+/** Whether `stored` is only the number of a record's parts. */
+const isInParts = (key: string, stored: string): boolean =>
+  stored.length < 20 && mayBeLong(key) && countParts(stored) > 0;
+
 /** Parses what the store holds under a key, with its parts if it has any. */
 export function parseStored(key: string, stored: string, read: ReadText): unknown {
-  const parts = stored.length < 20 && mayBeLong(key) ? countParts(stored) : 0;
-  if (parts === 0) return JSON.parse(stored);
+  if (!isInParts(key, stored)) return JSON.parse(stored);
+  const parts = countParts(stored);
   const texts = Array.from({ length: parts }, (_, n) => JSON.parse(read(keys.part(key, n))?.value ?? '""'));
   return JSON.parse(texts.join(""));
+}
+
+/**
+ * Parses a value that was read a while ago. Its parts may have changed since, so a record in parts is read anew,
+ * and is undefined if it is gone.
+ */
+export function parseEarlier(key: string, stored: string, read: ReadText): unknown {
+  const current = isInParts(key, stored) ? read(key)?.value : stored;
+  return current === undefined ? undefined : parseStored(key, current, read);
 }
 
 /**

@@ -1,6 +1,6 @@
 // Reads records from the state and caches the parsed value until the record changes.
 import type { Prefix, Records } from "./keys.ts";
-import { parseStored, mayBeLong } from "./long-records.ts";
+import { parseStored, parseEarlier } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
 
 /**
@@ -42,10 +42,8 @@ export function createRecordReader(projection: ReadableKeys): Pick<StateReader, 
   return {
     get: <T>(key: string): T | undefined => read(key) as T | undefined,
     *scan<P extends Prefix>(prefix: P, options?: { after?: string; limit?: number }): Iterable<Records[P]> {
-      // A scan may be resumed after a change, and a long record's parts are always the current ones.
-      const isLong = mayBeLong(prefix);
       for (const { key, value } of projection.scan(prefix, options)) {
-        const record = isLong ? read(key) : JSON.parse(value);
+        const record = parseEarlier(key, value, readText);
         if (record !== undefined) yield record as Records[P];
       }
     },
