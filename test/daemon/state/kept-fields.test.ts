@@ -60,6 +60,8 @@ test("fields that a newer box wrote survive every command of an older one", () =
           // Erasing a user is the exception: it is meant to drop even the fields that this version does not
           // know.
           if (kind === "erase-user" && key.startsWith("/q/user/")) continue;
+          // A mail that is queued again is a new mail in place of the old one.
+          if (kind !== "claim-mail-orders" && key.startsWith("/q/mail-order/")) continue;
           assert.equal(value["later"], key, `${kind} keeps what it does not know of ${key}`);
         }
         world.apply(view.writes);
