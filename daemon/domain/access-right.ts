@@ -102,7 +102,8 @@ function listLocalTicks(row: GroupRights): ReadonlyMap<string, ReadonlySet<Tick 
   const found = new Map<string, Set<Tick | undefined>>();
   for (const cells of [row.printers, row.printerGroups])
     for (const ticks of Object.values(cells ?? {}))
-      for (const name in ticks) found.set(name, (found.get(name) ?? new Set()).add(ticks[name as PrinterFunction]));
+      for (const name in ticks)
+        found.set(name, (found.get(name) ?? new Set()).add(ticks[name as PrinterFunction]));
   localTicksByRow.set(row, found);
   return found;
 }
@@ -112,8 +113,14 @@ export const hasLocalTick = (row: GroupRights, printerFunction: PrinterFunction)
   listLocalTicks(row).has(printerFunction);
 
 /** Whether a row has one of these values for a function, anywhere. */
-export const hasTick = (row: GroupRights, printerFunction: PrinterFunction, ...wanted: readonly Tick[]): boolean =>
-  wanted.some((tick) => row.all[printerFunction] === tick || listLocalTicks(row).get(printerFunction)?.has(tick));
+export const hasTick = (
+  row: GroupRights,
+  printerFunction: PrinterFunction,
+  ...wanted: readonly Tick[]
+): boolean =>
+  wanted.some(
+    (tick) => row.all[printerFunction] === tick || listLocalTicks(row).get(printerFunction)?.has(tick),
+  );
 
 /** Lists the values of a group's row, for all printers and functions. */
 export const listTicks = ({ all, printers = {}, printerGroups = {} }: GroupRights): readonly Tick[] =>
@@ -139,9 +146,7 @@ export function listNamedPrinters(
 ): readonly (GroupedPrinter | undefined)[] {
   const listNames = (cells: Readonly<Record<string, Ticks>> = {}): string[] =>
     Object.keys(cells).filter((name) => functions.some((each) => cells[name]?.[each] !== undefined));
-  const rows = Object.values(rights).filter((row) =>
-    functions.some((each) => hasLocalTick(row, each)),
-  );
+  const rows = Object.values(rights).filter((row) => functions.some((each) => hasLocalTick(row, each)));
   const names = new Set(rows.flatMap(({ printers }) => listNames(printers)));
   const groups = new Set(rows.flatMap(({ printerGroups }) => listNames(printerGroups)));
   return [

@@ -171,7 +171,10 @@ export function* findDisagreements(
     yield;
     const { stances, variesByPrinter, ...subject } = question;
     // Most printers pose the same question as some other printer.
-    const text = JSON.stringify([subject, [...stances].map(([group, { rank, says }]) => `${group} ${rank} ${says}`)]);
+    const text = JSON.stringify([
+      subject,
+      [...stances].map(([group, { rank, says }]) => `${group} ${rank} ${says}`),
+    ]);
     if (asked.has(text)) continue;
     asked.add(text);
     for (const [winner, wins] of yield* countWins(question, members)) {

@@ -7,7 +7,7 @@ import type { Accounting } from "../accounting.ts";
 import type { Core } from "../core.ts";
 import type { AlertDevice } from "../domain/alert.ts";
 import { assert } from "../domain/bug.ts";
-import { type AccountId, type PrinterName, type TillName, type UserId } from "../domain/ids.ts";
+import type { AccountId, PrinterName, TillName, UserId } from "../domain/ids.ts";
 import { budgetAccount } from "../domain/purse.ts";
 import { refuse } from "../domain/refusal.ts";
 import {

@@ -181,6 +181,7 @@ test("a word such as badge asks whose, and opens that act on the person's record
 }, async () => {
   const { box } = await shared();
   const { page, picture } = await consoleOn();
+  await page.getByRole("combobox", { name: "Chercher une personne" }).waitFor();
   await type(page, "badge");
   await page.getByRole("option", { name: /Donner ou retirer une carte/ }).waitFor();
   await picture("find-badge");

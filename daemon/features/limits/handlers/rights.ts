@@ -1,6 +1,11 @@
 // Access rights: what the people of a group may do at printers.
 
-import { judgeRight, type PrinterFunction, printerFunctions, saysOnlyNever } from "../../../domain/access-right.ts";
+import {
+  judgeRight,
+  type PrinterFunction,
+  printerFunctions,
+  saysOnlyNever,
+} from "../../../domain/access-right.ts";
 import { entryOf } from "../../../domain/group-nesting.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { withUser } from "../../../http/find-user.ts";
