@@ -127,7 +127,7 @@ type TrimmedPrefix =
   | ("/k/receipt/" | "/q/lock/" | "/q/session/" | "/q/delegation/" | "/q/account/" | "/q/allowance/")
   | ("/q/payment/" | "/q/paid/" | "/q/refund/" | "/q/user/" | "/q/order/")
   | ("/q/token/" | "/q/linked/" | "/q/usage/" | "/q/received-mail/" | "/q/received-mails")
-  | ("/q/mail-order/mail/" | "/q/mail-order/push/" | "/q/mail-orders");
+  | ("/q/mail-order/mail/" | "/q/mail-order/push/" | "/q/mail-orders" | "/q/voucher/" | "/q/voucher-batch/");
 
 /** Key prefixes of records in which only some parts expire. */
 export type AmendedPrefix =
@@ -142,6 +142,11 @@ export interface AccountingDeps {
   readonly box?: BoxId;
   /** `isCutOff` is absent where no box can be cut off. */
   readonly replica: FollowedProjection & { readonly isCutOff?: boolean } & Pick<StateReader, "unlimitedLeft">;
+  /**
+   * The state as the cluster has booked it. `replica` shows accounts as this box may spend them, with other
+   * values and revisions, so nothing may be deleted by what it shows. Defaults to `replica`.
+   */
+  readonly booked?: Pick<FollowedProjection, "scan">;
   /** The current time in ms since 1970. */
   readonly now: () => number;
   /** The document converters installed on this box. Defaults to none. */
@@ -288,6 +293,15 @@ export class BoxAccounting implements Accounting {
     await this.#deleteRecords(rows.map(({ row, revision }) => ({ key: keys.row(row.id), revision })));
   }
 
+  /** Yields the records under `prefix`, and lets other work run in between. */
+  async *walk<P extends TrimmedPrefix>(prefix: P, breathe: () => Promise<void>): AsyncGenerator<Records[P]> {
+    let read = 0;
+    for (const { value } of this.#deps.replica.scan(prefix)) {
+      yield JSON.parse(value);
+      if (++read % trimScanBatchSize === 0) await breathe();
+    }
+  }
+
   /**
    * Deletes the records under `prefix` for which `stale` returns true; `name` is the key without the prefix.
    * The scan yields to the event loop, and a record that changes meanwhile is left for the next call.
@@ -298,8 +312,9 @@ export class BoxAccounting implements Accounting {
     breathe: () => Promise<void>,
   ): Promise<number> {
     const old: Pick<KeyValue, "key" | "revision">[] = [];
+    const { replica, booked = replica } = this.#deps;
     let checked = 0;
-    for (const { key, value, revision } of this.#deps.replica.scan(prefix)) {
+    for (const { key, value, revision } of booked.scan(prefix)) {
       if (stale(JSON.parse(value), key.slice(prefix.length), revision)) old.push({ key, revision });
       if (++checked % trimScanBatchSize === 0) await breathe();
     }

@@ -5,7 +5,7 @@ import type { Books } from "./books/index.ts";
 import type { Account } from "./domain/account.ts";
 import { readBookedPayment } from "./domain/booked-payment.ts";
 import { dateAt, firstDayOfNextSpan } from "./domain/calendar.ts";
-import { type CommandId, ownerOf, type UserId, isUserAccount } from "./domain/ids.ts";
+import { type AccountId, type CommandId, ownerOf, type UserId, isUserAccount } from "./domain/ids.ts";
 import {
   isMailOrderOld,
   type MailOrder,
@@ -13,7 +13,7 @@ import {
   type ReceivedMail,
   receivedMailRetentionMs,
 } from "./domain/mail-queue.ts";
-import { type Allowance, outstandingAllowance } from "./domain/offline-allowance.ts";
+import type { Allowance } from "./domain/offline-allowance.ts";
 import { type Payment, type PaymentState, reversalWindowMs } from "./domain/payment.ts";
 import { isOpenOrder, type PrintRoomOrder } from "./domain/print-room-order.ts";
 import { isQuotaAccount, type QuotaAccount } from "./domain/quota.ts";
@@ -32,6 +32,8 @@ import type { IdempotencyRecord } from "./state/keys.ts";
  * client that lost its response retries within minutes, and is then answered without a ledger lookup.
  */
 export const idempotencyRetentionMs = 24 * hourMs;
+/** How long the result of a command that wrote no ledger row is stored. No client retries after this time. */
+const rowlessRetentionMs = 60 * 24 * hourMs;
 /**
  * How long quota counters are kept after their period ends, so that setting the clock forward a few days and
  * back does not reset them.
@@ -57,7 +59,7 @@ const paidRetentionMs = 60 * 24 * hourMs;
 const unpaidRetentionMs = 30 * 24 * hourMs;
 
 export interface TrimmingParts {
-  readonly accounting: Pick<BoxAccounting, "trim" | "query">;
+  readonly accounting: Pick<BoxAccounting, "trim" | "query" | "rows">;
   readonly books: Pick<Books, "findCommand">;
   readonly clock: Pick<Clock, "now" | "sleep">;
   /** The store revision up to which every box of the cluster has copied rows into its ledger. */
@@ -70,8 +72,8 @@ export interface TrimmingParts {
  * Deletes obsolete records from the store and returns how many were deleted. A command's stored result (its
  * idempotency record) prevents the command from running twice. It is deleted only once a repeat can be
  * detected in another way: the ledger has the command's row or, for a command that releases a job, the job is
- * gone. So a wrong clock cannot make a command run twice. The stored results of other commands that wrote no
- * ledger row are kept.
+ * gone. So a wrong clock cannot make a command run twice. Other commands wrote no row and moved no money;
+ * their results go after two months.
  */
 export async function trimStore({
   accounting,
@@ -83,11 +85,16 @@ export async function trimStore({
   const now = clock.now();
   const breathe = (): Promise<void> => clock.sleep(0);
   const isOld = isOldAt(now);
-  const isRedundant = ({ fingerprint, outcome }: IdempotencyRecord, id: string): boolean => {
+  let hasWaitingRows: boolean | undefined;
+  const isRedundant = ({ fingerprint, outcome, at }: IdempotencyRecord, id: string): boolean => {
     if (isRefusal(outcome)) return true; // any retry of a refused command has long since arrived
     const command = JSON.parse(fingerprint) as Command;
     if (command.name === "reserve") return accounting.query({ name: "job", id: command.job }) === undefined;
-    return books.findCommand(id as CommandId).length > 0;
+    if (books.findCommand(id as CommandId).length > 0) return true;
+    // While rows wait for the ledger, one of them may be this command's.
+    return (
+      isClockRight && isOld(at, rowlessRetentionMs) && !(hasWaitingRows ??= accounting.rows(1).length > 0)
+    );
   };
   const receipts = await accounting.trim(
     "/k/receipt/",
@@ -100,21 +107,7 @@ export async function trimStore({
     ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
     breathe,
   );
-  // Keep the quota account of a past period while some of its pages are still reserved for a job or set aside
-  // for a box. Those pages count against that past period.
-  const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
-  const isFormer = (account: Account): boolean =>
-    isQuotaAccount(account.id) &&
-    account.reserved === 0 &&
-    account.allowances === 0 &&
-    (account as QuotaAccount).next < cutoffDay;
-  await accounting.trim("/q/account/", isFormer, breathe);
-  const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean =>
-    year !== undefined && firstDayOfNextSpan("year", year.first) < cutoffDay;
-  await accounting.trim("/q/usage/", isFormerUsage, breathe);
-  const isSpent = (lent: Allowance): boolean =>
-    isQuotaAccount(lent.account) && outstandingAllowance(lent) === 0 && isOld(lent.at, quotaRetentionMs);
-  await accounting.trim("/q/allowance/", isSpent, breathe);
+  await trimQuotas({ accounting, clock });
   const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now), breathe);
   await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, breathe);
   if (isClockRight) await trimMoney({ accounting, clock });
@@ -145,6 +138,32 @@ async function trimMails({ accounting, clock }: TrimmingAccess): Promise<void> {
   const isForgotten = ({ at }: ReceivedMail): boolean => isOldAt(now)(at, receivedMailRetentionMs);
   await accounting.trim("/q/received-mail/", isForgotten, breathe);
   await accounting.trim("/q/received-mails", (mails) => Object.values(mails).every(isForgotten), breathe);
+}
+
+/** Deletes the counters of quota periods that are over, and what was set aside for boxes in them. */
+async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> {
+  const isOld = isOldAt(clock.now());
+  const breathe = (): Promise<void> => clock.sleep(0);
+  const cutoffDay = dateAt(clock.now() - quotaRetentionMs, "UTC");
+  const kept = new Set<AccountId>();
+  // Keep the quota account of a past period while some of its pages are still reserved for a job or set aside
+  // for a box. Those pages count against that past period.
+  const isFormer = (account: Account): boolean => {
+    if (!isQuotaAccount(account.id)) return false;
+    const isOver =
+      account.reserved === 0 && account.allowances === 0 && (account as QuotaAccount).next < cutoffDay;
+    if (!isOver) kept.add(account.id);
+    return isOver;
+  };
+  await accounting.trim("/q/account/", isFormer, breathe);
+  const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean =>
+    year !== undefined && firstDayOfNextSpan("year", year.first) < cutoffDay;
+  await accounting.trim("/q/usage/", isFormerUsage, breathe);
+  // An allowance stays as long as its account, even when it is empty. The box subtracts all that it has ever
+  // returned from what the record has granted, so it could use nothing of a record that began anew.
+  const isOrphan = ({ account, at }: Allowance): boolean =>
+    isQuotaAccount(account) && !kept.has(account) && isOld(at, quotaRetentionMs);
+  await accounting.trim("/q/allowance/", isOrphan, breathe);
 }
 
 /** Deletes refund requests and print-room orders that ended some weeks ago. */

@@ -213,6 +213,7 @@ async function openAccounting(
   const accounting = new BoxAccounting({
     box,
     replica: access.replica,
+    booked: engine.replica,
     now: clock.now,
     propose: access.propose,
     onRefusal: (command, code) => recordRefusedCommand(parts.recordSecurityEvent, command, code),

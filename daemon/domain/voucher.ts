@@ -35,6 +35,8 @@ export interface Voucher {
   readonly usedAt?: number;
 }
 
+/** The id of the batch for what visitors left in a month begins like this. */
+export const visitBatchPrefix = "visits-";
 /** Maximum vouchers per batch; more would be too many sheets to cut by hand. */
 export const maxVouchersPerBatch = 5_000;
 /** Maximum vouchers added by one command; each is a key in its transaction. */

@@ -218,8 +218,17 @@ export class AllowanceKeeper {
     this.#parts.clock.after(sweepIntervalMs, () => {
       if (this.#stopped) return;
       this.returnUnneeded();
+      this.#forgetOldTimes();
       this.#scheduleSweep();
     });
+  }
+
+  /** Each person and each period of a quota has an account, so these times would pile up for years. */
+  #forgetOldTimes(): void {
+    const { clock, idleMs } = this.#parts;
+    const oldest = clock.monotonic() - Math.max(idleMs, budgetUseWindowMs, requestCooldownMs);
+    for (const times of [this.#lastUsedAt, this.#returnedAt])
+      for (const [account, at] of times) if (at < oldest) times.delete(account);
   }
 
   /**

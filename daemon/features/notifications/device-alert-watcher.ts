@@ -179,15 +179,20 @@ export function watchAlerts(context: NotificationsContext): { stop(): Promise<vo
   const watch = new AlertWatch(context);
   const file = join(data, "alive");
   const startedAt = clock.now();
-  const writeHeartbeat = (): Promise<void> => replaceFile(file, String(clock.now()));
-  const reportDowntime = async (): Promise<void> => {
-    const before = Number(await readFile(file, "utf8").catch(() => ""));
-    if (before > 0 && startedAt - before >= minDowntimeMs) await watch.reportOff(before, startedAt);
-    await writeHeartbeat();
+  const lastHeartbeat = readFile(file, "utf8").then(Number, () => 0);
+  const writeHeartbeat = async (): Promise<void> => {
+    await lastHeartbeat;
+    await replaceFile(file, String(clock.now()));
   };
-  let startup: Promise<void> | undefined;
+  let isDowntimeReported = false;
+  const reportDowntime = async (): Promise<void> => {
+    const before = await lastHeartbeat;
+    if (before > 0 && startedAt - before >= minDowntimeMs) await watch.reportOff(before, startedAt);
+    isDowntimeReported = true;
+    await heartbeats.runNow();
+  };
   const poll = async (): Promise<void> => {
-    await (startup ??= reportDowntime());
+    if (!isDowntimeReported) await reportDowntime();
     await watch.poll();
   };
   const polling = runEvery(pollIntervalMs, "alerts", poll, context);

@@ -1,5 +1,6 @@
 // Turns the credit that a visitor (someone who prints without an account) has left at the end into a voucher.
 
+import { visitBatchPrefix } from "../../domain/voucher.ts";
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/actor.ts";
 import { dateAt } from "../../domain/calendar.ts";
@@ -19,7 +20,10 @@ export async function giveRestAsVoucher(
 ): Promise<{ readonly code: string; readonly amount: Money } | Refusal> {
   const { language } = config;
   const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
-  const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
+  const batch = {
+    id: `${visitBatchPrefix}${month}`,
+    title: say(language, "visit.left.batch", { month: month ?? "" }),
+  };
   // A retried request with the same idempotency key gets the same voucher code.
   const code = deriveLeftoverVoucherCode(secrets, id);
   const outcome = await accounting.execute({

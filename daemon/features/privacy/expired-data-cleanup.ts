@@ -20,6 +20,7 @@ import { eraseFromImportRecords } from "./erased-files.ts";
 import { saveErasedList } from "./erasing.ts";
 import { removeLeavers } from "./leaver-removal.ts";
 import { deleteLeftovers } from "./leftovers.ts";
+import { removeSpentVouchers } from "./spent-vouchers.ts";
 import { createStateLookup, eraseFromState } from "./erased-in-state.ts";
 
 export interface PrivacyUpkeepParts {
@@ -27,7 +28,7 @@ export interface PrivacyUpkeepParts {
   readonly box: BoxId;
   readonly accounting: Pick<
     BoxAccounting,
-    "query" | "amend" | "forgetTitles" | "follow" | "execute" | "outbox" | "trim"
+    "query" | "amend" | "forgetTitles" | "follow" | "execute" | "outbox" | "trim" | "walk"
   >;
   readonly books: Pick<Books, "rows" | "file" | "statement">;
   /** Resolves once the ledger has all rows that are committed so far. */
@@ -186,6 +187,7 @@ export class PrivacyUpkeep {
       await accounting.amend("/q/erased/", (each) => (isOver(each) ? undefined : each));
       const people = mayJudgeAge ? await removeLeavers(this.#parts) : 0;
       if (people > 0) log.info("people who left long ago were removed", { people });
+      await removeSpentVouchers(this.#parts);
     }
     await this.#compactIfDue(clock.now(), Math.max(0, ...erasures.map(({ at }) => at)));
     if (rows + leftovers.length + backups.length > 0)

@@ -29,8 +29,8 @@ export const fingerprintOf = (command: object): string =>
 
 /**
  * Rebuilds a repeated command's outcome from its ledger rows. Returns undefined if there are no rows, which
- * means that the command is new. Commands that write no row never need this, because their stored result is
- * kept.
+ * means that the command is new. A command that writes no row is recognised only by its stored result, which
+ * is kept for two months.
  */
 export function rebuildOutcome(
   rows: readonly Row[],

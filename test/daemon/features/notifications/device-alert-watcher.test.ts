@@ -1,6 +1,8 @@
 // Tests the operations report on printers and boxes: how alerts are detected, how they are recorded in a real
 // ledger, and their totals for a period.
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { listAlerts, sumDeviceAlerts } from "../../../../daemon/books/alerts.ts";
 import { BooksFile } from "../../../../daemon/books/ledger-database.ts";
@@ -8,7 +10,7 @@ import { defined } from "../../../../daemon/domain/defined.ts";
 import type { BoxId, CommandId } from "../../../../daemon/domain/ids.ts";
 import type { AlertRow } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { AlertWatch } from "../../../../daemon/features/notifications/device-alert-watcher.ts";
+import { AlertWatch, watchAlerts } from "../../../../daemon/features/notifications/device-alert-watcher.ts";
 import { reportHandlers } from "../../../../daemon/features/reports/handlers/reports.ts";
 import { Fault } from "../../../../daemon/runtime/faults.ts";
 import { type FakeBox, fakeBox } from "../../../fakes/api-box.ts";
@@ -18,6 +20,8 @@ import {
 } from "../../../../daemon/features/printers/printer-alerts.ts";
 import type { BoxParts } from "../../../fakes/api-parts.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
+import { newDirectory, removeDirectory, until } from "../../../e2e/box-process.ts";
+import { discardingLog } from "../../printing/spool-fixture.ts";
 import { byBox, hall, operator } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
 
@@ -252,4 +256,24 @@ test("a printer's history and its since-when come from the records, so a box tha
     waiting: 0,
   });
   assert.deepEqual((await readPrinterHistory(context, printer, 1)).alerts, [jam]);
+});
+
+test("a box goes on watching its printers after its first look at its own downtime has failed", async (t) => {
+  const { clock, fake, stands } = boxWithPrinter();
+  const data = await newDirectory();
+  await writeFile(join(data, "alive"), String(start - hourMs));
+  let looks = 0;
+  const deviceAlerts = async () => {
+    if (++looks === 1) throw new Error("the ledger is busy");
+    return { devices: [] };
+  };
+  const books = { deviceAlerts } as never;
+  const watching = watchAlerts({ ...fake.deps, data, books, log: discardingLog });
+  t.after(() => watching.stop().then(() => removeDirectory(data)));
+  stands("stopped", "media-jam-error");
+  await until("both alerts", async () => {
+    clock.advance(10_000);
+    return rowsOf(fake).some(({ cause }) => cause === "jam") || undefined;
+  });
+  assert.ok(rowsOf(fake).some(({ cause, since }) => cause === "offline" && since === start - hourMs));
 });

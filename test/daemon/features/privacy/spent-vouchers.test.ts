@@ -1,0 +1,43 @@
+// Tests which batches of vouchers leave the state.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { dayMs } from "../../../../daemon/domain/time-units.ts";
+import type { Voucher, VoucherBatch } from "../../../../daemon/domain/voucher.ts";
+import { removeSpentVouchers } from "../../../../daemon/features/privacy/spent-vouchers.ts";
+
+const now = 1_000 * dayMs;
+const longAgo = now - 366 * dayMs;
+const lately = now - 364 * dayMs;
+
+const batches: Readonly<Record<string, readonly [Partial<VoucherBatch>, ...Partial<Voucher>[]]>> = {
+  used: [{}, { usedAt: longAgo }],
+  expired: [{ endsAt: longAgo }, { usedAt: longAgo }, {}],
+  canceled: [{ ended: true }, {}],
+  "visits-2030-01": [{ imported: true }, { usedAt: longAgo }],
+  "used lately": [{}, { usedAt: longAgo }, { usedAt: lately }],
+  "expired lately": [{ endsAt: lately }, {}],
+  "canceled and new": [{ ended: true, madeAt: lately }, {}],
+  "one card is still good": [{}, { usedAt: longAgo }, {}],
+  "from another program": [{ imported: true }, { usedAt: longAgo }],
+};
+
+test("a batch goes a year after its last card was of use, unless its list could be imported again", async () => {
+  const all = Object.entries(batches);
+  const records: Record<string, { id?: string; batch?: string }[]> = {
+    "/q/voucher-batch/": all.map(([id, [batch]]) => ({ id, madeAt: 0, ...batch })),
+    "/q/voucher/": all.flatMap(([batch, [, ...cards]]) => cards.map((card) => ({ batch, ...card }))),
+  };
+  const accounting = {
+    walk: (prefix: string) => records[prefix],
+    trim: async (prefix: string, isStale: (record: object) => boolean) => {
+      records[prefix] = records[prefix]?.filter((record) => !isStale(record)) ?? [];
+    },
+  } as never;
+  await removeSpentVouchers({ accounting, clock: { now: () => now, sleep: async () => {} } });
+  const kept = Object.keys(batches).slice(4);
+  assert.deepEqual(
+    records["/q/voucher-batch/"]?.map(({ id }) => id),
+    kept,
+  );
+  assert.deepEqual([...new Set(records["/q/voucher/"]?.map(({ batch }) => batch))], kept);
+});
