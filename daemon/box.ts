@@ -37,7 +37,8 @@ import {
 import { createRestartControl, type RestartState } from "./restart-state.ts";
 import { type BoxLog, openBoxLog } from "./runtime/box-log.ts";
 import { createCatchUp } from "./runtime/catch-up.ts";
-import { systemClock } from "./runtime/clock.ts";
+import { type Clock, systemClock } from "./runtime/clock.ts";
+import type { MachineTime } from "./runtime/clock-watch.ts";
 import { Fault, isFault } from "./runtime/faults.ts";
 import { makeDirectory } from "./runtime/files.ts";
 import { createLog, type Log, teeWithStderr } from "./runtime/log.ts";
@@ -55,6 +56,8 @@ export interface BoxOptions extends ListenFlags {
   readonly config?: string;
   /** Cheaper password hashing, for tests only. No flag, setting or environment variable sets it. */
   readonly hashCost?: HashCost;
+  /** Another time than the machine's, for tests only. No flag, setting or environment variable sets it. */
+  readonly time?: { readonly clock: Clock; readonly machine: MachineTime };
 }
 
 export interface Box {
@@ -78,9 +81,7 @@ export interface Box {
   stop(): Promise<void>;
 }
 
-const clock = systemClock;
-const random = systemRandom;
-const newId = (): string => uuidv7(clock.now(), random);
+const newId = (): string => uuidv7(systemClock.now(), systemRandom);
 
 /**
  * Starts a box, first applying any restore that was scheduled before the restart. If the restore, or settings
@@ -132,6 +133,7 @@ async function startOnce(
   { restored, undone }: Outcome,
 ): Promise<Box> {
   growInLargeSteps();
+  const { clock = systemClock } = options.time ?? {};
   const money = { moved: () => true };
   const settings = await readSettings({
     data: options.data,
@@ -203,8 +205,9 @@ async function build(
   shutdown: Shutdown,
   before?: RestartState,
 ): Promise<Box> {
-  const { settings, money, logFiles, securityLog, restored } = parts;
+  const { settings, money, logFiles, restored } = parts;
   const { data, hashCost } = options;
+  const { clock = systemClock, machine } = options.time ?? {};
   const next = createRestartControl(clock);
   const {
     core: base,
@@ -213,7 +216,7 @@ async function build(
     ledger,
     failed,
     isClockRight,
-  } = await openCore({ data, hashCost, settings, money, decideOnKeys, newId, log, securityLog, shutdown });
+  } = await openCore({ ...parts, data, hashCost, clock, machine, decideOnKeys, newId, log, shutdown });
   const { box, config, accounting, secrets } = base;
   const keys = secrets.fingerprints;
   await waitForMissedErasures(engine, clock);
@@ -229,7 +232,7 @@ async function build(
     ...next.acts,
     engine,
     keys,
-    rename: createRenamer(settings, box),
+    rename: createRenamer(settings, box, clock),
     isInUse: () => money.moved() || accounting.query({ name: "jobs" }).length > 0,
   });
   const { addresses, notice } = await startFeatures(core, {
@@ -271,22 +274,19 @@ async function build(
 
 /** Returns a function that renames the box through its settings, as the console does. */
 const createRenamer =
-  (settings: BoxSettings, by: string) =>
+  (settings: BoxSettings, by: string, clock: Clock) =>
   (name: string): ReturnType<BoxSettings["change"]> =>
     settings.change({ values: { "box.name": name }, by, at: clock.now() });
 
 function recordSettingChanges(
   { role }: Engine,
   settings: BoxSettings,
-  parts: Omit<SettingsRecord, "newId"> & Pick<StartupCore, "log" | "shutdown">,
+  parts: Omit<SettingsRecord, "newId"> & Pick<StartupCore, "clock" | "log" | "shutdown">,
 ): void {
   const recorded = { ...parts, newId };
   const record = (changed: readonly string[]): ReturnType<typeof recordNotices> =>
     role === "alone" ? recordSettings(recorded).then(() => undefined) : recordNotices(recorded, changed);
-  parts.shutdown.add(
-    "recorded settings",
-    recordSettingsChanges(settings, record, { clock, log: parts.log }).stop,
-  );
+  parts.shutdown.add("recorded settings", recordSettingsChanges(settings, record, parts).stop);
 }
 
 /**

@@ -23,8 +23,8 @@ import { openOutgoing } from "./outgoing.ts";
 import { enginesOf, findConversionTools } from "./printing/documents/convert/installed-converters.ts";
 import { recordSettings } from "./recorded-settings.ts";
 import { recordRefusedCommand } from "./refusal-events.ts";
-import { systemClock } from "./runtime/clock.ts";
-import { watchClock } from "./runtime/clock-watch.ts";
+import type { Clock } from "./runtime/clock.ts";
+import { type MachineTime, watchClock } from "./runtime/clock-watch.ts";
 import type { Log } from "./runtime/log.ts";
 import { endProcess } from "./runtime/machine.ts";
 import type { HashCost } from "./runtime/password-hashing.ts";
@@ -39,6 +39,8 @@ import type { Secrecy } from "./state/transaction-view.ts";
 interface CoreParts {
   readonly data: string;
   readonly hashCost: HashCost | undefined;
+  readonly clock: Clock;
+  readonly machine: MachineTime | undefined;
   readonly settings: BoxSettings;
   readonly money: MoneyMovement;
   /** Passed in, because only `daemon/box.ts` may import the decisions. */
@@ -50,7 +52,6 @@ interface CoreParts {
 }
 
 const { version } = about;
-const clock = systemClock;
 const random = systemRandom;
 const createSecrecy = (titles: TitleSeal): Secrecy => ({
   salt: () => newSalt(random),
@@ -60,7 +61,7 @@ const createSecrecy = (titles: TitleSeal): Secrecy => ({
 
 /** Opens the state, the ledger, the keys and the other services that all features share. */
 export async function openCore(parts: CoreParts) {
-  const { data, settings, money, decideOnKeys, newId, log, shutdown } = parts;
+  const { data, settings, money, decideOnKeys, newId, clock, machine, log, shutdown } = parts;
   const { config } = settings;
   const { currency } = config;
   const { engine, texts, secrecy, books, inUse, failed, diskFailed } = await openData(parts);
@@ -92,7 +93,7 @@ export async function openCore(parts: CoreParts) {
     newId,
     keys: secrets.fingerprints,
   });
-  const time = await watchClock({ data, clock, log: log.child("clock") });
+  const time = await watchClock({ data, clock, machine, log: log.child("clock") });
   shutdown.add("clock", () => time.stop());
   watched.time = time;
   const reading = new LedgerReader(join(data, "books.sqlite"), clock);
@@ -121,7 +122,7 @@ export async function openCore(parts: CoreParts) {
   return { core, engine, access, ledger, failed, isClockRight };
 }
 
-async function openData({ data, settings: { config }, decideOnKeys, log, shutdown }: CoreParts) {
+async function openData({ data, settings: { config }, decideOnKeys, clock, log, shutdown }: CoreParts) {
   const { promise: failed, resolve } = Promise.withResolvers<Error>();
   const titles = new TitleSeal(data);
   const secrecy = createSecrecy(titles);
@@ -139,7 +140,7 @@ async function openData({ data, settings: { config }, decideOnKeys, log, shutdow
 }
 
 async function unlockSecrets(
-  { data, hashCost, log }: CoreParts,
+  { data, hashCost, clock, log }: CoreParts,
   inUse: boolean,
 ): Promise<Awaited<ReturnType<typeof openSecrets>>> {
   const secrets = await openSecrets({ directory: join(data, "secrets"), random, clock, inUse, hashCost });
@@ -148,7 +149,7 @@ async function unlockSecrets(
   return secrets;
 }
 
-interface LedgerParts extends Pick<CoreParts, "decideOnKeys" | "newId"> {
+interface LedgerParts extends Pick<CoreParts, "decideOnKeys" | "newId" | "clock"> {
   readonly recordSecurityEvent: RecordSecurityEvent;
   readonly texts: TitleTexts;
   readonly secrecy: Secrecy;
@@ -167,6 +168,7 @@ interface LedgerParts extends Pick<CoreParts, "decideOnKeys" | "newId"> {
 
 /** Starts command processing and the copying of the resulting rows into the ledger. */
 async function openLedger(engine: Engine, parts: LedgerParts) {
+  const { clock } = parts;
   const past = { isKnown: () => true };
   const { accounting, access } = await openAccounting(engine, { ...parts, past });
   const together = startLedgerReplication({ ...parts, engine, accounting, clock, past });
@@ -192,7 +194,7 @@ async function openAccounting(
   engine: Engine,
   parts: AccountingParts,
 ): Promise<{ accounting: BoxAccounting; access: EngineAccess }> {
-  const { books, past, box, config, secrecy, shutdown, watched, decideOnKeys } = parts;
+  const { clock, books, past, box, config, secrecy, shutdown, watched, decideOnKeys } = parts;
   const machine = findConversionTools();
   const departmentsHeadedBy = (user: UserId): readonly string[] =>
     accounting.query({ name: "departments-headed-by", user });

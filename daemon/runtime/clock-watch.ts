@@ -53,7 +53,7 @@ interface Parts {
   readonly data: string;
   readonly clock: Clock;
   readonly log: Log;
-  readonly machine?: MachineTime;
+  readonly machine?: MachineTime | undefined;
 }
 
 /** Loads the saved state from `clock.json` and starts watching the clock. */

@@ -19,7 +19,7 @@ export interface JumpingClock {
 }
 
 /** Creates the clock; it starts `ahead` seconds ahead of real time. */
-export async function createJumpingClock(t: TestContext, ahead = 0): Promise<JumpingClock> {
+export async function createJumpingClock(t: Pick<TestContext, "after">, ahead = 0): Promise<JumpingClock> {
   const [library = ""] = globSync("/usr/lib/*/faketime/libfaketime.so.1");
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));

@@ -7,14 +7,32 @@ import type { History, Movement } from "./history.ts";
 import { orderViolations } from "./order.ts";
 import { printViolations } from "./prints.ts";
 
-export function* findViolations(history: History, found: SiteFacts): Generator<string> {
+/** Narrows the audit for a run that lasts longer than a quota's period, and moves money in other ways too. */
+export interface AuditScope {
+  /** When the period of the department's quota began. */
+  readonly quotaSince?: number;
+  /** Selects the rows of money that the caller audits itself. They still have to add up. */
+  readonly isAuditedElsewhere?: (row: Row) => boolean;
+}
+
+export function* findViolations(
+  history: History,
+  found: SiteFacts,
+  { quotaSince = 0, isAuditedElsewhere = () => false }: AuditScope = {},
+): Generator<string> {
   const [first] = found.boxes;
   if (!first) return;
   yield* replicaViolations(found.boxes);
   for (const box of found.boxes) yield* sumViolations(box);
   const rows = rowsOf(first);
-  yield* quotaViolations(found, rows);
-  yield* movementViolations(history.movements, rows);
+  yield* quotaViolations(
+    found,
+    rows.filter(({ at }) => at >= quotaSince),
+  );
+  yield* movementViolations(
+    history.movements,
+    rows.filter((row) => !isAuditedElsewhere(row)),
+  );
   yield* orderViolations(history, found, rows);
   yield* printViolations(history, found, rows);
 }

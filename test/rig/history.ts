@@ -7,7 +7,7 @@ interface HistoryAct {
   readonly beganAt: number;
   endedAt: number;
   fate: RequestOutcome;
-  /** Boxes that the request was sent to, in order. */
+  /** Boxes that the request was sent to, in order: by name, or by id where a name can pass to another box. */
   readonly boxes: string[];
 }
 

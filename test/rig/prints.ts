@@ -31,8 +31,8 @@ export function* printViolations(
   const sides = bySubmission(found.paper);
   for (const submission of history.submissions) {
     const { id, boxes, number } = submission;
-    const here =
-      byNumber.get(toJobKey({ box: idOfBox.get(boxes[0] ?? "") ?? "", number: number ?? 0 })) ?? [];
+    const [box = ""] = boxes;
+    const here = byNumber.get(toJobKey({ box: idOfBox.get(box) ?? box, number: number ?? 0 })) ?? [];
     const ended = [...new Set([...(byTitle.get(id) ?? []), ...here])];
     const paper = sides.get(id) ?? [];
     sides.delete(id);

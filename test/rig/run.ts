@@ -3,7 +3,8 @@
 // faults. `--planted [NAME]` builds deliberate bugs into the product, each of which must be found. `--kills
 // N` only kills the box that leads the cluster, N times, and measures how long balances cannot be changed.
 // `--store N` writes the changes of N jobs to an etcd, whose database file must not keep growing
-// (`test/rig/store-soak.ts`).
+// (`test/rig/store-soak.ts`). `--years N [--days N] [--people N]` lets three boxes live N school years under a
+// moved clock, and exits 1 if anything grows but the ledger (`test/rig/years/soak.ts`).
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -17,6 +18,7 @@ import { findPlanted } from "./planted.ts";
 import { proxyLinks } from "./proxies.ts";
 import { runSoak, type SoakResult } from "./soak.ts";
 import { soakStore } from "./store-soak.ts";
+import { soakYears } from "./years/soak.ts";
 
 /** Number of violations to print; the first ones show what happened. */
 const maxReportedViolations = 40;
@@ -28,6 +30,9 @@ const { values, positionals } = parseArgs({
     minutes: { type: "string", default: "5" },
     kills: { type: "string" },
     store: { type: "string" },
+    years: { type: "string" },
+    days: { type: "string", default: "12" },
+    people: { type: "string", default: "30" },
     seed: { type: "string" },
     boxes: { type: "string", default: "3" },
     links: { type: "string" },
@@ -44,21 +49,34 @@ const boxes = Number(values.boxes);
 const seed =
   values.seed === undefined ? Buffer.from(systemRandom.bytes(4)).readUInt32BE() : Number(values.seed);
 const isCount = (value: string | undefined): boolean => value === undefined || Number(value) > 0;
+const isInRange = (value: string, least: number, most: number): boolean =>
+  Number.isInteger(Number(value)) && Number(value) >= least && Number(value) <= most;
 if (
   !(minutes > 0) ||
   !isCount(values.kills) ||
   !isCount(values.store) ||
+  !isInRange(values.years ?? "3", 3, 25) ||
+  !isInRange(values.days, 4, 365) ||
+  !isInRange(values.people, 1, 999) ||
   !Number.isSafeInteger(seed) ||
   !Number.isSafeInteger(boxes) ||
   boxes < 3
 ) {
   console.error(
-    "usage: npm run soak -- [--minutes N | --kills N | --store JOBS] [--seed S] [--boxes N, 3 or more] [--links namespaces|proxies] [--logs DIR]",
+    "usage: npm run soak -- [--minutes N | --kills N | --store JOBS] [--seed S] [--boxes N, 3 or more] [--links namespaces|proxies] [--logs DIR]\n       npm run soak -- --years 3…25 [--days 4…365] [--people 1…999] [--logs DIR]",
   );
   process.exit(2);
 }
 
 if (values.store !== undefined) process.exit((await soakStore(Number(values.store), say)) ? 0 : 1);
+if (values.years !== undefined) {
+  const plan = { years: Number(values.years), days: Number(values.days), people: Number(values.people) };
+  const { violations, kept } = await soakYears(plan, say);
+  say(`violations ${violations.length}`);
+  for (const violation of violations.slice(0, maxReportedViolations)) say(`  ${violation}`);
+  if (values.logs !== undefined) await saveLogs(values.logs, { kept });
+  process.exit(violations.length > 0 ? 1 : 0);
+}
 
 const links = async (): Promise<Links> =>
   (values.links === "proxies" ? undefined : await namespaceLinks()) ?? proxyLinks();
@@ -126,7 +144,7 @@ function quantile(times: readonly number[], share: number): number {
   return times.toSorted((a, b) => a - b)[Math.ceil(times.length * share) - 1] ?? Number.NaN;
 }
 
-async function saveLogs(directory: string, { kept }: SoakResult): Promise<void> {
+async function saveLogs(directory: string, { kept }: Pick<SoakResult, "kept">): Promise<void> {
   await mkdir(directory, { recursive: true });
   for (const { name, log, dump } of kept) {
     await writeFile(join(directory, `${name}.log`), log);

@@ -1,6 +1,7 @@
 // The rig's site: real boxes with real etcd that can be killed, paused and cut off, and one printer that logs
 // what it really printed.
 import { readFileSync } from "node:fs";
+import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterView } from "../../daemon/domain/cluster-view.ts";
 import { defined } from "../../daemon/domain/defined.ts";
@@ -26,7 +27,7 @@ export interface Station {
   /** The box's current process; undefined while it is down. */
   box: BoxProcess | undefined;
   /** The box's id in the ledger. */
-  readonly id: string;
+  id: string;
 }
 
 export interface SiteOptions {
@@ -203,9 +204,7 @@ export class Site implements AsyncDisposable {
     await this.sendWithRetries(0, "POST", "cluster");
     await until(async () => (await this.view(0))?.role === "voter", "the first box founds a cluster");
     for (let i = 1; i < this.stations.length; i++) {
-      const { token } = await this.sendWithRetries(0, "POST", "cluster/tokens", {});
-      await this.sendWithRetries(i, "POST", "cluster/membership", { token });
-      await until(async () => (await this.view(i))?.role === "observer", `${this.at(i).name} joins`);
+      await this.#join(i, {});
       if (i < voters) {
         const vote = async (): Promise<boolean> =>
           (await this.view(0))?.boxes.filter(({ role }) => role === "voter").length === i + 1;
@@ -218,6 +217,23 @@ export class Site implements AsyncDisposable {
       }
     }
     await this.waitUntilConnected();
+  }
+
+  /** Cuts the power of box `i` for good, and has an empty box of the same name and address take its place. */
+  async replace(i: number, program: string): Promise<void> {
+    const station = this.at(i);
+    await this.kill(i, "etcd");
+    await removeDirectory(station.data);
+    await mkdir(station.data, { mode: 0o700 });
+    await this.restart(i, program);
+    station.id = this.running(i).ready.box;
+    await this.#join(i, { replaces: station.name });
+  }
+
+  async #join(i: number, invitation: { readonly replaces?: string }): Promise<void> {
+    const { token } = await this.sendWithRetries(0, "POST", "cluster/tokens", invitation);
+    await this.sendWithRetries(i, "POST", "cluster/membership", { token });
+    await until(async () => (await this.view(i))?.role === "observer", `${this.at(i).name} joins`);
   }
 
   /** Waits until every box runs and reaches every other. */

@@ -25,8 +25,8 @@ export const boxProgramEnv = (program: string): Readonly<Record<string, string>>
  * Bundles the program and returns its path. It adds a package.json, without which Node parses each file twice
  * to detect that it is a module.
  */
-export async function bundleTestBox(root: string): Promise<string> {
-  const folder = join(root, "node_modules/.cache/joined-box");
+export async function bundleTestBox(root: string, name = "joined-box"): Promise<string> {
+  const folder = join(root, "node_modules/.cache", name);
   const program = await bundleProgram(root, "daemon/main.ts", folder, { host: hostSource });
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
   return program;
