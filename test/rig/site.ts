@@ -241,7 +241,9 @@ export class Site implements AsyncDisposable {
     for (const [i, { name }] of this.stations.entries()) {
       const reaches = async (): Promise<boolean> => {
         const seen = await this.view(i);
-        return seen?.linked === true && seen.boxes.every(({ state }) => state === "reached");
+        return (
+          seen?.linked === true && seen.boxes.every(({ state, removed }) => state === "reached" || removed)
+        );
       };
       await until(reaches, `${name} reaches every other box`, withinMs).catch(async (error: Error) => {
         const seen = await Promise.all(

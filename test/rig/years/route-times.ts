@@ -13,7 +13,7 @@ export interface RouteTimes {
 
 /** The box's timers only ever add to a try, so the least of them counts. */
 const tries = 3;
-/** A route is tried no further once it has cost this much in all. */
+/** A route that costs more than this is tried only twice. The first try may have to start a thread. */
 const enoughMs = 100;
 const isLeftOut = (name: ShortName): boolean => name.startsWith("GET /discovery/");
 
@@ -71,7 +71,7 @@ export async function timeReadingRoutes(
     const input = { params: fillRequired(params, values), query: fillRequired(query, values) };
     if (isLeftOut(name)) unmeasured.set(name, "it searches the network or the machine");
     const isDone = (n: number): boolean =>
-      unmeasured.has(name) || n * (measured.get(name)?.ms ?? 0) > enoughMs;
+      unmeasured.has(name) || (n > 1 && (measured.get(name)?.ms ?? 0) > enoughMs);
     for (let n = 0; n < tries && !isDone(n); n++) {
       const before = await readProcessorMs();
       const { status, json, lines } = await caller.send(name, input);
