@@ -6,10 +6,10 @@ import { createServer } from "node:http";
 import { syncBuiltinESMExports } from "node:module";
 import os from "node:os";
 import { join } from "node:path";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { isMainThread } from "node:worker_threads";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
 
 async function measureMemory(): Promise<{ heap: number; resident: number }> {
   setFlagsFromString("--expose-gc");
@@ -17,7 +17,7 @@ async function measureMemory(): Promise<{ heap: number; resident: number }> {
   // Buffers and objects that are held weakly go only in a later collection.
   for (let round = 0; round < 3; round++) {
     collect();
-    await nextTurn();
+    await systemClock.sleep(0);
   }
   const { heapUsed, external, rss } = process.memoryUsage();
   return { heap: heapUsed + external, resident: rss };
