@@ -37,6 +37,8 @@ export class PeerClient {
   readonly #options: PeerClientOptions;
   #identity: NodeIdentity;
   readonly #agents = new Map<string, Agent>();
+  /** The agents of earlier certificates, with their nodes. Their idle connections close by their timeout. */
+  readonly #retired = new Map<Agent, string>();
 
   constructor(options: PeerClientOptions) {
     this.#options = options;
@@ -63,16 +65,22 @@ export class PeerClient {
   cut(node: string): void {
     this.#agents.get(node)?.destroy();
     this.#agents.delete(node);
+    for (const [agent, of] of this.#retired) if (of === node) agent.destroy();
   }
 
+  /** Uses a new certificate for new requests. Requests that are under way, such as a document's, go on. */
   renew(identity: NodeIdentity): void {
-    this.close();
     this.#identity = identity;
+    for (const agent of this.#retired.keys())
+      if (Object.keys(agent.sockets).length === 0) this.#retired.delete(agent);
+    for (const [node, agent] of this.#agents) this.#retired.set(agent, node);
+    this.#agents.clear();
   }
 
   close(): void {
-    for (const agent of this.#agents.values()) agent.destroy();
+    for (const agent of [...this.#agents.values(), ...this.#retired.keys()]) agent.destroy();
     this.#agents.clear();
+    this.#retired.clear();
   }
 
   async #send(node: string, address: string, path: string, peerRequest: PeerRequest): Promise<PeerReply> {

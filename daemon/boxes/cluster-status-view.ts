@@ -122,7 +122,9 @@ function buildBoxView(parts: ClusterViewParts, box: BoxRecord, late: boolean): C
   const isHere = box.id === here;
   const status = isHere ? undefined : seen(box.id);
   const undrained = isHere ? link.undrained : status?.health?.undrained;
-  const behind = isHere ? computeOwnLag(parts) : status?.behind;
+  const shutOut = parts.shutOut(box.id);
+  // A box that is shut out hears nobody, so how far it is behind is unknown.
+  const behind = shutOut ? undefined : isHere ? computeOwnLag(parts) : status?.behind;
   const halt = isHere ? link.halt : status?.health?.halt;
   const boxVersion = isHere ? version : (status?.health?.version ?? box.version);
   const storage = isHere ? parts.storage : status?.health?.store;
@@ -140,7 +142,7 @@ function buildBoxView(parts: ClusterViewParts, box: BoxRecord, late: boolean): C
     ...(box.passedOver ? { passedOver: box.passedOver.at } : {}),
     ...(box.overdraft ? { overdraft: box.overdraft } : {}),
     ...held(box.id),
-    ...defined({ storage, seenAt: status?.at, shutOut: parts.shutOut(box.id) }),
+    ...defined({ storage, seenAt: status?.at, shutOut }),
     ...(halt === undefined || box.removed ? {} : { halt }),
     ...defined({ joinedAt: box.joinedAt }),
     // For a removed box, leave out how far it lags behind, which no longer applies.
@@ -169,7 +171,7 @@ function describeBox(
   box: Omit<ClusterBoxView, "sentence">,
 ): string {
   const date = (at: number): string => formatDate(language, at, zone);
-  if (box.shutOut !== undefined) return describeStop(language, box.shutOut, box.name);
+  if (box.shutOut !== undefined) return fill(language, `doctor.box-${box.shutOut}`, { name: box.name });
   if (box.removed)
     return fill(language, "cluster.box.removed", { at: date(box.removed.at), reason: box.removed.reason });
   if (box.passedOver !== undefined)

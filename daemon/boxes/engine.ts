@@ -89,6 +89,7 @@ export interface ClusterAccess {
     /** The number of the last entry in this box's journal. */
     journalEnd: () => number;
     mayStandIn: boolean;
+    isBecomingVoter?: boolean;
     hasStrayed?: () => boolean;
   };
 }

@@ -268,7 +268,9 @@ async function becomeVoter(
   const { data, box, config, tools } = parts;
   if (parts.etcd === undefined) return refuse("etcd-missing");
   const { key, csr } = await makeCertificateRequest();
+  clustered.own.isBecomingVoter = true;
   const granted = await requestVote(parts, clustered, { peer: peerUrlOf(config), csr });
+  clustered.own.isBecomingVoter = granted !== undefined;
   if (!granted) return refuse("cluster-silent");
   const { certificate, caKey, members, token } = granted;
   const ca = chooseNewerCa(clustered.identity().ca, granted.ca);

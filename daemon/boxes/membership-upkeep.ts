@@ -52,6 +52,7 @@ async function maintainMembership(parts: Parts): Promise<void> {
     try {
       return await reportAndRenew(parts);
     } catch (error) {
+      if (shutdown.begun) return; // the state was closed during this round
       if (!(error instanceof StoreUnavailable) && !isFault(error)) throw error;
       if (lastLoggedError !== error.message) log.info("its place is not told yet", { error: error.message });
       lastLoggedError = error.message;
@@ -71,7 +72,11 @@ async function reportAndRenew(parts: Parts): Promise<void> {
   const turn = Math.max(0, clustered.voters().indexOf(box));
   const withNewAuthority = clustered.voter && (await renewAuthorityIfDue(parts, clustered.identity(), turn));
   if (withNewAuthority) clustered.shows(withNewAuthority);
-  if (isDueForRenewal(clustered.identity().certificate, tools.now(), tools)) {
+  // A promotion brings a certificate of its own, and the cluster lists only one new one at a time.
+  if (
+    !clustered.own.isBecomingVoter &&
+    isDueForRenewal(clustered.identity().certificate, tools.now(), tools)
+  ) {
     await renewBoxCertificate(parts, clustered);
     await reportBoxDetails(parts, clustered);
   }

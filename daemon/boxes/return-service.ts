@@ -77,7 +77,7 @@ async function answerQuestion(
   if (csr === undefined) return welcome;
   // A voter that the cluster has done without returns as an observer. One that was switched off together with
   // this box keeps its vote, or a school that reopens would be left with too few voters.
-  const wasOffTogether = caller.until <= (clustered.standing.signedItselfAt ?? 0);
+  const wasOffTogether = caller.until <= (clustered.standing.reopenedAt ?? 0);
   const votes = record.role === "voter" && question.votes && (!welcome.expired || wasOffTogether);
   if (!votes) await voter.membership.remove(record.id);
   const issued = await issueCertificate(parts, {

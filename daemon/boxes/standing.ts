@@ -49,8 +49,8 @@ export interface CheckResult {
 const maxInvitations = 8;
 
 export class Standing {
-  /** When this voter replaced its own expired certificate, because its whole cluster had been off. */
-  signedItselfAt: number | undefined;
+  /** When this voter came back with its vote, because its whole cluster had been off. */
+  reopenedAt: number | undefined;
   readonly #parts: StandingParts;
   #refusal: ShutOutReason | undefined;
   #welcome: Welcome | undefined;
@@ -129,7 +129,7 @@ export class Standing {
     const isNeeded = replies.some(({ answer }) => answer.is === "undecided" && answer.needsCaller);
     const isRefused = this.#refusal !== undefined && this.#refusal !== "clock";
     if (!hasExpired || place.role !== "voter" || isRefused || !(isOnlyVoter || isNeeded)) return {};
-    this.signedItselfAt = tools.now();
+    this.reopenedAt = tools.now();
     return defined({ renewed: await signOwnCertificate(this.#parts, place.node) });
   }
 
@@ -170,6 +170,7 @@ export class Standing {
     this.#welcome = welcome;
     await this.setRefusal(undefined);
     const keepsVote = welcome.votes && isVoterCertificate((renewed ?? own).certificate);
+    if (renewed && keepsVote) this.reopenedAt = this.#parts.tools.now();
     const { incarnation } = copy.position;
     const hasEnded = incarnation !== "" && incarnation !== welcome.position.incarnation;
     const demoted =

@@ -242,3 +242,19 @@ test("closing ends a connection whose TLS handshake is not finished", async (t) 
   await until(() => socket.closed, "the connection is ended");
   await closed;
 });
+
+test("a request that is under way when a box renews its certificate gets its answer", async () => {
+  await using nodes = await startNodes("hall", "attic");
+  const arrived = Promise.withResolvers<void>();
+  const renewed = Promise.withResolvers<void>();
+  nodes.peers("hall").serve("slow", async () => {
+    arrived.resolve();
+    await renewed.promise;
+    return { body: { done: true } };
+  });
+  const reply = nodes.peers("attic").call("hall", "slow");
+  await arrived.promise;
+  nodes.peers("attic").renew(await identityOf(nodes.ca, "attic"));
+  renewed.resolve();
+  assert.deepEqual(await (await reply).json(), { done: true });
+});

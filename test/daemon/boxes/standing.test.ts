@@ -174,6 +174,16 @@ test("a voter signs for itself only if the others have no majority without it", 
   assert.equal((await it.switchOn().check(it.place, it.copy)).demoted?.role, "observer");
 });
 
+test("a voter that was off together with the others keeps its vote, and lets the next one keep it too", async (t) => {
+  const it = await putAway(t, "voter", 400);
+  it.clustered.standing.reopenedAt = toolsAfter(400).now();
+  const standing = it.switchOn();
+  const { renewed = assert.fail(), demoted } = await standing.check(it.place, it.copy);
+  assert.ok(isVoterCertificate(renewed.certificate) && it.etcd.members.has(attic));
+  assert.deepEqual([demoted, it.recordOf(attic).role], [undefined, "voter"]);
+  assert.notEqual(standing.reopenedAt, undefined);
+});
+
 const withoutAddresses = <T extends { value: string }>(item: T): T => ({
   ...item,
   value: JSON.stringify({ ...JSON.parse(item.value), addresses: [] }),

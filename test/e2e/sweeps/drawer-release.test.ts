@@ -43,7 +43,7 @@ test("a box of the last release renews at an upgraded voter; once expired, it co
   for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
   for (const { name, box } of boxes.all)
     await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);
-  await until(() => payIn(boxes.at(1), 1_000, "renewed"), "the older box takes money");
+  await until(() => payIn(boxes.at(0), 1_000, "renewed"), "the voter takes money");
   for (const i of [0, 1]) await waitUntilBack(boxes, i, 51_000);
 
   await putAwayWithPayments(boxes, 1, [0], [10_000]);

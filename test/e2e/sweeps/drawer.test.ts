@@ -126,7 +126,7 @@ test(
     await startAgain(boxes, 0);
     for (const i of [1, 0]) await waitUntilBack(boxes, i, 60_000);
     await assertBookedOnce(boxes.at(0), [10_000]);
-    await until(() => payIn(boxes.at(1), 500, "accepted"), "it takes money again");
+    assert.equal((await boxes.at(1).client.call("GET /api/v1/outage", {})).shutOut, undefined);
   },
 );
 

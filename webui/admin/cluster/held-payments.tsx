@@ -51,7 +51,7 @@ function HeldPayment({ payment }: { readonly payment: HeldPaymentView }) {
             <span className="figures">{amount}</span>
             {" · "}
             {payer ? (
-              <Anchor component={Link} href={accountUrl(payer.login)} inherit>
+              <Anchor component={Link} href={accountUrl(payer.login)} underline="always" inherit>
                 {name}
               </Anchor>
             ) : (
