@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkOutLastRelease, needsLastRelease } from "../../released/release-checkout.ts";
+import { etcdBinary } from "../../setup/etcd.ts";
 import { needs } from "../../setup/tools.ts";
 import { addPerson, removeDirectory, startBoxProcess } from "../box-process.ts";
 import { formCluster, startBoxes, until } from "../boxes.ts";
@@ -23,7 +24,7 @@ test("a box of the last release renews at an upgraded voter; once expired, it co
 }, async (t) => {
   await using release = await checkOutLastRelease();
   const clock = await createJumpingClock(t);
-  await using boxes = await startBoxes(2, [], clock.env);
+  await using boxes = await startBoxes(2, [], { ...clock.env, QUOIN_ETCD: etcdBinary() ?? "" });
   // Both boxes begin anew with the release's code, so that the cluster is at the release's feature level.
   await stopBoxes(boxes, 0, 1);
   for (const plan of boxes.all) {
