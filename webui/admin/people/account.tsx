@@ -126,7 +126,7 @@ function AccountTabs({ user, changeCredit }: Props & { readonly changeCredit: (a
       {may("people.change") && (
         <Text size="sm">
           {say("person.groups.give")}{" "}
-          <Anchor component={Link} href="?tab=limits&edit=groups" size="sm">
+          <Anchor component={Link} href="?tab=limits&edit=groups" size="sm" underline="always">
             {say("person.groups.change")}
           </Anchor>
         </Text>
