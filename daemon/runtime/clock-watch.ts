@@ -13,7 +13,7 @@ import {
   judgeClock,
 } from "../domain/clock-trust.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import type { Clock } from "./clock.ts";
+import { type Clock, systemClock } from "./clock.ts";
 import { replaceFile } from "./files.ts";
 import type { Log } from "./log.ts";
 import { runEvery, type ScheduledTask } from "./periodic-tasks.ts";
@@ -123,8 +123,19 @@ function parseStoredAnchor(text: string): Partial<StoredAnchor> {
 /** systemd-timesyncd polls at least every 34 minutes and touches its file each time. */
 const freshMs = 70 * 60_000;
 
+/** The kernel counts its uptime in hundredths of a second. */
+const uptimeStepMs = 10;
+let lastUptime = { ms: 0, readAt: Number.NEGATIVE_INFINITY };
+
+/** Every command asks for the uptime, and Node reads a file for it, so a reading is kept until it can differ. */
+function readUptime(): number {
+  const now = systemClock.monotonic();
+  if (now - lastUptime.readAt >= uptimeStepMs) lastUptime = { ms: uptime() * 1000, readAt: now };
+  return lastUptime.ms;
+}
+
 const thisMachine: MachineTime = {
-  up: () => uptime() * 1000,
+  up: readUptime,
   boot: async () => (await readFile("/proc/sys/kernel/random/boot_id", "utf8").catch(() => "unknown")).trim(),
   synchronised: async (now) => {
     const at = (await stat("/run/systemd/timesync/synchronized").catch(() => undefined))?.mtimeMs;

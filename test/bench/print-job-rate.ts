@@ -4,10 +4,22 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { systemClock } from "../../daemon/runtime/clock.ts";
 import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { noCupsd, startCupsd } from "../fakes/cupsd.ts";
 import type { Figure } from "./figure.ts";
-import { boxPeer, cupsPeer, fillServer, measureInTurns, rateFigure, roomyConfig } from "./print-job.ts";
+import {
+  boxPeer,
+  cupsPeer,
+  fillServer,
+  measureInTurns,
+  type Peer,
+  rateFigure,
+  roomyConfig,
+  sendJobs,
+} from "./print-job.ts";
+
+const bound = "a Node HTTP sink that fsyncs the same bytes";
 
 /**
  * Files are removed only after all measurements. For a minute after a deletion, ext4 skips the freed inodes
@@ -40,17 +52,25 @@ async function printJobFigures(connections: number, left: string[]): Promise<Fig
     for (const peer of peers) await fillServer(peer);
     const [rate = 0, plain = 0, cups] = await measureInTurns(peers, connections);
     const name = `Print-Job, durable, ${connections} connection${connections > 1 ? "s" : ""}`;
-    const figures = [rateFigure(name, rate, plain, "a Node HTTP sink that fsyncs the same bytes")];
+    const figures = [rateFigure(name, rate, plain, bound)];
     if (cups !== undefined)
       figures.push(
         rateFigure(`${name}, beside cupsd`, rate, cups, "cupsd holding the same jobs, without fsync"),
       );
-    return figures;
+    if (connections === 1) return figures;
+    const [busy = 0, busyPlain = 0] = await measureInTurns(peers.slice(0, 2), connections, sendBacklog);
+    return [...figures, rateFigure(`${name}, while inspecting`, busy, busyPlain, bound)];
   } finally {
     sink.child.kill();
     await cupsd?.close();
     await box.stop();
   }
+}
+
+/** Leaves a box with documents that are recorded, and that it needs more than a turn to inspect. */
+async function sendBacklog({ url, job }: Peer): Promise<void> {
+  await sendJobs(url, job, 8, 800);
+  await systemClock.sleep(600);
 }
 
 async function startSink(folder: string): Promise<{ child: ChildProcess; url: string }> {

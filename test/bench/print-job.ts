@@ -64,16 +64,22 @@ export async function fillServer({ url, small, job, pid }: Peer, jobs = warmUpJo
 
 /**
  * Returns each server's median rate over its turns, in jobs per second. Call `fillServer` for each one first.
+ * `beforeTurn` runs once all servers are idle.
  */
-export async function measureInTurns(peers: readonly Peer[], connections: number): Promise<number[]> {
+export async function measureInTurns(
+  peers: readonly Peer[],
+  connections: number,
+  beforeTurn?: (peer: Peer) => Promise<void>,
+): Promise<number[]> {
   const rates = peers.map((): number[] => []);
   for (let turn = 0; turn < turns; turn++) {
-    for (const [i, { url, job }] of peers.entries()) {
-      for (const { pid } of peers) await waitUntilProcessIdle(pid);
+    for (const [i, peer] of peers.entries()) {
+      await Promise.all(peers.map(({ pid }) => waitUntilProcessIdle(pid)));
       // Flush the writes that cupsd left unsynced, because they would delay this turn's first sync.
       await promisify(execFile)("sync");
+      await beforeTurn?.(peer);
       const start = systemClock.monotonic();
-      await sendJobs(url, job, connections, jobsPerTurn);
+      await sendJobs(peer.url, peer.job, connections, jobsPerTurn);
       rates[i]?.push((jobsPerTurn * 1000) / (systemClock.monotonic() - start));
     }
   }

@@ -271,6 +271,7 @@ export class Arrivals {
 
   async #inspect(job: JobId, document: JobDocument): Promise<DocumentFacts | Refusal> {
     const { inspect, spool } = this.#deps;
+    await this.#batches.yieldToBurst();
     let picture: Uint8Array | undefined;
     for (;;) {
       try {

@@ -1,4 +1,4 @@
-// Groups the commits of arriving jobs into batches.
+// Groups the commits of arriving jobs into batches, and holds back their inspection during a burst.
 import type { Clock } from "../../runtime/clock.ts";
 
 /**
@@ -19,6 +19,9 @@ export class CommitBatches {
   #batch: Promise<void> | undefined;
   /** Number of jobs accepted since the box started. */
   #acceptedCount = 0;
+  /** That number when the current batch last looked for a burst. */
+  #countAtLastLook = 0;
+  #wasBurst = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -37,15 +40,21 @@ export class CommitBatches {
     return this.#batch;
   }
 
+  /**
+   * During a burst, waits for the end of the current batch. Inspection calls this before each document, so it
+   * slows down while clients wait for their answers, but never stops.
+   */
+  async yieldToBurst(): Promise<void> {
+    if (this.#wasBurst || this.#acceptedCount - this.#countAtLastLook > burstThreshold) await this.#batch;
+  }
+
   async #collectBatch(): Promise<void> {
     const clock = this.#clock;
     const deadline = clock.monotonic() + maxBatchDelayMs;
-    for (
-      let before = Number.NEGATIVE_INFINITY;
-      this.#acceptedCount - before > burstThreshold && clock.monotonic() < deadline;
-    ) {
-      before = this.#acceptedCount;
+    do {
+      this.#countAtLastLook = this.#acceptedCount;
       await clock.sleep(batchWindowMs);
-    }
+      this.#wasBurst = this.#acceptedCount - this.#countAtLastLook > burstThreshold;
+    } while (this.#wasBurst && clock.monotonic() < deadline);
   }
 }

@@ -1,5 +1,5 @@
-// The worker thread for small documents: encrypts each batch, writes a file per document, and makes them all
-// durable with one sync of the write-ahead log.
+// The worker thread for small documents. It encrypts each document and writes its file at once, also while
+// the write-ahead log is being synced. The next sync of the log then makes all these documents durable.
 import { closeSync, constants, openSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
 import type { DocumentFormat } from "../../domain/document.ts";
@@ -16,6 +16,8 @@ export interface NewFile extends SpoolFileHeader {
   /** Offset of its document in the shared memory. */
   readonly at: number;
   readonly length: number;
+  /** Whether the thread had no other document when this one was sent. */
+  readonly isAlone: boolean;
 }
 
 export interface StoredFile {
@@ -45,32 +47,45 @@ let log = openLog();
 // if the write-ahead log cannot be opened, the next document retries and reports the error
 log.catch(() => {});
 
-/** An empty list tells the thread to flush the log and exit. */
-parentPort?.on("message", async (files: readonly NewFile[]) => {
-  if (files.length === 0) {
+/** The results and the files of the documents that wait for the next sync. */
+const results: FileResult[] = [];
+const unsyncedFiles: JobFile[] = [];
+let syncing: Promise<void> | undefined;
+
+parentPort?.on("message", async (message: NewFile | "stop") => {
+  if (message === "stop") {
+    await syncing;
     // Ignore a failure: whatever is left in the write-ahead log is flushed when it is next opened.
     await log.then((it) => it.close()).catch(() => {});
     parentPort?.close();
     return;
   }
-  const createdFiles: JobFile[] = [];
-  const written = files.map((file) => createFile(file, createdFiles));
-  const failure =
-    createdFiles.length > 0
-      ? await appendToLog(createdFiles).then(() => undefined, toFileFailure)
-      : undefined;
-  parentPort?.postMessage(failure ? written.map((result) => ("hash" in result ? failure : result)) : written);
-  for (const { pieces } of createdFiles) pieces.forEach(freeBuffer);
+  results.push(createFile(message, unsyncedFiles));
+  syncing ??= syncWaitingFiles(message.isAlone);
 });
+
+/** Makes the waiting files durable and reports their results, until none is waiting. */
+async function syncWaitingFiles(isAlone: boolean): Promise<void> {
+  for (let mayBlock = isAlone; results.length > 0; mayBlock = false) {
+    const [written, files] = [results.splice(0), unsyncedFiles.splice(0)];
+    const failure = await appendToLog(files, mayBlock).then(() => undefined, toFileFailure);
+    parentPort?.postMessage(
+      failure ? written.map((result) => ("hash" in result ? failure : result)) : written,
+    );
+    for (const { pieces } of files) pieces.forEach(freeBuffer);
+  }
+  syncing = undefined;
+}
 
 /**
  * Appends files to the write-ahead log. After a failure the log is reopened, for two reasons: a full disk may
  * get room again, and the files that were refused must not be restored from the log after a crash.
  */
-async function appendToLog(createdFiles: readonly JobFile[]): Promise<void> {
+async function appendToLog(createdFiles: readonly JobFile[], mayBlock: boolean): Promise<void> {
+  if (createdFiles.length === 0) return;
   log = log.catch(openLog);
   try {
-    await (await log).add(createdFiles);
+    await (await log).add(createdFiles, { mayBlock });
   } catch (error) {
     log = log.then((it) => it.close()).then(openLog, openLog);
     await log.catch(() => {}); // if reopening the log fails, the next document tries again

@@ -1,4 +1,4 @@
-// Encrypts and durably writes small documents in a worker thread, with one message and one sync per batch.
+// Encrypts and durably writes small documents in a worker thread, with one message for each document.
 // Node's own thread pool would wake a thread for each call (open, write, sync, close). For a one-page job,
 // those calls and the encryption would take half of the main thread's time. The worker thread exits after
 // some idle minutes.
@@ -11,34 +11,35 @@ import type { SpoolKeys } from "./format.ts";
 import type { FileResult, NewFile, StoredFile, WriterThreadData } from "./small-file-writer-thread.ts";
 
 interface PendingDocument {
-  readonly cover: Omit<NewFile, "at" | "length">;
+  readonly header: Omit<NewFile, "at" | "length" | "isAlone">;
   readonly chunks: readonly Uint8Array[];
   readonly length: number;
   readonly resolve: (written: StoredFile) => void;
   readonly reject: (error: Error) => void;
 }
 
-/** Size of one batch: two of the largest small documents, or about fifteen typical ones. */
-export const batchBufferBytes = 512 * 1024;
+/** A document that the thread is working on, and its offset in the shared memory. */
+interface SentDocument {
+  readonly document: PendingDocument;
+  readonly at: number;
+}
+
+/** Size of the memory that both threads share: room for about thirty one-page documents. */
+export const sharedBufferBytes = 1024 * 1024;
 /**
  * The thread exits after one to two times this long without a document, so that an idle box saves its memory.
  */
 export const writerIdleMs = 120_000;
 
-/** Queues small documents, and hands them to the worker thread in batches. */
+/** Hands small documents to the worker thread, and queues those for which the shared memory has no room. */
 export class SmallFileWriter {
   readonly #directory: string;
   readonly #keys: SpoolKeys;
   readonly #clock: Clock;
   #thread: Thread | undefined;
-  #waiting: PendingDocument[] = [];
-  /** The batch that the thread is working on. */
-  #batch: readonly PendingDocument[] = [];
-  /**
-   * Number of documents in the last batch. It estimates how many clients are about to send their next
-   * document.
-   */
-  #lastBatchSize = 0;
+  readonly #waiting: PendingDocument[] = [];
+  /** The thread reports on these in the same order. */
+  readonly #sent: SentDocument[] = [];
   #used = false;
   #closed = false;
   /**
@@ -55,15 +56,15 @@ export class SmallFileWriter {
   }
 
   /**
-   * Writes a new file for a document of at most `batchBufferBytes`, and resolves once it is durable. Fails if
+   * Writes a new file for a document of at most `sharedBufferBytes`, and resolves once it is durable. Fails if
    * the file exists. A failure may leave a file behind.
    */
-  write(header: PendingDocument["cover"], chunks: readonly Uint8Array[]): Promise<StoredFile> {
+  write(header: PendingDocument["header"], chunks: readonly Uint8Array[]): Promise<StoredFile> {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-    assert(length <= batchBufferBytes, "only small documents are handed over");
+    assert(length <= sharedBufferBytes, "only small documents are handed over");
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ cover: header, chunks, length, resolve, reject });
-      this.#sendBatch();
+      this.#waiting.push({ header, chunks, length, resolve, reject });
+      this.#sendWaiting();
     });
   }
 
@@ -86,52 +87,50 @@ export class SmallFileWriter {
       thread.worker.ref();
       // rejects if the thread crashes, which also ends it
       this.#ending = once(thread.worker, "exit").catch(() => {});
-      thread.worker.postMessage([]);
+      thread.worker.postMessage("stop");
     }
     await this.#ending;
     this.#ending = undefined;
-    if (!this.#closed) this.#sendBatch();
+    if (!this.#closed) this.#sendWaiting();
   }
 
-  /**
-   * Sends the next batch of documents to the worker thread once that thread is idle. A batch takes the
-   * documents of at most half of the clients that are currently sending. The main thread can then serve the
-   * other clients while the batch is written. Otherwise the two threads would take turns waiting for each
-   * other.
-   */
-  #sendBatch(): void {
-    if (this.#ending || this.#batch.length > 0 || this.#waiting.length === 0) return;
-    const half = Math.ceil((this.#waiting.length + this.#lastBatchSize) / 2);
-    let bytes = 0;
-    const firstExcluded = this.#waiting.findIndex(
-      ({ length }, i) => i === half || (bytes += length) > batchBufferBytes,
-    );
-    this.#batch = this.#waiting.splice(0, firstExcluded === -1 ? this.#waiting.length : firstExcluded);
-    this.#lastBatchSize = this.#batch.length;
-    this.#used = true;
-    try {
-      const { worker, shared } = this.#start();
-      worker.ref();
-      let at = 0;
-      const files = this.#batch.map(({ cover: header, chunks, length }): NewFile => {
-        const file = { ...header, at, length };
-        for (const chunk of chunks) {
-          shared.set(chunk, at);
-          at += chunk.length;
-        }
-        return file;
-      });
-      worker.postMessage(files);
-    } catch (error) {
-      this.#failBatch(error); // no thread could be started
-      this.#sendBatch();
+  /** Sends the waiting documents to the worker thread, for as long as the shared memory has room. */
+  #sendWaiting(): void {
+    for (let document = this.#waiting[0]; document && !this.#ending; document = this.#waiting[0]) {
+      const at = this.#findRoom(document.length);
+      if (at === undefined) return;
+      this.#waiting.shift();
+      this.#used = true;
+      try {
+        const { worker, shared } = this.#start();
+        worker.ref();
+        let end = at;
+        // `set` would copy into shared memory byte by byte, and take ten times as long as `fill`.
+        for (const chunk of document.chunks)
+          if (chunk.length > 0) shared.fill(chunk, end, (end += chunk.length));
+        const isAlone = this.#sent.length === 0;
+        worker.postMessage({ ...document.header, at, length: document.length, isAlone } satisfies NewFile);
+        this.#sent.push({ document, at });
+      } catch (error) {
+        document.reject(writerFault(error)); // no thread could be started
+      }
     }
+  }
+
+  /** Returns the offset in the shared memory at which `length` bytes are free, after the last document. */
+  #findRoom(length: number): number | undefined {
+    const [oldest, newest] = [this.#sent[0], this.#sent.at(-1)];
+    if (!oldest || !newest) return 0;
+    const end = newest.at + newest.document.length;
+    if (newest.at < oldest.at) return end + length <= oldest.at ? end : undefined;
+    if (end + length <= sharedBufferBytes) return end;
+    return length <= oldest.at ? 0 : undefined;
   }
 
   #start(): Thread {
     if (this.#thread) return this.#thread;
     const { wrap } = this.#keys;
-    const shared = new Uint8Array(new SharedArrayBuffer(batchBufferBytes));
+    const shared = Buffer.from(new SharedArrayBuffer(sharedBufferBytes));
     const workerData: WriterThreadData = { wrap, shared, directory: this.#directory };
     const worker = new Worker(new URL("./small-file-writer-thread.ts", import.meta.url), {
       resourceLimits,
@@ -150,49 +149,41 @@ export class SmallFileWriter {
   #scheduleIdleCheck(thread: Thread): void {
     this.#used = false;
     thread.stopTimer = this.#clock.after(writerIdleMs, () => {
-      if (this.#used || this.#batch.length > 0) this.#scheduleIdleCheck(thread);
+      if (this.#used || this.#sent.length > 0) this.#scheduleIdleCheck(thread);
       else void this.#end();
     });
   }
 
   #onResults(worker: Worker, written: readonly FileResult[]): void {
-    for (const [i, { resolve, reject }] of this.#takeBatch().entries()) {
-      const result = written[i];
-      if (result && "hash" in result) resolve(result);
-      else reject(Object.assign(new Error(result?.message), { code: result?.code }));
+    for (const result of written) {
+      const document = this.#sent.shift()?.document;
+      if ("hash" in result) document?.resolve(result);
+      else document?.reject(Object.assign(new Error(result.message), { code: result.code }));
     }
-    worker.unref();
-    this.#sendBatch();
+    if (this.#sent.length === 0) worker.unref();
+    this.#sendWaiting();
   }
 
   /**
-   * Handles a crash of the thread. What it had written is unknown, so its batch fails; the next document
-   * starts a new thread.
+   * Handles a crash of the thread. What it had written is unknown, so all its documents fail; the next
+   * document starts a new thread.
    */
   #onThreadLost(worker: Worker, cause?: unknown): void {
     if (this.#thread?.worker !== worker) return;
     this.#thread.stopTimer();
     this.#thread = undefined;
-    this.#failBatch(cause);
-    if (!this.#closed) this.#sendBatch();
-  }
-
-  #takeBatch(): readonly PendingDocument[] {
-    const documents = this.#batch;
-    this.#batch = [];
-    return documents;
-  }
-
-  #failBatch(cause: unknown): void {
-    for (const { reject } of this.#takeBatch())
-      reject(new Fault("data-damaged", "the spool's writer ended", { retry: "later", cause }));
+    for (const { document } of this.#sent.splice(0)) document.reject(writerFault(cause));
+    if (!this.#closed) this.#sendWaiting();
   }
 }
 
+const writerFault = (cause: unknown): Fault =>
+  new Fault("data-damaged", "the spool's writer ended", { retry: "later", cause });
+
 interface Thread {
   readonly worker: Worker;
-  /** Shared memory for the batches, which avoids garbage collection. */
-  readonly shared: Uint8Array;
+  /** Carries the documents to the thread, which avoids garbage collection. It is used as a ring. */
+  readonly shared: Buffer;
   stopTimer: () => void;
 }
 

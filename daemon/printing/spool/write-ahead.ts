@@ -137,10 +137,11 @@ export class WriteAheadLog {
   /**
    * Durably appends copies of spool files to the write-ahead log. The spool files themselves must be written
    * already, but need not be synced. Throws disk errors, including an earlier error from emptying one half of
-   * the log. The caller must then close this log and open a new one.
+   * the log. The caller must then close this log and open a new one. Calls must not overlap.
+   * With `mayBlock` the calling thread syncs the log itself, which is quicker if it has nothing else to do.
    */
-  async add(files: readonly JobFile[]): Promise<void> {
-    if (this.#failure) throw this.#failure.error;
+  async add(files: readonly JobFile[], { mayBlock = false } = {}): Promise<void> {
+    this.#throwIfFailed();
     const list = files.map(toLoggedDocument);
     const maxBatchBytes = list.reduce((sum, { bytes }) => sum + bytes + pageBytes, pageBytes);
     if (this.#current.end + maxBatchBytes > this.#current.start + halfBytes) await this.#switchHalves();
@@ -153,11 +154,18 @@ export class WriteAheadLog {
       [length, record, ...files.flatMap(({ pieces }) => pieces.slice(1))],
       half.end,
     );
-    fdatasyncSync(this.#file);
     half.end = nextPage(half.end + written);
     half.ids.push(...files.map(({ id }) => id));
     this.#lastAddedAt = this.#clock.monotonic();
     if (!this.#stopTimer) this.#awaitCalm(this.#lastAddedAt);
+    if (mayBlock) fdatasyncSync(this.#file);
+    else await datasync(this.#file);
+    // The kernel reports a failed write only once, and the sync that empties a half may have received it.
+    this.#throwIfFailed();
+  }
+
+  #throwIfFailed(): void {
+    if (this.#failure) throw this.#failure.error;
   }
 
   #awaitCalm(since: number): void {

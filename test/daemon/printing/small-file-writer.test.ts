@@ -9,7 +9,7 @@ import { jobFile } from "../../../daemon/printing/spool/disk.ts";
 import { deriveSpoolKeys } from "../../../daemon/printing/spool/format.ts";
 import { readDocument, readHeader } from "../../../daemon/printing/spool/reader.ts";
 import {
-  batchBufferBytes,
+  sharedBufferBytes,
   SmallFileWriter,
   writerIdleMs,
 } from "../../../daemon/printing/spool/small-file-writer.ts";
@@ -61,12 +61,12 @@ test("more than the buffer holds is written in turns, each document as it came",
   t.after(() => scribe.close());
   const write = async (i: number): Promise<void> => {
     const job = buildSpoolJob({ id: `job-${i}` as JobId });
-    const document = randomDocument(batchBufferBytes / 3 - 100 * i);
+    const document = randomDocument(1 + ((i * 77_777) % Math.floor(sharedBufferBytes / 3)));
     const { hash } = await scribe.write(pageOf(job), [document]);
     assert.equal(hash, sha256(document));
     assert.ok((await readAll(readDocument(jobFile(directory, job.id), job.id, keys))).equals(document));
   };
-  await Promise.all(Array.from({ length: 18 }, (_, i) => write(i)));
+  await Promise.all(Array.from({ length: 40 }, (_, i) => write(i)));
   await assert.rejects(write(17), { code: "EEXIST" });
 });
 
