@@ -34,8 +34,8 @@ export interface Lifetimes {
 
 const dayMs = 24 * 60 * 60_000;
 /**
- * The authority outlives any box. A node's certificate lasts long enough that a box which was switched off for
- * a school's summer holidays, just before its renewal was due, still has a valid one.
+ * The authority outlives any box. A node's certificate lasts long enough that a box which was switched off
+ * for a school's summer holidays, just before its renewal was due, still has a valid one.
  */
 const defaultLifetimes: Lifetimes = { certificateMs: 365 * dayMs, authorityMs: 30 * 365 * dayMs };
 const lifetimesOf = ({ lifetimes }: Pick<SigningTools, "lifetimes">): Lifetimes =>
@@ -85,8 +85,8 @@ export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndC
 }
 
 /**
- * Gives the authority a new certificate. Its key, name and start date stay, so the old and the new certificate
- * each vouch for every node, and the boxes need not change over at the same time.
+ * Gives the authority a new certificate. Its key, name and start date stay, so the old and the new
+ * certificate each vouch for every node, and the boxes need not change over at the same time.
  */
 export async function renewCa(ca: KeyAndCertificate, tools: SigningTools): Promise<KeyAndCertificate> {
   const x509 = await loadX509();

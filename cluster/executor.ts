@@ -29,8 +29,8 @@ export interface Decision<Outcome> {
    */
   readonly reads: ReadonlyMap<string, Revision>;
   /**
-   * Those of `reads` that stand for further keys, which the decision read without listing them. Whoever writes
-   * such a further key has to write its guard as well.
+   * The keys in `reads` that guard other keys, which the decision read without listing them. A command that
+   * writes a guarded key must write its guard too.
    */
   readonly guards?: readonly string[];
   /** The keys to write; a value of undefined deletes the key. */
@@ -52,7 +52,9 @@ export interface ExecutorOptions<Command, Outcome, Stamp> {
   readonly stamp: (order: number) => Stamp;
   /** Called with each committed batch before its commands resolve. Must not throw or block. */
   readonly committed?: (revision: Revision, writes: ReadonlyMap<string, string | undefined>) => void;
-  /** Waits before a commit is retried, while the store has no leader or the local copy lacks a guard's change. */
+  /**
+   * Waits before a commit is retried, while the store has no leader or the local copy lacks a guard's change.
+   */
   readonly pause?: () => Promise<void>;
 }
 
@@ -197,7 +199,8 @@ class BatchExecutor<Command, Outcome, Stamp> implements Executor<Command, Outcom
         `what these commands read changed ${maxConflicts} times before they could be committed`,
       );
     }
-    // A guard's newer value would vouch for keys that the local copy still has in their older state.
+    // Do not remember a guard's newer value. A decision based on it would commit although the local copy
+    // still has old values for the guarded keys.
     for (const [i, key] of batch.comparedKeys().entries())
       if (!this.#guards.has(key))
         this.#rememberNewer(key, result.found[i]?.value, result.found[i]?.revision ?? result.revision);

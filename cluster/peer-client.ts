@@ -37,7 +37,7 @@ export class PeerClient {
   readonly #options: PeerClientOptions;
   #identity: NodeIdentity;
   readonly #agents = new Map<string, Agent>();
-  /** The agents of earlier certificates, with their nodes. Their idle connections close by their timeout. */
+  /** The agents that use a replaced certificate, each with its node. Their idle connections time out. */
   readonly #retired = new Map<Agent, string>();
 
   constructor(options: PeerClientOptions) {

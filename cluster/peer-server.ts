@@ -1,7 +1,7 @@
 // Serves requests between boxes over HTTPS with mutual TLS, using the cluster's own certificate authority. A
 // client counts as a node only if it presents the unexpired certificate recorded for that node. Any other
-// certificate of the authority opens the renewal route alone. TLS session tickets are off and every request is
-// checked, so a removed box loses access at once.
+// certificate of the authority opens the renewal route alone. TLS session tickets are off and every request
+// is checked, so a removed box loses access at once.
 import { constants } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
@@ -235,7 +235,9 @@ class HttpsPeers implements Peers {
     return this.#credentials.get(socket);
   }
 
-  /** Says why a caller is refused. If its certificate has expired, its streams that are still open end too. */
+  /**
+   * Says why a caller is refused. If its certificate has expired, its streams that are still open end too.
+   */
   #refuse(socket: TLSSocket): { code: string; problem: string } {
     const credential = this.#credentialOf(socket);
     if (!credential || !this.#hasExpired(credential))

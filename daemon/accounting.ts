@@ -143,8 +143,8 @@ export interface AccountingDeps {
   /** `isCutOff` is absent where no box can be cut off. */
   readonly replica: FollowedProjection & { readonly isCutOff?: boolean } & Pick<StateReader, "unlimitedLeft">;
   /**
-   * The state as the cluster has booked it. `replica` shows accounts as this box may spend them, with other
-   * values and revisions, so nothing may be deleted by what it shows. Defaults to `replica`.
+   * The state as the cluster has booked it; defaults to `replica`. Cleanup must decide from this state,
+   * because `replica` shows what this box may spend, with different values and revisions.
    */
   readonly booked?: Pick<FollowedProjection, "scan">;
   /** The current time in ms since 1970. */
@@ -240,7 +240,10 @@ export class BoxAccounting implements Accounting {
     return [...this.#deps.replica.scan("/k/row/")].map(toWaitingRow).sort(byCommitOrder).slice(0, limit);
   }
 
-  /** Loads the kept records and indexes all users so that lists are fast, yielding to the event loop as it goes. */
+  /**
+   * Loads the kept records and indexes all users so that lists are fast, yielding to the event loop as it
+   * goes.
+   */
   async learnPeople(breathe: () => Promise<void>): Promise<void> {
     for (const loading of [this.#records.preload(), prepareRights(this.#reader)])
       while (!this.#closed && !loading.next().done) await breathe();

@@ -56,7 +56,7 @@ export interface BoxOptions extends ListenFlags {
   readonly config?: string;
   /** Cheaper password hashing, for tests only. No flag, setting or environment variable sets it. */
   readonly hashCost?: HashCost;
-  /** Another time than the machine's, for tests only. No flag, setting or environment variable sets it. */
+  /** Replaces the machine's clock, for tests only. No flag, setting or environment variable sets it. */
   readonly time?: { readonly clock: Clock; readonly machine: MachineTime };
 }
 

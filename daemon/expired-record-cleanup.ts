@@ -64,7 +64,10 @@ export interface TrimmingParts {
   readonly clock: Pick<Clock, "now" | "sleep">;
   /** The store revision up to which every box of the cluster has copied rows into its ledger. */
   readonly allHave?: number;
-  /** False if the clock was stepped and nothing has confirmed it. What people can still look at then stays. */
+  /**
+   * False after an unconfirmed step of the clock. The cleanup then keeps the records that people can still
+   * see.
+   */
   readonly isClockRight?: boolean;
 }
 
@@ -159,8 +162,8 @@ async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> 
   const isFormerUsage = ({ periods: { year } }: QuotaUsage): boolean =>
     year !== undefined && firstDayOfNextSpan("year", year.first) < cutoffDay;
   await accounting.trim("/q/usage/", isFormerUsage, breathe);
-  // An allowance stays as long as its account, even when it is empty. The box subtracts all that it has ever
-  // returned from what the record has granted, so it could use nothing of a record that began anew.
+  // Keep an allowance as long as its account exists, even when it is empty. The box subtracts everything it
+  // has ever returned from the record's granted total, so it could not use a record that restarted at zero.
   const isOrphan = ({ account, at }: Allowance): boolean =>
     isQuotaAccount(account) && !kept.has(account) && isOld(at, quotaRetentionMs);
   await accounting.trim("/q/allowance/", isOrphan, breathe);

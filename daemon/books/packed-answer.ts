@@ -1,5 +1,5 @@
-// Passes the long lists of an answer from the reading thread in parts. Receiving 50,000 lines as one message would
-// hold up the main thread.
+// Passes the long lists of an answer from the reading thread in parts. Receiving 50,000 lines as one message
+// would hold up the main thread.
 import { deserialize, serialize } from "node:v8";
 import type { LongWork } from "../domain/long-work.ts";
 

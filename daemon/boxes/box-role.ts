@@ -44,8 +44,8 @@ export interface StoredRole {
   readonly step?: Step;
   /**
    * A store gets a new id (its incarnation) when it is recreated or recovered. This is the id that the
-   * pending `step` will give the store. For the steps "observe" and "return", it is instead the old id, which has been
-   * replaced.
+   * pending `step` will give the store. For the steps "observe" and "return", it is instead the old id, which
+   * has been replaced.
    */
   readonly incarnation?: string;
   /** For the step "return": the box's new key and certificate, which take effect together with that step. */
@@ -57,8 +57,8 @@ export interface StoredRole {
 }
 
 /**
- * Returns the role in which a voter starts again as an observer. `endedIncarnation` is the id of its store, if
- * a recovery has replaced that store.
+ * Returns the role in which a voter starts again as an observer. `endedIncarnation` is the id of its store,
+ * if a recovery has replaced that store.
  */
 export const toObserverRole = (
   { etcd: _etcd, ...place }: StoredRole,

@@ -99,7 +99,7 @@ export async function renewBoxCertificate(
   log.info("the certificate of this box was renewed");
 }
 
-/** The authority's certificate is absent from the answers of earlier releases. */
+/** A newly signed certificate. Voters of earlier releases do not send `ca`, the authority's certificate. */
 type Issued = { readonly certificate: string; readonly ca?: string };
 
 /** A voter signs its own certificate: it has the authority's key and may be the only voter. */

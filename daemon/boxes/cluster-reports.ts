@@ -1,4 +1,4 @@
-// The reading half of the cluster's service: the view of all boxes, and the facts that findings are made of.
+// Builds the cluster service's read-only answers: the list of all boxes, and the facts behind findings.
 import type { StoreSize } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxRecord } from "../domain/box.ts";

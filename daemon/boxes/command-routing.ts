@@ -79,7 +79,8 @@ export function startCommandRouting(
   return (command, shown) =>
     forward(command, shown).catch((error: unknown) => {
       if (error instanceof StoreUnavailable || error instanceof AmbiguousOutcome) throw error;
-      // A voter of an older version fails on what is too large, and does not say why. A trial here tells.
+      // A voter of an older version fails on a command that is too large, without saying why. Deciding the
+      // command here, without committing it, shows whether that was the reason.
       const session = shown === undefined ? {} : { session: tokenHash(shown) };
       const stamp = { at: now(), order: 0, box: node as BoxId, ...session };
       const { outcome } = decide(command, (key) => replica.get(key), stamp);

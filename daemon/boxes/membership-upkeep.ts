@@ -1,5 +1,5 @@
 // Keeps this box a member of its cluster: completes a promotion, reports the box's details, renews its
-// certificates, and asks for the way back when no voter accepts it.
+// certificates, and asks to be readmitted when no voter accepts it.
 import { isDueForRenewal, StoreUnavailable } from "../../cluster/index.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
@@ -21,12 +21,13 @@ interface Parts extends RenewalParts {
 
 const upkeepIntervalMs = 60_000;
 const retryDelayMs = 1_000;
-/** The pause between two questions to the other boxes grows by `step` up to `most`. */
+/** The pause between two requests for readmission grows by `step`, up to `most`. */
 const questionPauseMs = { step: 1_000, most: 30_000 } as const;
 
 export function startMembershipUpkeep(parts: Parts): void {
   const { clustered, tools, clock, log, shutdown } = parts;
-  // A certificate is due in the last third of its life, in which the box should look several times.
+  // A certificate is due for renewal in the last third of its validity. The box should check several times
+  // during that third.
   const intervalMs = Math.min(
     upkeepIntervalMs,
     (tools.lifetimes?.certificateMs ?? Number.POSITIVE_INFINITY) / 15,
@@ -72,7 +73,8 @@ async function reportAndRenew(parts: Parts): Promise<void> {
   const turn = Math.max(0, clustered.voters().indexOf(box));
   const withNewAuthority = clustered.voter && (await renewAuthorityIfDue(parts, clustered.identity(), turn));
   if (withNewAuthority) clustered.shows(withNewAuthority);
-  // A promotion brings a certificate of its own, and the cluster lists only one new one at a time.
+  // Do not renew during a promotion: it issues its own certificate, and the cluster records only one new
+  // certificate for a box at a time.
   if (
     !clustered.own.isBecomingVoter &&
     isDueForRenewal(clustered.identity().certificate, tools.now(), tools)
@@ -84,8 +86,8 @@ async function reportAndRenew(parts: Parts): Promise<void> {
 }
 
 /**
- * Asks the other boxes where this one stands. It restarts if it has lost its vote, or if it returns to find
- * erasures waiting, because a box applies those before it serves.
+ * Asks the other boxes whether this box is still a member, and in which role. The box restarts if it has lost
+ * its vote, or if it has missed erasures, because it must apply those before it serves anybody.
  */
 async function askForWayBack({ data, clustered, restart, shutdown }: Parts): Promise<"restarts" | undefined> {
   const { standing, place, replica } = clustered;

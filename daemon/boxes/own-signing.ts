@@ -26,8 +26,8 @@ interface Parts {
 }
 
 /**
- * Renews the authority's certificate on a voter if it is due, and returns the identity with it. `turn` is this
- * box's position among the voters.
+ * Renews the authority's certificate on a voter if it is due, and returns the identity with it. `turn` is
+ * this box's position among the voters.
  */
 export async function renewAuthorityIfDue(
   { data, tools, log }: Parts,

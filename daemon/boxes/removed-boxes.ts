@@ -70,9 +70,9 @@ export async function freeCreditOfRemovedBoxes({ replica, accounting, by }: Part
 }
 
 /**
- * Takes the boxes out of etcd that were removed, or came back as observers. Revoking their certificates is not
- * enough, because a voter has the authority's key and signs itself a new certificate when its whole cluster
- * seems to have been off.
+ * Takes the boxes out of etcd that were removed, or came back as observers. Revoking their certificates is
+ * not enough, because a voter has the authority's key and signs itself a new certificate when its whole
+ * cluster seems to have been off.
  */
 export async function expelFormerVoters(
   membership: Pick<RunningVoter["membership"], "members" | "remove">,

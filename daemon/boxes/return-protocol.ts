@@ -19,7 +19,7 @@ const question = z.object({
 });
 export type ReturnQuestion = z.infer<typeof question>;
 
-/** A voter tells a silent box where to find it, in case the addresses that the box knows are out of date. */
+/** A voter sends its address to a box that does not answer, in case that box has outdated addresses. */
 const invitation = z.object({ voterAt: z.string().max(300) });
 
 export const returnRequest = z.union([invitation, question]);
@@ -40,12 +40,14 @@ export interface Welcome {
   readonly issued?: { readonly certificate: string; readonly ca: string };
 }
 
-/** The box that answers is an observer, or a voter without a majority, and so cannot speak for the cluster. */
+/**
+ * The box that answers is an observer, or a voter without a majority, and so cannot speak for the cluster.
+ */
 interface Undecided {
   readonly is: "undecided";
   /** The voters' addresses in its own copy of the state. */
   readonly addresses: readonly string[];
-  /** True if it is a voter, and needs the caller to have a majority again. */
+  /** True if the answering box is a voter that needs the caller's vote to regain a majority. */
   readonly needsCaller: boolean;
 }
 

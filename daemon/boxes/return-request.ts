@@ -47,8 +47,8 @@ function mayAnswer({ identity, removed }: Inquiry, from: Credential, answer: Ret
 }
 
 /**
- * Asks at all `addresses` at once, and then at those that the answers name. Resolves as soon as a voter has
- * spoken for the cluster, with that reply first.
+ * Asks all `addresses` at once, and then the addresses that the answers name. Resolves as soon as a voter
+ * gives the cluster's decision, and puts that reply first.
  */
 export function askAround(inquiry: Inquiry, addresses: readonly string[]): Promise<readonly Reply[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly Reply[]>();

@@ -1,5 +1,5 @@
-// Serves the renewal route: tells a box that has been away where it stands, and renews its expired certificate
-// if the cluster still lists its key.
+// Serves the renewal route: tells a box that has been away where it stands, and renews its expired
+// certificate if the cluster still lists its key.
 import {
   type Credential,
   callRenewalRoute,
@@ -75,8 +75,8 @@ async function answerQuestion(
   };
   const { csr } = question;
   if (csr === undefined) return welcome;
-  // A voter that the cluster has done without returns as an observer. One that was switched off together with
-  // this box keeps its vote, or a school that reopens would be left with too few voters.
+  // If the cluster kept running without this voter, the voter returns as an observer. If it was switched off
+  // together with this box, it keeps its vote; otherwise a school that reopens would have too few voters.
   const wasOffTogether = caller.until <= (clustered.standing.reopenedAt ?? 0);
   const votes = record.role === "voter" && question.votes && (!welcome.expired || wasOffTogether);
   if (!votes) await voter.membership.remove(record.id);

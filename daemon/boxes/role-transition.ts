@@ -144,8 +144,8 @@ async function completeJoin(parts: StepParts, place: StoredRole): Promise<Stored
 
 /**
  * Completes a return with a token. The box keeps its journal, and discards its copy of the state, which lists
- * voters that may no longer exist. If the cluster still has the same store, the box also reads the ledger anew:
- * the cluster does not keep erasures for a removed box, whose ledger may still name those users.
+ * voters that may no longer exist. If the cluster still has the same store, the box also reads the ledger
+ * anew: the cluster does not keep erasures for a removed box, whose ledger may still name those users.
  */
 async function completeReturn(parts: StepParts, place: StoredRole): Promise<StoredRole> {
   const { data } = parts;

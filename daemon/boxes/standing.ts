@@ -1,5 +1,5 @@
-// Keeps track of where this box stands in its cluster, and brings it back after a time away. The box checks at
-// every start, before it serves anybody, and again whenever no voter accepts its report.
+// Keeps track of where this box stands in its cluster, and brings it back after a time away. The box checks
+// at every start, before it serves anybody, and again whenever no voter accepts its report.
 import { existsSync, readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import {
@@ -91,7 +91,7 @@ export class Standing {
     return this.#welcome?.voters;
   }
 
-  /** Notes that the cluster refuses this box for this reason, or with undefined that it accepts it. */
+  /** Records why the cluster refuses this box. Pass undefined when the cluster accepts the box again. */
   async setRefusal(why: ShutOutReason | undefined): Promise<void> {
     if (why === this.#refusal) return;
     const { shutOut } = clusterFiles(this.#parts.data);

@@ -186,7 +186,7 @@ async function admitBox(
   const { node, name, version, level, addresses, secretHash, csr, returns, journalEnd } = request;
   if (!accounting.query({ name: "join-tokens" }).some(({ hash }) => hash === secretHash))
     return refuse("join-token-unknown");
-  // A token proves no identity, so it must not let anybody take the place of a box that is at work.
+  // A token does not prove which box holds it, so it must not let anybody replace a box that is running.
   if (node === parts.box || clustered.neighbours.of(node)?.silent === false)
     return refuse("already-exists", { kind: "box", name });
   const certificate = await signCertificate(

@@ -35,7 +35,10 @@ export interface GroupRights {
   readonly printerGroups?: Readonly<Record<string, Ticks>>;
   /** Overrides for single printers, which take precedence over all others. */
   readonly printers?: Readonly<Record<string, Ticks>>;
-  /** What `saysOnlyNever` says of the whole row. A reader that leaves out some cells has to set it. */
+  /**
+   * The result of `saysOnlyNever` for the whole row. Code that returns only some of the row's cells must set
+   * it.
+   */
   readonly isOnlyNever?: boolean;
 }
 
@@ -95,7 +98,9 @@ export function judgeRight(
 
 const localTicksByRow = new WeakMap<GroupRights, ReadonlyMap<string, ReadonlySet<Tick | undefined>>>();
 
-/** Lists the values that a row sets for particular printers, by function. Its cells are searched only once. */
+/**
+ * Lists the values that a row sets for particular printers, by function. Its cells are searched only once.
+ */
 function listLocalTicks(row: GroupRights): ReadonlyMap<string, ReadonlySet<Tick | undefined>> {
   const known = localTicksByRow.get(row);
   if (known) return known;
@@ -137,8 +142,9 @@ export function saysOnlyNever(row: GroupRights): boolean {
 }
 
 /**
- * Lists one stand-in for each printer and each group of printers at which the matrix sets one of
- * `functions`, and undefined for all other printers. Judging such a right at each tells whether it holds anywhere.
+ * Lists a placeholder printer for each printer and each printer group at which the matrix sets one of
+ * `functions`, plus undefined for all other printers. Checking a right at each entry shows whether it applies
+ * anywhere.
  */
 export function listNamedPrinters(
   rights: Rights,

@@ -69,7 +69,8 @@ export interface BoxRecord {
   /** Set from the time that an administrator declared the box dead until the box reports again. */
   readonly declaredDead?: { readonly at: number };
   /**
-   * The box's last return with an expired certificate or a token. `wasVoter` says that the return cost it its vote.
+   * The box's last return with an expired certificate or a token. `wasVoter` says that the return cost it its
+   * vote.
    */
   readonly returned?: { readonly at: number; readonly wasVoter?: true };
   /**

@@ -19,7 +19,9 @@ const termStarts = ["09-01", "01-01", "04-01"] as const;
 const maxDaysInSpan: Readonly<Record<Span, number>> = { day: 1, week: 7, month: 31, term: 153, year: 366 };
 
 const formats = new Map<string, Intl.DateTimeFormat>();
-/** A list of thousands of quotas asks for today's date at every line. */
+/**
+ * Caches the last result of `dateAt`, because a list of thousands of quotas needs today's date for each line.
+ */
 let lastDate: { readonly second: number; readonly zone: string; readonly date: string } | undefined;
 
 /** Returns the date in a time zone, such as `2026-12-22`. */

@@ -22,7 +22,7 @@ export interface MonthClosing {
   readonly site: string;
   /** Letters that change with a restore, because numbers of a closing that was lost may be on paper. */
   readonly series?: string;
-  /** The first budgets. The others stand in the rows that `more` names, which come before the closing. */
+  /** The budgets that fit into this row. The others are in earlier ledger rows, which `more` identifies. */
   readonly budgets: readonly ClosedBudget[];
   readonly more?: { readonly list: string; readonly rows: number };
   /** The names of the boxes that had not reported since before the month's end. */
@@ -38,7 +38,10 @@ export const lastDayOfMonth = (month: string): string => addDays(`${nextMonth(mo
 /** Starts the id of the ledger row that closes a month. The month follows. */
 export const closingIdPrefix = "month.";
 
-/** The operation that writes one row of a month's further budgets. `list` differs for each attempt to close it. */
+/**
+ * Returns the id of the operation that writes one extra row of a month's budgets. `list` differs for each
+ * attempt to close the month.
+ */
 export const toBudgetListAct = (month: string, list: string, n: number): string =>
   `month-budgets.${month}.${list}.${n}`;
 

@@ -170,7 +170,7 @@ export function* findDisagreements(
   for (const question of listQuestions(settings, printers)) {
     yield;
     const { stances, variesByPrinter, ...subject } = question;
-    // Most printers pose the same question as some other printer.
+    // Most printers have the same rights as another printer, so skip the questions that were already checked.
     const text = JSON.stringify([
       subject,
       [...stances].map(([group, { rank, says }]) => `${group} ${rank} ${says}`),

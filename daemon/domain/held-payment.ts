@@ -1,4 +1,5 @@
-// Money that a box took in while its cluster did not trust it, and that waits for an administrator's decision.
+// Money that a box took in while its cluster did not trust it, and that waits for an administrator's
+// decision.
 import type { BoxId, TillName, UserId } from "./ids.ts";
 import type { Money } from "./money.ts";
 

@@ -22,7 +22,7 @@ export type MailOrder = {
     }
 );
 
-/** The two queues. A box without a mail server takes only from that of push messages. */
+/** The two outgoing queues. A box without a mail server takes only push messages. */
 export const mailWays = ["mail", "push"] as const;
 export type MailWay = (typeof mailWays)[number];
 
@@ -67,7 +67,7 @@ export interface Incident {
   readonly mailedAt?: number;
 }
 
-/** The most incidents that are open, or have just ended, in a cluster. */
+/** A cluster stores at most this many incidents, counting open ones and those that have just ended. */
 export const maxIncidents = 20_000;
 
 /** A flapping incident is mailed at most once in this interval. */

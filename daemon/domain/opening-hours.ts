@@ -21,7 +21,7 @@ export interface LocalTime {
 
 const weekdays = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 const formats = new Map<string, Intl.DateTimeFormat>();
-/** Pricing a list of jobs asks for the time at every job and printer. */
+/** Caches the last local time, because pricing a list of jobs needs it for every job at every printer. */
 let last: { readonly second: number; readonly zone: string; readonly local: LocalTime } | undefined;
 
 /** Weekday (1 is Monday) and time of day, as HH:MM, of a moment in a time zone. */

@@ -84,7 +84,9 @@ export function isSameModel(first: string, second: string): boolean {
   return firstKey.includes(secondKey) || secondKey.includes(firstKey);
 }
 
-/** Finding the printers of each device asks for the host of every printer. */
+/**
+ * Caches each printer's host name, because grouping printers by device looks up the host of every printer.
+ */
 const hosts = new WeakMap<object, string>();
 
 /** Returns the printer's host name, or "". Printers on the same host are one device with one page counter. */

@@ -35,7 +35,7 @@ export interface Voucher {
   readonly usedAt?: number;
 }
 
-/** The id of the batch for what visitors left in a month begins like this. */
+/** Prefix of the id of the monthly batch whose vouchers hold the credit that visitors left unspent. */
 export const visitBatchPrefix = "visits-";
 /** Maximum vouchers per batch; more would be too many sheets to cut by hand. */
 export const maxVouchersPerBatch = 5_000;

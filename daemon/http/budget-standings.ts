@@ -1,4 +1,4 @@
-// Reads the money of many budgets, which takes too long for one turn at a large site.
+// Reads the balances of many budgets in steps, so that a large site does not block the event loop.
 import type { Core } from "../core.ts";
 import type { Budget, BudgetStanding } from "../domain/budget.ts";
 import { type LongWork, mapInSteps } from "../domain/long-work.ts";

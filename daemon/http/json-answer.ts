@@ -1,5 +1,5 @@
-// Checks a handler's answer against its route's schema and writes it as JSON. Long lists are done item by item, so
-// that other work has its turns however large the answer is.
+// Checks a handler's answer against its route's schema and writes it as JSON. Long lists are done item by
+// item, so that other work has its turns however large the answer is.
 import { z } from "zod";
 import type { LongWork } from "../domain/long-work.ts";
 
@@ -7,7 +7,10 @@ import type { LongWork } from "../domain/long-work.ts";
 const maxShortList = 8;
 const chunkLength = 64 * 1024;
 
-/** Returns the JSON of what the schema keeps of `answer`, in chunks. Throws if the answer does not fit the schema. */
+/**
+ * Returns the JSON of what the schema keeps of `answer`, in chunks. Throws if the answer does not fit the
+ * schema.
+ */
 export function* encodeAnswer(schema: z.ZodType, answer: unknown): LongWork<Buffer[]> {
   const chunks: Buffer[] = [];
   let text = "";
@@ -49,7 +52,10 @@ interface LongList {
   readonly items: readonly unknown[];
 }
 
-/** Finds the fields of an object that are long lists. A schema with checks of its own has to see its value whole. */
+/**
+ * Finds the fields of an object that are long lists. Finds none if the object's schema has its own checks,
+ * because those need the whole value.
+ */
 function findLongLists(schema: z.ZodType, value: unknown): ReadonlyMap<string, LongList> {
   const lists = new Map<string, LongList>();
   if (!(schema instanceof z.ZodObject) || schema.def.checks?.length) return lists;

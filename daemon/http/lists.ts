@@ -79,7 +79,9 @@ interface Page<Row> {
 
 export type PageQuery = Partial<Omit<ListQuery<string>, "sort">>;
 
-/** Returns all rows as they are, unless the query searches or asks for a page. Pages are sorted by `order`. */
+/**
+ * Returns all rows as they are, unless the query searches or asks for a page. Pages are sorted by `order`.
+ */
 export function* pageIfAsked<Row>(
   rows: readonly Row[],
   query: PageQuery,

@@ -17,8 +17,9 @@ export function userNameOf(
 }
 
 /**
- * Finds the current name of the person who had a login at the given time, for records that hold only the login.
- * Somebody who got the login later is not named, nor is anybody who was erased or is outside the operator's scope.
+ * Finds the current name of the person who had a login at the given time, for records that hold only the
+ * login. Somebody who got the login later is not named, nor is anybody who was erased or is outside the
+ * operator's scope.
  */
 export function findNameByLogin(
   { accounting }: Pick<Core, "accounting">,

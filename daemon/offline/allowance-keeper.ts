@@ -223,7 +223,9 @@ export class AllowanceKeeper {
     });
   }
 
-  /** Each person and each period of a quota has an account, so these times would pile up for years. */
+  /**
+   * Drops old timestamps. Each person and each quota period has an account, so they would pile up for years.
+   */
   #forgetOldTimes(): void {
     const { clock, idleMs } = this.#parts;
     const oldest = clock.monotonic() - Math.max(idleMs, budgetUseWindowMs, requestCooldownMs);

@@ -6,8 +6,8 @@ import type { OfflineParts } from "./parts.ts";
 
 /**
  * Says whether a command is a new payment at a box that is shut out. Two kinds of payment still pass, because
- * their money is already in the box: what a device has swallowed before it was closed, and the repetition of a
- * payment that was made earlier.
+ * their money is already in the box: what a device has swallowed before it was closed, and the repetition of
+ * a payment that was made earlier.
  */
 export function isRefusedWhileShutOut(
   command: Command,

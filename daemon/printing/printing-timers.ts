@@ -72,8 +72,8 @@ export function startUpkeep(
     log: log.child("retention"),
     holdMs: () => config.spool.holdHours * hourMs,
     keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
-    // Jobs of print-room orders do not expire while their order is open. The box that keeps a second copy counts too,
-    // so that a job ends on time while the box that took it is off.
+    // Jobs of print-room orders do not expire while their order is open. The box that keeps a second copy
+    // counts too, so that a job ends on time while the box that took it is off.
     jobs: () =>
       accounting
         .query({ name: "jobs" })

@@ -127,7 +127,10 @@ const freshMs = 70 * 60_000;
 const uptimeStepMs = 10;
 let lastUptime = { ms: 0, readAt: Number.NEGATIVE_INFINITY };
 
-/** Every command asks for the uptime, and Node reads a file for it, so a reading is kept until it can differ. */
+/**
+ * Returns the uptime, cached until it can have changed: every command needs it, and Node reads it from a
+ * file.
+ */
 function readUptime(): number {
   const now = systemClock.monotonic();
   if (now - lastUptime.readAt >= uptimeStepMs) lastUptime = { ms: uptime() * 1000, readAt: now };

@@ -42,7 +42,9 @@ export async function* inSlices(bytes: Buffer): AsyncGenerator<Buffer> {
 /** How long a computation goes on before others get a turn. */
 const turnMs = 10;
 
-/** Does long work, and yields to the event loop whenever it has taken one turn. Throws once `signal` aborts. */
+/**
+ * Does long work, and yields to the event loop whenever it has taken one turn. Throws once `signal` aborts.
+ */
 export async function finishInTurns<Result>(work: LongWork<Result>, signal?: AbortSignal): Promise<Result> {
   for (let since = systemClock.monotonic(); ; ) {
     const step = work.next();

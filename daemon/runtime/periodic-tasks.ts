@@ -19,7 +19,9 @@ export interface PlannedRun {
   stop(): Promise<void>;
 }
 
-/** Announces each {@link PlannedRun}, so that a benchmark can list a box's timers and fire them one by one. */
+/**
+ * Announces each {@link PlannedRun}, so that a benchmark can list a box's timers and fire them one by one.
+ */
 const plannedRuns = channel("quoin:planned-run");
 
 /** Runs `task` repeatedly, `ms` after the end of each run. The first run is after `ms`. Errors are logged. */

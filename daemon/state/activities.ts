@@ -53,7 +53,9 @@ export function checkActivityChosen(
   });
 }
 
-/** An activity with its name, and its name and title, without capitals and accents. */
+/**
+ * An activity prepared for searching. `name`, and `text` (its name and title), have no capitals or accents.
+ */
 export interface SearchableChoice {
   readonly choice: ActivityChoice;
   readonly name: string;

@@ -1,5 +1,5 @@
-// Finds the printers at which a release is decided in the same way, so that a job is decided once for each kind of
-// printer instead of once for each of hundreds.
+// Finds the printers at which a release is decided in the same way, so that a job is decided once for each
+// kind of printer instead of once for each of hundreds.
 import { type GroupRights, hasTick, judgeRight, type Rights } from "../domain/access-right.ts";
 import type { PrinterName } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
@@ -17,7 +17,10 @@ import { readRuleBook } from "./rule-books.ts";
 /** With up to this many printers, deciding at each costs less than comparing them. */
 const maxUncompared = 3;
 
-/** A field that is added to printers counts as a difference until it is left out here. */
+/**
+ * Returns a text that is equal for printers with the same equipment. A new field of `Printer` counts as a
+ * difference unless it is excluded here.
+ */
 function describeEquipment(printer: Printer): string {
   const { name, uri, title, comment, version, site, groups, snmp, accounting, evidence, ...rest } = printer;
   const capabilities = printer.capabilities && { ...printer.capabilities, askedAt: 0 };
@@ -38,7 +41,7 @@ const maxKnownRights = 1_000;
 
 /** Numbers all printers so that those with the same equipment and the same rights have the same number. */
 class PrinterKinds {
-  /** Where each printer's number stands. */
+  /** Each printer's index in the arrays of numbers. */
   readonly positions: ReadonlyMap<PrinterName, number>;
   readonly #printers: readonly Printer[];
   readonly #equipment: Uint16Array;
@@ -76,7 +79,9 @@ class PrinterKinds {
 
 const readPrinterKinds = deriveFrom("/q/printer/", (printers) => new PrinterKinds(printers));
 
-/** Lists for each printer, by its name without capitals, the rules that name it, and how. */
+/**
+ * Maps each printer's name, without capitals and accents, to a text that says which rules name it, and how.
+ */
 function listNamingRules(rules: readonly Rule[]): ReadonlyMap<string, string> {
   const named = new Map<string, string>();
   const add = (name: string, mark: string): void =>
@@ -89,8 +94,8 @@ function listNamingRules(rules: readonly Rule[]): ReadonlyMap<string, string> {
 }
 
 /**
- * Returns for each printer the first of `printers` at which these jobs of one sender are decided in the same way.
- * The decisions differ at most in the printer that a refusal names: see `renameRefusal`.
+ * Returns for each printer the first of `printers` at which these jobs of one sender are decided in the same
+ * way. The decisions differ at most in the printer that a refusal names: see `renameRefusal`.
  */
 export function findStandIns(
   state: StateReader,
@@ -119,7 +124,7 @@ export function findStandIns(
   });
 }
 
-/** The refusals whose fact `name` is about the printer, and how they call it. */
+/** The refusals whose `name` is a printer's, each with the function that gives that name. */
 const printerNaming: Partial<Record<RefusalCode, (printer: Printer) => string>> = {
   "printer-not-compatible": ({ name }) => name,
   "document-format-not-supported": ({ name }) => name,
@@ -128,7 +133,7 @@ const printerNaming: Partial<Record<RefusalCode, (printer: Printer) => string>> 
   "right-missing": displayName,
 };
 
-/** Turns the refusal at a stand-in into the refusal at a printer for which it stands. */
+/** Adapts a refusal that was decided at a stand-in printer, so that it names the printer `name` instead. */
 export function renameRefusal(state: StateReader, refusal: Refusal, name: PrinterName): Refusal {
   const nameOf = printerNaming[refusal.refused];
   const printer = nameOf && state.get(keys.printer(name));

@@ -8,7 +8,7 @@ import { View } from "./transaction-view.ts";
 
 type Records = Pick<View, "get">;
 
-/** A decision asks for a person's groups several times. */
+/** Caches the last user's groups, because a decision looks them up several times. */
 const lastGroupsByView = new WeakMap<View, { readonly user: Membership; readonly all: readonly string[] }>();
 
 /** Reads links as they are asked for. Do not keep the result beyond a change of the state. */

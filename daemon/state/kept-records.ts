@@ -1,5 +1,6 @@
-// Keeps parsed in memory the records that queries list again and again: printers, units, budgets and the like.
-// A list stays the same array until one of its records changes, so what is derived from it can be kept too.
+// Keeps parsed in memory the records that queries list again and again: printers, units, budgets and the
+// like. A list stays the same array until one of its records changes, so what is derived from it can be kept
+// too.
 import { defined } from "../domain/defined.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import type { Prefix, Records } from "./keys.ts";
@@ -130,7 +131,10 @@ export class KeptRecords {
   }
 }
 
-/** Makes a function that derives something from all records of a prefix, anew only after one of them changed. */
+/**
+ * Returns a function that derives a value from all records of a prefix, and caches it until one of them
+ * changes.
+ */
 export function deriveFrom<P extends KeptPrefix, Derived extends object>(
   prefix: P,
   derive: (records: readonly Records[P][], state: StateReader) => Derived,

@@ -132,8 +132,8 @@ export interface Epoch {
   readonly held?: number;
   readonly safe?: number;
   /**
-   * The end of the box's journal when a token last brought the box back. Payments up to that entry wait for an
-   * administrator.
+   * The end of the box's journal when a token last brought the box back. Payments up to that entry wait for
+   * an administrator.
    */
   readonly distrustedUpTo?: number;
 }
@@ -158,7 +158,9 @@ export interface IdempotencyRecord {
   readonly at: number;
 }
 
-/** The print rules as they are stored: `rules` is followed by those of `moreParts` records (`rule-books.ts`). */
+/**
+ * The print rules as they are stored: `rules` is followed by those of `moreParts` records (`rule-books.ts`).
+ */
 export type StoredRuleBook = RuleBook & { readonly moreParts?: number };
 
 /** Makes an id of any length and characters fit into a key. */
@@ -347,7 +349,7 @@ export interface Records extends TableRecords {
   "/q/mail-order/push/": MailOrder;
   /** Recently received mails with documents. */
   "/q/received-mail/": ReceivedMail;
-  /** The next three are what older boxes keep in place of the above, and of the table of incidents. */
+  /** Older boxes use the next three records instead of the keys above and the table of incidents. */
   "/q/mail-orders": readonly MailOrder[];
   "/q/received-mails": Readonly<Record<string, ReceivedMail>>;
   "/q/incidents": Readonly<Record<string, Incident>>;

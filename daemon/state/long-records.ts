@@ -28,8 +28,8 @@ export function parseStored(key: string, stored: string, read: ReadText): unknow
 }
 
 /**
- * Parses a value that was read a while ago. Its parts may have changed since, so a record in parts is read anew,
- * and is undefined if it is gone.
+ * Parses a value that was read a while ago. Its parts may have changed since, so a record in parts is read
+ * anew, and is undefined if it is gone.
  */
 export function parseEarlier(key: string, stored: string, read: ReadText): unknown {
   const current = isInParts(key, stored) ? read(key)?.value : stored;
@@ -37,8 +37,8 @@ export function parseEarlier(key: string, stored: string, read: ReadText): unkno
 }
 
 /**
- * Lists the writes that replace what is `stored` under a key with `text`, or delete it. Without `maySplit` the
- * text stays whole, because older boxes know no parts.
+ * Lists the writes that replace what is `stored` under a key with `text`, or delete it. Without `maySplit`
+ * the text stays whole, because older boxes know no parts.
  */
 export function listTextWrites(
   key: string,

@@ -8,7 +8,7 @@ import { listGroupsWithRights, readRightsOf } from "./rights.ts";
 
 const groupByPrice = deriveFrom("/q/printer/", (printers) => Map.groupBy(printers, ({ price }) => price));
 
-/** Remembers what it found for each set of groups. Make a new one for each query. */
+/** Finds the lowest prices, and caches them for each set of groups. Create a new instance for each query. */
 export class LowestPrices {
   readonly #state: StateReader;
   readonly #known = new Map<string, number>();

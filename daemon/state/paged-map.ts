@@ -1,5 +1,5 @@
-// A map of any size, stored as pages of a few entries each. The hash of an entry's name gives its page. When the
-// map grows, one page at a time is split in two (linear hashing), so a change writes at most three pages.
+// A map of any size, stored as pages of a few entries each. The hash of an entry's name gives its page. When
+// the map grows, one page at a time is split in two (linear hashing), so a change writes at most three pages.
 import { entryOf } from "../domain/group-nesting.ts";
 import type { Key } from "./keys.ts";
 import type { MapSize, Page } from "./table-records.ts";

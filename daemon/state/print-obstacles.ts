@@ -79,7 +79,9 @@ export class PrintObstacles {
     );
   }
 
-  /** Reads all quota accounts in one scan. For thousands of people that is faster than reading theirs by key. */
+  /**
+   * Reads all quota accounts in one scan. For thousands of people that is faster than reading theirs by key.
+   */
   *prepareForMany(): LongWork<void> {
     this.#quotaAccounts = yield* readPersonalQuotaAccounts(this.#state);
   }

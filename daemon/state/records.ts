@@ -4,8 +4,8 @@ import { parseStored, parseEarlier } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
 
 /**
- * Number of records in each of the cache's two generations. A record that is read again moves to the new one, so a
- * walk through many accounts does not push out the large records that every decision reads.
+ * Number of records in each of the cache's two generations. A record that is read again moves to the new one,
+ * so a walk through many accounts does not push out the large records that every decision reads.
  */
 const maxCachedRecords = 1_000;
 

@@ -73,7 +73,7 @@ export class Rehearsal {
         ways: this.#depth !== "verdict" && refusal ? this.#findWays(release, found) : [],
       };
     };
-    // Steps and ways out name their printer in too many places to be shared.
+    // Printers can share only a verdict. A full explanation names its printer in too many places.
     const standIns = this.#depth === "verdict" ? findStandIns(this.#state, [job], printers) : printers;
     const decided = new Map<PrinterName, Explanation>();
     const explanations = printers.map((printer, n): Explanation => {

@@ -1,8 +1,10 @@
-// Reads and stores the access rights. The table "rights" has the rows of each group, and each row has two maps
-// of cells, for printers and for groups of printers. A release reads one page of cells for each of its rows.
+// Reads and stores the access rights. The table "rights" has the rows of each group, and each row has two
+// maps of cells, for printers and for groups of printers. A release reads one page of cells for each of its
+// rows.
 //
-// Older boxes keep all rights in the single record `/q/rights`. A cluster writes to it until all its boxes know
-// tables. After that a row moves to the table when it is next changed, and leaves an empty row to mark its place.
+// Older boxes keep all rights in the single record `/q/rights`. A cluster writes to it until all its boxes
+// know tables. After that a row moves to the table when it is next changed, and leaves an empty row to mark
+// its place.
 import {
   defaultRightsGroup,
   type GroupedPrinter,
@@ -56,7 +58,9 @@ function readRowAt(view: Records, row: RightsRow, printer: GroupedPrinter | unde
   };
 }
 
-/** The whole rows that a reader has put together, each with the change at which it did so. */
+/**
+ * Caches the rows that each reader has assembled from their cells, with each row's `changed` at that time.
+ */
 const wholeRowsByReader = new WeakMap<Records, Map<number, { changed: string; whole: GroupRights }>>();
 
 function readWholeRow(view: Records, row: RightsRow): GroupRights {
@@ -73,7 +77,9 @@ function readWholeRow(view: Records, row: RightsRow): GroupRights {
   return whole;
 }
 
-/** Puts rows in the order in which they were made. Of several groups that agree, a verdict names the first. */
+/**
+ * Puts rows in the order in which they were made. Of several groups that agree, a verdict names the first.
+ */
 const joinRows = (
   single: readonly [string, GroupRights][],
   rows: readonly RightsRow[],
@@ -84,7 +90,9 @@ const joinRows = (
     ...rows.toSorted((a, b) => a.id - b.id).map((row) => [row.group, read(row)]),
   ]);
 
-/** A release asks several times for the rights of the same list of groups at the same printer. */
+/**
+ * Caches the last result, because a release reads the rights of the same groups at one printer several times.
+ */
 const lastRightsByGroups = new WeakMap<
   readonly string[],
   { readonly head: unknown; readonly single: unknown; readonly where: unknown; readonly rights: Rights }
@@ -121,7 +129,7 @@ export const readAllRights = (view: Records, where: GroupedPrinter | "every" = "
     where === "every" ? readWholeRow(view, row) : readRowAt(view, row, where),
   );
 
-/** Puts every row together, a row at a time. Reading all rights is quick afterwards, until rows change. */
+/** Assembles and caches every row, one row a step, so that reading all rights is fast until rows change. */
 export function* prepareRights(view: Records): LongWork<void> {
   for (const { group } of readTable(view, "rights").values().flat()) {
     const row = listSpellings(view, group).find((each) => each.group === group);
@@ -138,7 +146,9 @@ export const listGroupsWithRights = (view: Records): string[] =>
     ),
   );
 
-/** Decides whether the members of these groups may use a function, at one printer or by what is set for all. */
+/**
+ * Decides whether the members of these groups may use a function, at one printer or by what is set for all.
+ */
 export const judgeStoredRight = (
   view: Records,
   groups: readonly string[],

@@ -6,7 +6,9 @@ import type { Incident } from "../domain/mail-queue.ts";
 import type { OwnedPayerSetting } from "../domain/purse.ts";
 import type { Quota } from "../domain/quota.ts";
 
-/** The entries of each table. Groups and departments are listed by their names without capitals and accents. */
+/**
+ * The entries of each table. Groups and departments are listed by their names without capitals and accents.
+ */
 export interface Tables {
   /** Quotas that apply to each member of a group. */
   "group-quotas": Quota;

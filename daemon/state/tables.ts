@@ -11,8 +11,8 @@ import type { View } from "./transaction-view.ts";
 type Records = Pick<View, "get">;
 
 /**
- * The single records in which older boxes keep these tables. A cluster writes to them until all its boxes know
- * tables. After that, an entry leaves its single record when it is next changed.
+ * The single records in which older boxes keep these tables. A cluster writes to them until all its boxes
+ * know tables. After that, an entry leaves its single record when it is next changed.
  */
 const singleRecords: { readonly [N in TableName]?: Key } = {
   "group-quotas": keys.groupQuotas,
@@ -32,7 +32,9 @@ function readSingleRecord<N extends TableName>(view: Records, table: N): Page<Ta
   return key && (view.get(key) as Page<Tables[N]> | undefined);
 }
 
-/** The entries that were looked up under a head. Every change of a table gives it a new head. */
+/**
+ * Caches the entries that were looked up, by the table's head. Every change of a table gives it a new head.
+ */
 const foundByHead = new WeakMap<object, Map<string, unknown>>();
 
 export interface Table<T> {

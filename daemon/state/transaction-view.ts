@@ -1,7 +1,7 @@
 // The state as one command sees it. The view records every key that is read, with its revision. These become
 // the conditions of the etcd transaction, so a command depends on exactly what it read. Only individual keys
-// can be read, because etcd's conditions on key ranges miss deletions. The pages of a table are no conditions:
-// its head stands for all of them.
+// can be read, because etcd's conditions on key ranges miss deletions. The pages of a table are no
+// conditions: its head stands for all of them.
 import type { AuditAct } from "../domain/audit-acts.ts";
 import { assert } from "../domain/bug.ts";
 import { type RowId, rowId, type UserId } from "../domain/ids.ts";

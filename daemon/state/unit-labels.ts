@@ -1,5 +1,5 @@
-// The sites, groups, departments and activities (the "units") that people belong to, indexed by unit. People with
-// the same units share one label, so a unit's members are counted without a walk through all people.
+// The sites, groups, departments and activities (the "units") that people belong to, indexed by unit. People
+// with the same units share one label, so a unit's members are counted without a walk through all people.
 import { expandGroups, type Membership, type Nesting } from "../domain/group-nesting.ts";
 import { everyActivity, type UnitKind } from "../domain/organisational-unit.ts";
 import { isWithinReach, type Reach } from "../domain/role-permissions.ts";
@@ -102,7 +102,10 @@ export class UnitLabels {
     return label;
   }
 
-  /** Counts the active members of each unit that has any. With `nesting`, a group has those of the groups in it. */
+  /**
+   * Counts the active members of each unit that has any. With `nesting`, a group has those of the groups in
+   * it.
+   */
   countAll(kind: UnitKind, nesting?: Nesting): ReadonlyMap<string, number> {
     const counts = new Map<string, number>();
     for (const name of (kind === "group" && nesting ? this.#nest(nesting) : this.#byUnit[kind]).keys()) {

@@ -18,7 +18,10 @@ const groupByManager = deriveFrom("/q/unit/", (units) => Map.groupBy(units, ({ m
 export const listUnitsManagedBy = (state: StateReader, user: UserId): readonly Unit[] =>
   groupByManager(state).get(user) ?? [];
 
-/** Returns the links of all groups, as the same object until a unit changes. A link changes only with its group. */
+/**
+ * Returns the links of all groups, as the same object until a unit changes. A link changes only with its
+ * group.
+ */
 export const readWholeNesting = deriveFrom("/q/unit/", (_units, state) => readNesting(state));
 
 const listParents = deriveFrom("/q/unit/", (units) => {

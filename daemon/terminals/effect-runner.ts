@@ -44,7 +44,7 @@ export interface EffectRunnerParts {
 
 type Release = Exclude<Awaited<ReturnType<TerminalService["release"]>>, { refused: unknown }>;
 
-/** More prices than this, counted for each job at each printer, are worked out in turns. */
+/** A list that needs more prices than this (jobs times printers) is priced in steps, between other work. */
 const maxPricesAtOnce = 30;
 
 export class EffectRunner {

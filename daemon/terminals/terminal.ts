@@ -142,7 +142,7 @@ class TerminalShell implements TerminalHandle {
   }
 
   async key(key: TerminalKey, cards = this.#cards): Promise<void> {
-    // A card that waits in the queue has not been counted yet.
+    // A card that still waits in the inbox is not counted in `#cards` yet, so wait for it.
     if (this.#inbox.some(({ name }) => name === "card")) await this.#effects.settled();
     if (cards !== this.#cards) return;
     const { sellsCards: price } = this.#offers();
@@ -224,7 +224,8 @@ class TerminalShell implements TerminalHandle {
 
   /**
    * Queues an input and processes the queue. Inputs that arrive while an effect runs are handled afterwards,
-   * in order. That includes the pricing of a long list, so no key is ever applied to prices that are out of date.
+   * in order. That includes the pricing of a long list, so no key is ever applied to prices that are out of
+   * date.
    */
   #dispatch(input: Input, place?: "first"): void {
     if (this.#closed) return;

@@ -89,7 +89,9 @@ export const formatDay = (language: Language, at: number, zone?: string): string
   return language === "fr" ? day.replace(/^1(?=\s)/, "1er") : day;
 };
 
-/** Formats the last day that passes completely before `end`, so that "until that day" holds to its evening. */
+/**
+ * Formats the last day that passes completely before `end`, so that "until that day" holds to its evening.
+ */
 export const formatLastWholeDay = (language: Language, end: number, zone?: string): string =>
   formatDay(language, end - dayMs, zone);
 

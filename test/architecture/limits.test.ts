@@ -11,7 +11,9 @@ const section =
   read("docs/input-limits.md")
     .split(/^## /m)
     .find((text) => text.startsWith("A site\n")) ?? "";
-/** The cells of each row: what is limited, the limit, what happens beyond it, and the constant with its file. */
+/**
+ * The cells of each row: what is limited, the limit, what happens beyond it, and the constant with its file.
+ */
 const rows = section
   .split("\n")
   .filter((line) => line.startsWith("| "))
@@ -22,7 +24,10 @@ const rows = section
     return { what, limit: Number(limit.replaceAll(",", "")), name, file };
   });
 
-/** Limits of one command that a box sends. The box divides its work by them, so nobody meets them. */
+/**
+ * These limit the size of one command that a box sends. The box splits its work to fit, so users never hit
+ * them.
+ */
 const batchLimits = [
   "maxActsAtOnce",
   "maxCorrectionsAtOnce",

@@ -67,7 +67,7 @@ async function printJobFigures(connections: number, left: string[]): Promise<Fig
   }
 }
 
-/** Leaves a box with documents that are recorded, and that it needs more than a turn to inspect. */
+/** Sends so many jobs that the box is still inspecting them throughout the measurement that follows. */
 async function sendBacklog({ url, job }: Peer): Promise<void> {
   await sendJobs(url, job, 8, 800);
   await systemClock.sleep(600);

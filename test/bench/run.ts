@@ -1,6 +1,6 @@
 // `npm run bench`: runs the benchmarks and prints each result beside its target or baseline, as a table or,
-// with `-- --json`, as one JSON object. Names after `--` select benchmarks. `--keep`, `--only` and `--profile`
-// are options of the benchmark `university`.
+// with `-- --json`, as one JSON object. Names after `--` select benchmarks. `--keep`, `--only` and
+// `--profile` are options of the benchmark `university`.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { prepareBundledBoxes } from "../e2e/bundled-boxes.ts";

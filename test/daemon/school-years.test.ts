@@ -65,7 +65,8 @@ test("no kind of record grows from the second school year to the third", async (
   await school.furnish();
   const censuses: Census[] = [];
   for (let year = 1; year <= 3; year++) {
-    // The school works on its first day only, and skips the last, whose archive and report leave no record.
+    // Daily work runs on the first day only. The last day is skipped, as its archive and report store no
+    // record.
     for (const day of [0, 1, 2]) {
       await moveTo(startOfDay(firstYear, year, day, plan));
       await doYearlyActs(school, year, day);

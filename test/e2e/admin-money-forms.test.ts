@@ -1,5 +1,5 @@
-// Tests the console's forms for moving a charge, for VAT and for leavers' pay-outs, and what the reports say of
-// budgets and of saved paper after real prints.
+// Tests the console's forms for moving a charge, for VAT and for leavers' pay-outs, and what the reports say
+// of budgets and of saved paper after real prints.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fill, say } from "../../daemon/words/index.ts";

@@ -43,8 +43,8 @@ export async function startAgain(boxes: Boxes, ...which: readonly number[]): Pro
 }
 
 /**
- * Leaves box `i` switched off with payments in its journal that the cluster has not booked. The boxes `others`
- * are stopped meanwhile, and stay stopped.
+ * Leaves box `i` switched off with payments in its journal that the cluster has not booked. The boxes
+ * `others` are stopped meanwhile, and stay stopped.
  */
 export async function putAwayWithPayments(
   boxes: Boxes,

@@ -1,6 +1,6 @@
 // Visits every page in the console's table of pages and every linked page of the portal, below the
-// demonstration's bar, in both languages and themes, on desktop and phone, with malicious names and titles. No
-// script may run, nothing may overflow, everything must be accessible, and nothing untranslated.
+// demonstration's bar, in both languages and themes, on desktop and phone, with malicious names and titles.
+// No script may run, nothing may overflow, everything must be accessible, and nothing untranslated.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";

@@ -1,4 +1,4 @@
-// Tests each service's test against a server that works, that refuses, and that is down.
+// Runs each service's built-in check against a server that works, one that refuses, and one that is down.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdir, readdir } from "node:fs/promises";

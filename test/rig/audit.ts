@@ -11,7 +11,7 @@ import { printViolations } from "./prints.ts";
 export interface AuditScope {
   /** When the period of the department's quota began. */
   readonly quotaSince?: number;
-  /** Selects the rows of money that the caller audits itself. They still have to add up. */
+  /** Selects the money rows that the caller audits itself. This audit still checks that they add up. */
   readonly isAuditedElsewhere?: (row: Row) => boolean;
 }
 

@@ -3,8 +3,8 @@
 // faults. `--planted [NAME]` builds deliberate bugs into the product, each of which must be found. `--kills
 // N` only kills the box that leads the cluster, N times, and measures how long balances cannot be changed.
 // `--store N` writes the changes of N jobs to an etcd, whose database file must not keep growing
-// (`test/rig/store-soak.ts`). `--years N [--days N] [--people N]` lets three boxes live N school years under a
-// moved clock, and exits 1 if anything grows but the ledger (`test/rig/years/soak.ts`).
+// (`test/rig/store-soak.ts`). `--years N [--days N] [--people N]` lets three boxes live N school years under
+// a moved clock, and exits 1 if anything grows but the ledger (`test/rig/years/soak.ts`).
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";

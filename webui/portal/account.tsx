@@ -31,7 +31,7 @@ const MyQuotas = lazySection(() => import("./quotas.tsx").then((file) => file.My
 const VoucherForm = lazySection(() => import("./voucher.tsx").then((file) => file.VoucherForm), 160);
 const MyDelegations = lazySection(() => import("./delegations.tsx").then((file) => file.MyDelegations), 160);
 
-/** An empty credit is no news to somebody for whom it never pays. */
+/** True if the user has no credit and never pays from it, so that a balance of zero is not worth showing. */
 const hasNoUseForCredit = ({ balance, payer, offered }: MeView): boolean =>
   balance === 0 && (payer !== undefined || offered?.beyond === "refuse");
 

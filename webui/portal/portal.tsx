@@ -1,4 +1,5 @@
-// Layout of the portal, designed for phones: what pays and notifications in the header, four tabs at the bottom.
+// Layout of the portal, designed for phones. The header shows who pays and the notifications; four tabs are
+// at the bottom.
 import { Box, Indicator, MantineThemeProvider, UnstyledButton } from "@mantine/core";
 import { IconBell, IconCreditCard, IconHistory, IconPrinter, IconStack2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

@@ -5,10 +5,12 @@ import { describeRemainder } from "../../daemon/words/offered-pages.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { useWords, type Words } from "../shared/words.tsx";
 
-/** The measures of an offer, in the order in which one is chosen to stand for it. */
+/** The measures that an offer can have. The first one that it has is shown. */
 const measures = ["pages", "sheets", "amount", "color"] as const;
 
-/** Returns the name and the figure that the header shows. Credit takes over when the offered pages run out. */
+/**
+ * Returns the name and the figure that the header shows. Credit takes over when the offered pages run out.
+ */
 export function describeWhatPays({ say, money, count, language }: Words, me: MeView): [string, string] {
   const { payer, offered } = me;
   if (payer?.purse === "establishment") return [say("portal.payer.establishment"), say("portal.payer.free")];

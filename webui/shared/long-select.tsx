@@ -1,5 +1,5 @@
-// A drop-down for a list that grows with the site. A short list uses the browser's own control, and a long one is
-// searched.
+// A drop-down for a list that grows with the site. A short list uses the browser's own control, and a long
+// one is searched.
 import { NativeSelect } from "@mantine/core";
 import { lazySection } from "./lazy-section.tsx";
 import type { ChoiceProps } from "./searched-select.tsx";

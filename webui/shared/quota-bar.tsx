@@ -1,4 +1,5 @@
-// Shows what is left of a quota, in the console and in the portal alike. The bar empties as the quota is used.
+// Shows what is left of a quota, in the console and in the portal alike. The bar empties as the quota is
+// used.
 import { Box, Group, Text } from "@mantine/core";
 import type { QuotaLineView } from "../../daemon/features/limits/routes/quotas.ts";
 import { formatDay } from "../../daemon/words/format.ts";

@@ -7,9 +7,9 @@ export interface ChoiceProps {
   readonly label: string;
   readonly value: string;
   readonly change: (value: string) => void;
-  /** A choice whose value is empty asks the user to choose. */
+  /** The choices. One with an empty value is the prompt to choose. */
   readonly data: readonly ComboboxItem[];
-  /** Is told what is typed, if the box finds further choices for it. */
+  /** Called with the typed text. Set it if the box can find more choices than `data` has. */
   readonly search?: (typed: string) => void;
   readonly size?: "md";
   readonly disabled?: boolean;
@@ -35,7 +35,7 @@ export function SearchedSelect({ value, change, data, search, ...props }: Choice
           words.every((word) => foldForSearch(`${label} ${name}`).includes(word));
         return (options as ComboboxItem[]).filter(isFound).slice(0, maxShown);
       }}
-      // In a portal, a click on a choice would close the popover around this field.
+      // If the list were in a React portal, a click on a choice would close the popover around this field.
       comboboxProps={{ keepMounted: false, withinPortal: false, floatingStrategy: "fixed" }}
       searchable
       allowDeselect={false}

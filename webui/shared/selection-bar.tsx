@@ -10,11 +10,13 @@ export interface Selection {
   readonly label: (key: string) => string;
   /** Names what is selected. Without it, the bar gives the number of rows. */
   readonly summary?: string;
-  /** The buttons of the bar. None is filled. A table without them has no bar. */
+  /** The bar's buttons, none of which may use the filled style. Without them the table has no bar. */
   readonly actions?: ReactNode;
 }
 
-/** The bar is hidden instead of removed, so that a drawer of its buttons stays open when its rows leave. */
+/**
+ * The bar is hidden instead of removed, so that a drawer opened from it stays open when the selected rows go.
+ */
 export function SelectionBar({
   selection,
   keys,

@@ -36,7 +36,10 @@ export const toStatementRows = (
       })),
   );
 
-/** Returns the names of the people whom a ledger row mentions by login: its author, and both sides of a transfer. */
+/**
+ * Returns the names of the people whom a ledger row mentions by login: its author, and both sides of a
+ * transfer.
+ */
 export function namesInRow(
   core: Pick<Core, "accounting">,
   row: MoneyRow,

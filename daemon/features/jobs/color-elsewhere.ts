@@ -1,4 +1,4 @@
-// Tells somebody whose colour print is refused for a right whether another printer would take it.
+// Tells a user who has no right to print in colour at one printer whether another printer would take the job.
 import type { Quote } from "../../domain/price.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { type Language, say } from "../../words/index.ts";
@@ -15,8 +15,8 @@ export const lacksColorRight = (quote: Verdict["quote"]): boolean =>
   isRefusal(quote) && quote.refused === "right-missing" && quote.with?.["function"] === "print-color";
 
 /**
- * `verdicts` are those of all printers of the job's queue. Returns undefined if no printer takes the job in colour
- * now but one might later, such as a printer that is closed.
+ * `verdicts` are those of all printers of the job's queue. Returns undefined if no printer takes the job in
+ * colour now but one might later, such as a printer that is closed.
  */
 export function describeColorElsewhere(language: Language, verdicts: readonly Verdict[]): string | undefined {
   const inColor = verdicts.filter(({ quote }) => !isRefusal(quote) && quote.impressionsColor > 0);

@@ -114,7 +114,8 @@ export async function setMember(
   const member = core.accounting.query({ name: "user-by-login", login })?.id;
   if (!member) return noSuchUser(login);
   const outcome = await core.accounting.execute({ name: "set-budget-member", owner, member, ...change });
-  // Only members are named, so that removing a stranger does not reveal who has that login.
+  // Return the person's name only for a member, so that removing a non-member does not reveal who has that
+  // login.
   return isRefusal(outcome) || !change.isMember
     ? outcome
     : { ...outcome, ...userNameOf(core, { user: member, login }) };

@@ -130,7 +130,8 @@ export class PrivacyUpkeep {
     const { data, accounting, log, clock } = this.#parts;
     const mayJudgeAge = this.#parts.isClockRight();
     if (!mayJudgeAge) log.warn("no personal data is deleted by its age: the clock is wrong");
-    // Erasures do not depend on the clock. At the time 0 nothing else is old enough to be deleted.
+    // If the clock is not trusted, use the time 0, so that nothing counts as expired. Erasures still run,
+    // because they do not depend on the clock.
     const now = mayJudgeAge ? clock.now() : 0;
     await this.#parts.repeatErasures();
     const retention = accounting.query({ name: "retention" });

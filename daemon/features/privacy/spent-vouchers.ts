@@ -12,7 +12,10 @@ interface SpentVoucherParts {
 /** For this long, somebody who finds an old card is told that it was used or has expired. */
 const spentRetentionDays = 365;
 
-/** The codes of another program stay, because a second import of their list would make them valid again. */
+/**
+ * Batches imported from another program are kept, because importing their list again would otherwise make
+ * used codes valid again.
+ */
 const isFromList = ({ id, imported }: VoucherBatch): boolean =>
   imported === true && !id.startsWith(visitBatchPrefix);
 

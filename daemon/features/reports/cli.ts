@@ -72,7 +72,7 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
         value: { file, rows: report.rows.length },
         lines: [say(context.language, "cli.reported", { file })],
       });
-      // The box has the logo, so it lays out every PDF that is not too long for it.
+      // Only the box has the logo, so let it render the PDF unless the report exceeds its limit of rows.
       if (format === "pdf" && out !== undefined && report.rows.length <= maxPdfRows) {
         const request = { params: { report: name }, query: { ...query, as: format } };
         await context.client.save("GET /api/v1/reports/{report}/file", request, out);

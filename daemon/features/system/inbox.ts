@@ -80,7 +80,10 @@ async function listFindingTasks(context: SystemContext, language: Language): Pro
 
 const shellCommand = /\b(quoin|apt|npm|chmod|sysctl|systemctl) [a-z]| --[a-z]/;
 
-/** A finding's remedy is written for `quoin doctor`. Where it is a command, the inbox has its own sentence. */
+/**
+ * Explains a finding for the console's inbox. Remedies are written for `quoin doctor`, so one that contains a
+ * shell command is replaced by a sentence for the console.
+ */
 function explainFinding(language: Language, { code, remedy }: FindingView): string {
   const key = `home.why.${code}`;
   if (isKey(key)) return fill(language, key, {});

@@ -34,7 +34,7 @@ const searchAndCursor = {
     ),
 };
 
-/** The query of a list that comes whole unless the request has one of these parameters. */
+/** Query parameters for a list that is returned in full unless the request has one of them. */
 export const pageQuery = {
   ...searchAndCursor,
   limit: count(maxPageSize)

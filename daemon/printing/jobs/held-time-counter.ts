@@ -34,7 +34,9 @@ interface StoredHoldTimes {
   readonly wasStepped?: true;
 }
 
-/** The file is saved hourly, because writes wear out the SD card, and at once when the clock's state changes. */
+/**
+ * The file is saved hourly, because writes wear out the SD card, and at once when the clock's state changes.
+ */
 const saveIntervalMs = hourMs;
 /** A hardware clock can be wrong, so a time server gets this long after the start to correct it. */
 const chipDelayMs = 5 * minuteMs;
@@ -47,8 +49,8 @@ export class HoldTimes {
   readonly #openedAt: number;
   #waited: Map<string, number>;
   /**
-   * When the documents from before this start arrived, by a trusted clock. Once the clock is trusted again,
-   * each is as old as its date says, and the dates are dropped.
+   * The arrival times, by a trusted clock, of the documents from before this start. Once the clock is trusted
+   * again, their ages are computed from these times, which are then dropped.
    */
   readonly #dates: Map<string, number>;
   /** A document that the file does not list, and that arrived from this time on, has a trustworthy date. */
@@ -75,8 +77,8 @@ export class HoldTimes {
   }
 
   /**
-   * Reads the file. `trustsDates` is for documents that earlier releases kept by their own dates: if there is
-   * no file yet, those dates count.
+   * Reads the file. Set `trustsDates` for documents that earlier releases expired by their arrival dates: if
+   * the file does not exist yet, those dates are used.
    */
   static async open(deps: HoldTimesDeps, file: string, { trustsDates = false } = {}): Promise<HoldTimes> {
     const text = await readFile(file, "utf8").catch(() => undefined);
@@ -110,12 +112,15 @@ export class HoldTimes {
     return this.#waited.get(id) ?? 0;
   }
 
-  /** Says whether the clock may still be about to show that documents are older than they count now. */
+  /** Says whether the time that the box was off may still be added to the ages, once the clock is trusted. */
   isSettling(): boolean {
     return this.#dates.size > 0 && this.#countedAt - this.#openedAt < chipDelayMs;
   }
 
-  /** Gives up the time that has not been counted for a document, because its owner was told when it ends. */
+  /**
+   * Never adds the time that the box was off to this document's age, because its owner was told when it
+   * expires.
+   */
   forgetDate(id: string): void {
     this.#dates.delete(id);
   }

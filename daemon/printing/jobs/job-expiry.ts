@@ -115,7 +115,7 @@ export function createRetention(deps: RetentionDeps): Retention {
     const jobs = deps.jobs();
     holds.count(jobs);
     await holds.keep();
-    // A warning names the time of the end, so it waits until the time that the box was off is known.
+    // A warning says when the job expires, so hold it back until the box knows how long it was off.
     const expiring = holds.isSettling() ? [] : findExpiringJobs(jobs, deps.holdMs(), (id) => holds.of(id));
     for (const { job, leftMs } of expiring) {
       holds.forgetDate(job);

@@ -56,8 +56,8 @@ export class SmallFileWriter {
   }
 
   /**
-   * Writes a new file for a document of at most `sharedBufferBytes`, and resolves once it is durable. Fails if
-   * the file exists. A failure may leave a file behind.
+   * Writes a new file for a document of at most `sharedBufferBytes`, and resolves once it is durable. Fails
+   * if the file exists. A failure may leave a file behind.
    */
   write(header: PendingDocument["header"], chunks: readonly Uint8Array[]): Promise<StoredFile> {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);

@@ -160,7 +160,7 @@ export class WriteAheadLog {
     if (!this.#stopTimer) this.#awaitCalm(this.#lastAddedAt);
     if (mayBlock) fdatasyncSync(this.#file);
     else await datasync(this.#file);
-    // The kernel reports a failed write only once, and the sync that empties a half may have received it.
+    // The kernel reports a failed write only once, possibly to the sync that empties one half of the log.
     this.#throwIfFailed();
   }
 

@@ -28,7 +28,7 @@ const compare =
       .flatMap(([key, record]) => listChanges(valuesOf(view.getStored(key as Key)), valuesOf(record)));
   };
 
-/** Compares what a table has for the group that is the row's subject. */
+/** Compares the table's entry for the group that the audit row is about. */
 const compareGroup =
   <N extends TableName>(
     table: N,
@@ -59,7 +59,7 @@ const user = compare("/q/user/", (record, login) => {
 
 const unlessNeutral = (permille: number | undefined) => (permille === 1_000 ? undefined : permille);
 
-/** A form that writes out the defaults, such as a sheet at 0.00, changes nothing by that. */
+/** Default values count as absent, so that a form which sends them (a sheet at 0.00) shows no change. */
 const price = compare("/q/price/", ({ mono, color, sheet, finishing, duplex, sizes, vat, next }) => ({
   mono,
   color,

@@ -1,4 +1,5 @@
-// Keeps the certificates in a box's record: the one that it presents, its next one, and those that are revoked.
+// Keeps the certificates in a box's record: the one that it presents, its next one, and those that are
+// revoked.
 import type { BoxRecord, BoxRole } from "../../domain/box.ts";
 
 /**

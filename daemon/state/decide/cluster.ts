@@ -45,7 +45,9 @@ export interface ClusterCommands {
       level?: number;
       /** True if the box was a member before, and still has its log of what it did while offline. */
       returns?: boolean;
-      /** The number of the last entry in the journal of a box that returns. Earlier releases do not send it. */
+      /**
+       * The number of the last entry in the journal of a box that returns. Earlier releases do not send it.
+       */
       journalEnd?: number;
     };
     answer: BoxRecord;
@@ -71,7 +73,9 @@ export interface ClusterCommands {
       renewed?: { fingerprint: string; serial: string };
       /** Fingerprint of the certificate that the box now presents. */
       shows?: string;
-      /** True if `renewed` replaces a certificate that had expired. Refused for a box that was declared dead. */
+      /**
+       * True if `renewed` replaces a certificate that had expired. Refused for a box that was declared dead.
+       */
       returns?: boolean;
     };
     answer: { done: true };

@@ -63,7 +63,7 @@ function declareDead(command: Command<"declare-dead">, view: View, stamp: Stamp)
     return refuse("changed-meanwhile", { kind: "box", name: view.get(keys.box(box))?.name ?? box });
   if (record.epoch === epoch) {
     view.put(keys.epoch(box), { ...record, epoch: epoch + 1 });
-    // A halted box ends its own epoch when it resumes, and is anything but dead.
+    // A halted box sends this command about itself when it resumes, and must not be marked as dead.
     if (stamp.box !== box) markDead(view, box);
     appendAuditRow(
       view,

@@ -83,7 +83,7 @@ export const readUnit: Reader<"/q/unit/"> = ({ before, after }, view) => {
 
 /** Counts one member of each group, because a decision cannot list them. The route counts them all. */
 export const readGrantPlans: EffectReader<GrantPlans> = ({ after = {} }, view) => {
-  // A plan that is new on its page may only have moved there.
+  // A plan that is new on this page may have moved from another page, so compare with the whole stored table.
   const before = readStoredTable(view, "grant-plans");
   return Object.entries(after).flatMap(([group, plan]) =>
     when(yearlyAmount(plan) > yearlyAmount(before.get(group)), { given: yearlyAmount(plan) }),

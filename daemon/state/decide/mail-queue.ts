@@ -80,8 +80,8 @@ type Command<N extends keyof MailOrderCommands> = CommandOf<MailOrderCommands, N
 const done = { done: true } as const;
 
 /**
- * Older boxes keep all queued mails in one record, which holds the newest that fit this length. Encrypting the
- * document titles in it makes them up to four times longer.
+ * Older boxes keep all queued mails in one record, which holds the newest that fit this length. Encrypting
+ * the document titles in it makes them up to four times longer.
  */
 const maxSingleRecordLength = 36_000;
 

@@ -19,7 +19,10 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 export interface MonthClosingCommands {
   /** The sender lists the budgets, because a decision cannot. Closing a month again changes nothing. */
   "close-month": { input: { closing: Omit<MonthClosing, "series"> }; answer: { done: true } };
-  /** Writes one row of the budgets that the closing's own row has no room for. Refused as the closing would be. */
+  /**
+   * Writes an extra ledger row for budgets that do not fit into the month's closing row. It is refused
+   * whenever the closing would be.
+   */
   "list-month-budgets": {
     input: { closing: ClosedPeriod; list: string; n: number; budgets: readonly ClosedBudget[] };
     answer: { done: true };

@@ -15,7 +15,7 @@ export interface DecisionOnKeys {
   readonly outcome: Outcome;
   /** Every key that the decision read, with its revision (0 if it did not exist). */
   readonly reads: ReadonlyMap<string, number>;
-  /** Those of `reads` that stand for further keys, such as the head of a table for its pages. */
+  /** The keys in `reads` that guard other keys, as the head of a table guards its pages. */
   readonly guards?: readonly string[];
   /** The writes; undefined deletes a key. A refusal writes at most its idempotency record. */
   readonly writes: ReadonlyMap<string, string | undefined>;
@@ -27,7 +27,10 @@ const absent = { value: undefined, revision: 0 };
 
 const isGuard = (key: string): boolean => key === keys.config || isTableHead(key) || mayBeLong(key);
 
-/** A queue can have more printers than a transaction has conditions. `/q/config` changes with each of them. */
+/**
+ * Replaces the conditions on printers, prices, queues and terminals by one on `/q/config`, which changes with
+ * each of them. A queue can have more printers than a transaction can have conditions.
+ */
 function dropSetupConditions(view: View): void {
   view.getStored(keys.config);
   for (const key of view.reads.keys())

@@ -37,7 +37,7 @@ export interface RightCommands {
     };
     answer: GroupRights;
   };
-  /** Does the same at several printers at once. */
+  /** Like `set-right`, but for several printers at once. */
   "set-right-at-printers": {
     input: Omit<RightCommands["set-right"]["input"], "printer" | "printerGroup"> & {
       printers: readonly PrinterName[];
@@ -102,7 +102,7 @@ function changeRow(
   const isDropped = saysOnlyNever(row) && listTicks(changed).length === 0;
   putRightsRow(view, group, stored, isDropped ? undefined : changed);
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
-  // Among several printers, some may keep a `never` where the others take a no.
+  // With several printers, log the requested ticks: the results can differ, since some may keep a `never`.
   const shown = cells.length > 1 ? ticks : first;
   const list = Object.keys(ticks).map(
     (name) => `${name} ${formatTick(shown[name as PrinterFunction] ?? undefined)}`,

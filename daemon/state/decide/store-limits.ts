@@ -13,7 +13,7 @@ export const transactionLimits = {
   valueBytes: 1_000_000,
 } as const;
 
-/** The records that have more room once all boxes know tables. */
+/** The records whose size limit is lifted once every box of the cluster supports tables. */
 const singleRecords: ReadonlySet<string> = new Set([
   keys.rights,
   keys.groupQuotas,
@@ -24,7 +24,7 @@ const singleRecords: ReadonlySet<string> = new Set([
 
 const encoder = new TextEncoder();
 
-/** A UTF-16 unit takes three bytes at most, so short texts need no count. */
+/** A UTF-16 unit takes three bytes at most, so short texts pass without being encoded. */
 function exceedsBytes(texts: readonly string[], limit: number): boolean {
   const sum = (measure: (text: string) => number): number =>
     texts.reduce((total, text) => total + measure(text), 0);

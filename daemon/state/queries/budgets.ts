@@ -40,7 +40,7 @@ import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 import { ifUserInScope } from "./scope-rules.ts";
 
 export interface BudgetQueries {
-  /** The terms of every budget. `budget` tells its money. */
+  /** The terms of every budget. The query `budget` also returns a budget's balance. */
   budgets: { input: object; answer: readonly Budget[] };
   budget: { input: { owner: BudgetOwner }; answer: BudgetStanding | undefined };
   /** The members of a budget: those `among` these people, and those who were added or have it as their payer. */
@@ -52,8 +52,9 @@ export interface BudgetQueries {
   /** Every payer that was set for a group or a person. */
   payers: { input: object; answer: readonly OwnedPayerSetting[] };
   /**
-   * The purse that pays for a user's jobs of this activity unless they choose, and those that they may choose. Of
-   * the budgets that access to every activity opens, it lists `chosen` and the first that `search` finds.
+   * The purse that pays by default for a user's jobs of this activity, and the purses that the user may
+   * choose. A user who may print for every activity gets only some of those budgets: `chosen`, and the first
+   * that `search` finds.
    */
   purses: {
     input: { user: UserId; activity?: string; chosen?: Purse; search?: string };
@@ -162,7 +163,10 @@ function listPurses(
 
 const maxOpenBudgets = 50;
 
-/** Lists budgets of open activities, one more than the limit at most. A long list begins with the `likely` ones. */
+/**
+ * Lists the budgets of open activities, up to one more than the limit. A long list begins with the `likely`
+ * ones.
+ */
 function listOpenBudgets(state: StateReader, user: User, likely: readonly Budget[], search: string): Purse[] {
   const words = splitSearchWords(search);
   const isFound = ({ owner }: Budget): boolean =>

@@ -24,9 +24,11 @@ export interface ReleaseQueries {
     input: PlannedReleases;
     answer: readonly (readonly Explanation[])[];
   };
-  /** The same for more jobs than one turn can decide. */
+  /** Explains the releases of many jobs in steps, so that other work can run in between. */
   "explain-many-releases": { input: PlannedReleases; answer: LongWork<readonly (readonly Explanation[])[]> };
-  /** For each printer, the first of `printers` at which these jobs of one sender are decided in the same way. */
+  /**
+   * For each printer, the first of `printers` at which these jobs of one sender are decided in the same way.
+   */
   "stand-in-printers": {
     input: { jobs: readonly JobId[]; printers: readonly PrinterName[] };
     answer: readonly PrinterName[];

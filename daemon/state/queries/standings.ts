@@ -9,7 +9,7 @@ import { readWholeNesting } from "../units.ts";
 export interface StandingQueries {
   /** The answer has the order of `users`. A closed or unknown user has no standing. */
   standings: { input: { users: readonly UserId[] }; answer: readonly (Standing | undefined)[] };
-  /** Those of the active people found who cannot print one black page, who have a quota that is used up, or both. */
+  /** The active people matching the search who cannot print one black page, have used up a quota, or both. */
   "hindered-people": {
     input: PeopleSearch & { cannotPrint: boolean; quotaUsedUp: boolean };
     answer: LongWork<ReadonlySet<UserId>>;

@@ -16,7 +16,7 @@ import { unmeasuredRoutes } from "./unmeasured.ts";
 const maxCardToListMs = 100;
 const maxReleaseToFirstByteMs = 150;
 const people = 40;
-/** The people at the terminal are not those whom the recipes use. */
+/** The people at the terminal start at this number, so that they are not those whom the recipes use. */
 const firstPerson = 100;
 
 /** Returns the reading routes that the console's source names, except for downloads. */

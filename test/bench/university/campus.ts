@@ -1,4 +1,4 @@
-// A furnished box that is running, with everybody who calls it signed in.
+// A running box with the university's data, and a signed-in client for each kind of caller.
 import { newDirectory, removeDirectory, type TestBox } from "../../e2e/box-process.ts";
 import { Caller } from "./caller.ts";
 import {
@@ -22,7 +22,7 @@ export interface Campus {
   readonly person: Caller;
   /** The touch screen of the first terminal. */
   readonly kiosk: Caller;
-  /** A folder for backups and paper. */
+  /** A temporary folder for backups and the simulated printers' output. */
   readonly scratch: string;
   /** Ends the simulated servers that recipes have started, and removes the folder. */
   readonly servers: AsyncDisposableStack;

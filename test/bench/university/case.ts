@@ -6,6 +6,6 @@ export type Act = (signal: AbortSignal) => Promise<number>;
 
 export interface Case {
   readonly name: string;
-  /** Does what has to come before each measurement, and returns the act. */
+  /** Prepares one measurement, and returns the action to measure. */
   prepare(campus: Campus): Promise<Act>;
 }

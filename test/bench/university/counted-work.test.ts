@@ -25,7 +25,7 @@ import { unmeasuredRoutes } from "./unmeasured.ts";
 const scale = 4;
 /** Work in proportion to the size grows fourfold, and work that pairs two things sixteenfold. */
 const maxGrowth = 7;
-/** Below this, what a cache happens to hold decides the count. */
+/** Smaller counts are not judged, because they depend on what a cache happens to hold. */
 const minJudgedWork = 150;
 
 const sizeOf = (times: number): Size => ({

@@ -82,7 +82,7 @@ async function repeatInParallel(count: number, act: (n: number) => Promise<unkno
 const firstNames = ["Amélie", "Karim", "Zoé", "Jean-Luc", "Inès", "Bob", "Chloé", "Øyvind"];
 const lastNames = ["Brunel", "Benali", "Öztürk", "Martin", "Dupont", "O'Neill", "Lefèvre"];
 
-/** The first group has four people in five, and the first department and activity one in ten. */
+/** Four people in five are in the first group, and one in ten is in the first department and activity. */
 function describePerson(
   n: number,
   size: Size,

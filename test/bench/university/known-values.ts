@@ -1,4 +1,4 @@
-// The heaviest value for a field of a request, by the field's name.
+// The value that causes the box the most work, for each field of a request, by the field's name.
 import type { z } from "zod";
 import { dayMs } from "../../../daemon/domain/time-units.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";

@@ -10,11 +10,17 @@ import type { Cost } from "./probed-box-main.ts";
 
 export interface Sample extends Cost {
   readonly lines: number;
-  /** The act was given up before its end, so it costs more than this. The box is still busy with it. */
+  /**
+   * Set if the benchmark stopped waiting for the action, which thus costs more. The box is still busy with
+   * it.
+   */
   readonly isCutShort?: true;
 }
 
-/** An act is given up after this much processor time in all, or in one turn. */
+/**
+ * The benchmark stops waiting for an action after this much processor time in total, or `maxHoldMs` in one
+ * turn.
+ */
 const maxTotalMs = 1000 * Number(process.env["QUOIN_BENCH_SECONDS"] ?? 15);
 const maxHoldMs = 5_000;
 const watchEveryMs = 500;
@@ -63,7 +69,10 @@ async function readMainThreadMs({ pid }: BoxProcess): Promise<number> {
   return 10 * (user + system);
 }
 
-/** Resolves when an act has cost too much. A probe that is held cannot say so, hence the look from outside. */
+/**
+ * Resolves when an action has used too much processor time. The probe cannot answer while the main thread is
+ * blocked, so that thread's time is also read from outside the process.
+ */
 async function watchForExcess(box: BoxProcess, signal: AbortSignal): Promise<Sample> {
   const start = await readMainThreadMs(box);
   for (;;) {

@@ -39,7 +39,7 @@ const recipes: Recipes = {
   ...setupRecipes,
 };
 
-/** A budget belongs to no site, so the administrator of one site finds none. */
+/** Routes that a site's administrator cannot call, because a budget belongs to no site. */
 const beyondOneSite = /^GET \/(budgets|budget-statements)\/\{/;
 
 type Schema = z.core.JSONSchema.JSONSchema;
@@ -90,9 +90,9 @@ function listTrialValues(schema: Schema, name: string, route: ShortName): readon
 }
 
 /**
- * A reading route is asked plainly, as the administrator of one site, with each value of an enumeration in its
- * path, and with each filter, order and size of page, one at a time. A file has the filters of its list, so
- * only its formats are tried.
+ * A reading route is asked plainly, as the administrator of one site, with each value of an enumeration in
+ * its path, and with each filter, order and size of page, one at a time. A file has the filters of its list,
+ * so only its formats are tried.
  */
 function listVariants(name: ShortName): Variant[] {
   const { params, query, who, file } = routeOf(name);
@@ -120,7 +120,10 @@ function listVariants(name: ShortName): Variant[] {
   ];
 }
 
-/** Changes come over the socket, because a browser is asked for its password before many of them. */
+/**
+ * Chooses who calls a route. Writes go over the socket, because many would ask a browser for its password
+ * again.
+ */
 function chooseCaller(campus: Campus, name: ShortName, { isScoped }: Variant): Caller {
   const { who } = routeOf(name);
   if (who === "anyone") return new Caller(campus.box, "browser");

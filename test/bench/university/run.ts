@@ -56,7 +56,7 @@ export async function runBenchmarks({ keep, only = "", profile }: UniversityOpti
       if (profile && !("failure" in result)) await writeProfile(each, full);
     }
     if (isChosen(browsing)) {
-      // The writing routes have changed the copy, so this begins with a new one.
+      // The writing routes have changed the copy of the data, so start from a fresh copy.
       if (cases.length > 0) await full.close();
       waits.push(...(await measureWaitsWhileBrowsing((await full.open()).campus)));
     }

@@ -7,7 +7,10 @@ import type { Case } from "./case.ts";
 import { leaveTerminal, newCard, openList, pressKeys, showCard, waitForScreen } from "./recipes/props.ts";
 
 interface Way {
-  /** The keys that lead from the list to the screen before. Without them the way begins at the idle screen. */
+  /**
+   * The keys that lead from the job list to the previous screen. If absent, the case starts at the idle
+   * screen.
+   */
   readonly before?: string;
   readonly step: string | ((campus: Campus) => Promise<unknown>);
 }
@@ -16,7 +19,7 @@ const onTheWay = (screen: Screen["state"]): string =>
   `it is shown on the way to "${screen}", and measured with it`;
 const needsDevice = "it needs a payment device at the terminal";
 
-/** A text is the reason why the screen is not measured by itself. */
+/** How to reach each screen. A string instead gives the reason why that screen has no case of its own. */
 const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
   idle: { before: "", step: "*" },
   identify: "it shows the name of one queue",

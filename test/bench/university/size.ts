@@ -3,7 +3,7 @@
 const fullSize = {
   people: 50_000,
   printers: 500,
-  /** A queue has 64 printers at most. */
+  /** The benchmark divides its printers among queues of this size. */
   printersOfQueue: 64,
   terminals: 100,
   activities: 5_000,

@@ -63,8 +63,8 @@ export class Stage {
   }
 
   /**
-   * Measures a case for the first time, warm, and cold after a change. A turn near the bound may be the garbage
-   * collector's, so it is measured again and the lesser figure counts.
+   * Measures a case for the first time, warm, and cold after a change. A turn near the bound may be the
+   * garbage collector's, so it is measured again and the lesser figure counts.
    */
   async measure(each: Case): Promise<Measured | { readonly failure: string }> {
     try {

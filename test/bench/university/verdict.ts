@@ -5,13 +5,13 @@ import type { Sample } from "./probe.ts";
 export const maxHoldMs = 50;
 /** A line of an answer may cost this many times what it costs at a tenth of the size. */
 export const maxGrowth = 12;
-/** The growth of what costs less than this is not judged. */
+/** Growth is not judged for a case that costs less than this. */
 export const minJudgedMs = 10;
 
 export interface Measured {
-  /** The first time since the box started, which also loads and compiles code. */
+  /** The first measurement after the box has started, which includes loading and compiling code. */
   readonly first: Sample;
-  /** After a change of a person, an account and a group. */
+  /** Measured after a person, an account and a group have changed, so that the box's caches are stale. */
   readonly cold: Sample;
   readonly warm: Sample;
 }

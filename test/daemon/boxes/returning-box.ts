@@ -49,7 +49,9 @@ function copyOf(world: World) {
   };
 }
 
-/** Starts the voter as it is after `days` days, with a certificate that the box in the drawer has never seen. */
+/**
+ * Starts the voter as it is after `days` days, with a certificate that the box in the drawer has never seen.
+ */
 async function startVoter(
   t: TestContext,
   world: World,

@@ -1,5 +1,5 @@
-// Tests the return of a box after a time in a drawer: who gets a new certificate, who is refused and told why,
-// and that a crash at any point leaves a way back.
+// Tests the return of a box after a time in a drawer: who gets a new certificate, who is refused and told
+// why, and that a crash at any point leaves a way back.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import {
@@ -169,7 +169,7 @@ test("a voter signs for itself only if the others have no majority without it", 
   assert.ok(isVoterCertificate(renewed.certificate) && demoted === undefined);
   assert.ok(expiryOf(renewed.certificate) > toolsAfter(31 * 365).now(), "it renewed the authority first");
 
-  // The others find a majority without it after all. They know only its former key, which it has kept.
+  // The other voters regain a majority without this box. They know only its former key, which it has kept.
   it.etcd.hasMajority = true;
   assert.equal((await it.switchOn().check(it.place, it.copy)).demoted?.role, "observer");
 });
@@ -209,7 +209,9 @@ async function start({ data, copy, switchOn }: Drawer): Promise<void> {
   await completeTransition(parts);
 }
 
-/** Crashes a return at every change of a file, on either side, and starts the box again. Counts the crashes. */
+/**
+ * Crashes a return at every change of a file, on either side, and starts the box again. Counts the crashes.
+ */
 async function crashEverywhere(t: TestContext, prepare: () => Promise<Drawer>): Promise<number> {
   watchDisk();
   t.after(unwatchDisk);

@@ -1,4 +1,5 @@
-// Tests the settings that follow the size of a site, and the queues of mails and incidents, at ten times a university.
+// Tests the settings that follow the size of a site, and the queues of mails and incidents, at ten times a
+// university.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mailOrdersPerClaim, mailWays } from "../../../daemon/domain/mail-queue.ts";

@@ -1,5 +1,6 @@
-// Furnishes a site at two sizes, and fails if the largest record of any kind has grown with it. The site is made
-// of the samples of all commands, repeated under new names, so a new command or record is checked by itself.
+// Furnishes a site at two sizes, and fails if the largest record of any kind has grown with it. The site is
+// made of the samples of all commands, repeated under new names, so a new command or record is checked by
+// itself.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
@@ -11,7 +12,9 @@ import { createSampleWorld } from "./sample-world.ts";
 import { executeStored, setFeatureLevel } from "./stored-world.ts";
 import { box, World } from "./world.ts";
 
-/** Records with a list that keeps its newest entries, or refuses further ones. docs/input-limits.md has its limit. */
+/**
+ * Records whose list has a limit (see docs/input-limits.md): it drops its oldest entries or refuses new ones.
+ */
 const limitedLists = ["/q/box", "/q/issuer", "/q/reader-profiles", "/q/vat"];
 
 /** Returns the commands that make the sample world, followed by every sample that it then accepts. */
@@ -66,7 +69,7 @@ function measureLargest(world: World): Map<string, number> {
   return largest;
 }
 
-/** A list that gains one short name for each of the nine added lives grows by more than this. */
+/** A list that gains one short name in each of the nine extra repetitions grows by more than this. */
 const allowedGrowth = 60;
 
 /** Lists the kinds of records whose largest has grown, without those that are split when they get long. */
@@ -76,7 +79,7 @@ const listGrown = (small: ReadonlyMap<string, number>, large: ReadonlyMap<string
     .map(([kind]) => kind)
     .filter((kind) => !isTablePage(kind) && !mayBeLong(kind) && !mayBeLong(`${kind}/`));
 
-/** Measures the site after `small` lives and after `large` ones. */
+/** Measures the site after `small` repetitions of the sample commands, and again after `large` ones. */
 function furnish(small: number, large: number, level?: number): { world: World; grown: string[] } {
   const life = recordOneLife();
   const world = new World();

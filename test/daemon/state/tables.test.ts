@@ -1,4 +1,5 @@
-// Tests what grows with a site's groups and printers: its room, the older single records, and the store's limits.
+// Tests what grows with a site's groups and printers: its room, the older single records, and the store's
+// limits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

@@ -40,7 +40,7 @@ test("a box of the last release renews at an upgraded voter; once expired, it co
   await startAgain(boxes, 0);
   await waitUntilBack(boxes, 1, 50_000);
 
-  // Two jumps, so that the voter has seen the first when the observer's certificate falls due.
+  // Jump twice, so that the voter has noticed the first jump before the observer's certificate is due.
   for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
   for (const { name, box } of boxes.all)
     await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);

@@ -53,7 +53,7 @@ async function assertOneRouteOpens(boxes: Boxes, expired: NodeIdentity): Promise
     if (answer.status !== 403) opened.push(route);
     else assert.match(answer.text, /"expired"/);
   }
-  // `join` asks nobody for a certificate, and needs a token.
+  // The route `join` needs a token instead of a certificate.
   assert.deepEqual(opened.sort(), ["join", "return"]);
 }
 

@@ -1,5 +1,5 @@
-// Tests a cluster in which a box of the last release still decides: its single records fill up, the upgraded box
-// says so, and after the last upgrade they take more.
+// Tests a cluster in which a box of the last release still decides: its single records fill up, the upgraded
+// box says so, and after the last upgrade they take more.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";

@@ -32,7 +32,10 @@ async function readExpiries(port: number): Promise<readonly number[]> {
   }
 }
 
-/** The ports of box `i` that speak TLS: the peers', etcd's two on a voter, and HTTPS and IPPS where they are on. */
+/**
+ * The ports of box `i` that speak TLS: the peers', etcd's two on a voter, and HTTPS and IPPS where they are
+ * on.
+ */
 function listPorts(boxes: Boxes, i: number, isVoter: boolean): readonly number[] {
   const { config = "" } = boxes.all[i] ?? {};
   const etcd = isVoter ? [/etcdPeers: ".*?:(\d+)/, /etcdClient: (\d+)/] : [];
@@ -81,8 +84,8 @@ describe("with short certificates", { concurrency: true }, () => {
         }
         await clock.sleep(3_000);
       }
-      // Two voters need each other. The second one's etcd comes back only if both etcds and the box's own client
-      // make new connections, when all their first certificates are long gone.
+      // Both voters are needed for a majority. The second voter's etcd recovers only if both etcds and the
+      // box's own client can make new connections, long after their first certificates have expired.
       await killEtcd(boxes, 1);
       await until(
         () =>

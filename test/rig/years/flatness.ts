@@ -24,8 +24,8 @@ export const bytesPerNewRow = (before: YearFigures | undefined, { ledger }: Year
   (ledger.bytes - (before?.ledger.bytes ?? 0)) / (ledger.rows - (before?.ledger.rows ?? 0));
 
 /**
- * Names what is above the second year's figure in each of the last three years. What leaks is, while a record
- * that happened to be under way at one year's end, or a disturbed measurement, is not.
+ * Names each figure that exceeds the second year's in all of the last three years. A leak does that, whereas
+ * a temporary record or a disturbed measurement shows in one year only.
  */
 export function* findGrowth(years: readonly YearFigures[]): Generator<string> {
   const [first, second, ...later] = years;

@@ -11,7 +11,7 @@ export interface RouteTimes {
   readonly unmeasured: ReadonlyMap<ShortName, string>;
 }
 
-/** The box's timers only ever add to a try, so the least of them counts. */
+/** The box's timers can only add time to a measurement, so the fastest of these tries counts. */
 const tries = 3;
 /** A route that costs more than this is tried only twice. The first try may have to start a thread. */
 const enoughMs = 100;

@@ -81,7 +81,8 @@ async function takeMoney(school: School, year: number, day: number): Promise<voi
   };
   const { codes } = await school.call("POST /vouchers", { body: batch });
   await school.call("POST /tills/{till}/opening", { params, body: { float: 0 } });
-  // A till lists its last receipts. That list is filled at once, or a small school would see it grow for years.
+  // A till keeps a list of its last receipts. Fill it on the first day, or in a small school it would grow
+  // for years.
   const payers = year === 1 && day === 0 ? [...Array(maxRecentReceipts).fill(teacher), ...pupils] : pupils;
   for (const login of payers)
     await school.call("POST /tills/{till}/payments", { params, body: { login, amount } });

@@ -65,7 +65,7 @@ export class School {
     this.grounds = grounds;
   }
 
-  /** The boxes take turns. */
+  /** Returns the box for this turn, going round all boxes. */
   box(turn: number): TestBox {
     const boxes = this.grounds.boxes();
     return boxes[turn % boxes.length] as TestBox;

@@ -32,7 +32,9 @@ interface SchoolYear {
   readonly report: (error: unknown) => void;
 }
 
-/** A jump fires each timer once, and one timer leaves work for another, so a year ends with some short jumps. */
+/**
+ * A jump fires each timer once, and one timer leaves work for another, so a year ends with some short jumps.
+ */
 const closingJumps = 2;
 const closingJumpMs = 25 * hourMs;
 

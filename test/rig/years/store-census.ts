@@ -1,5 +1,5 @@
-// Counts the keys and bytes of a store by kind. A kind is the start of a key, such as `/q/user`, so a new kind
-// of record is counted without being named here.
+// Counts the keys and bytes of a store by kind. A kind is the start of a key, such as `/q/user`, so a new
+// kind of record is counted without being named here.
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openLmdb } from "../../../cluster/lmdb-file.ts";

@@ -30,7 +30,7 @@ interface EntryFilter {
   readonly most?: number;
 }
 
-/** `children` stands first in the row of filters. */
+/** Searches the ledger. `children` is shown first in the row of filters. */
 export function LedgerSearch({ children }: { readonly children: ReactNode }) {
   const words = useWords();
   const { say } = words;

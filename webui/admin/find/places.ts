@@ -1,4 +1,5 @@
-// Ranks pages, reports, settings and actions by how well they match the words typed into the console's search.
+// Ranks pages, reports, settings and actions by how well they match the words typed into the console's
+// search.
 import { type Key, type Language, say } from "../../../daemon/words/index.ts";
 import { toSearchWords } from "../../help/find.ts";
 import type { Permission } from "../parts/permissions.tsx";
@@ -66,7 +67,7 @@ export function findPersonQuestion(
     if (text.startsWith(question)) return { act, who: text.slice(question.length).trim(), isChosen: true };
   }
   const typed = text.split(/\s+/);
-  // The longest beginning wins, so that "badge perdu amelie" does not look for "perdu amelie".
+  // Try the longest prefix first, so that "badge perdu amelie" does not search for "perdu amelie".
   for (let length = typed.length - 1; length > 0; length -= 1) {
     const stems = toStems(typed.slice(0, length).join(" "));
     const act = allowed.find(({ words }) => words.split(", ").some((name) => scoreName(stems, name) === 3));

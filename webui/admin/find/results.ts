@@ -60,7 +60,10 @@ export function useSearchResults(typed: string): SearchResults {
   return { groups: found.length > 0 ? [{ title: say("admin.find.acts"), found }] : [], says: matches.says };
 }
 
-/** Lists the people who fit the name after an action such as "badge". Each leads to that action on their record. */
+/**
+ * Lists the people who fit the name after an action such as "badge". Each leads to that action on their
+ * record.
+ */
 function usePersonAct(text: string): SearchResults & { readonly isChosen: boolean } {
   const { say, language } = useWords();
   const { act, who = "", isChosen = false } = findPersonQuestion(text, language, usePermissions()) ?? {};

@@ -96,7 +96,7 @@ export function JobActions({ chosen, done, unclaimed = false }: Props) {
   );
 }
 
-/** An action with the name of the jobs' new owner, for the message that follows it. */
+/** An action on jobs, plus the name of their new owner for the confirmation message. */
 type NamedJobAct = JobAct & { readonly ownerName?: string };
 
 /**

@@ -51,7 +51,7 @@ export function EditableFact({ name, value, edit, startsOpen = false }: Editable
     if (stage === "closed") button.current?.focus();
   }, [stage]);
   const isOpen = stage === "open" && !!edit;
-  // A form whose field is labelled with the fact's name would show that name twice.
+  // Detect a form whose field has the fact's name as its label, so that the name is not shown twice.
   const form = useRef<HTMLElement>(null);
   const [isNamedInForm, setNamedInForm] = useState(false);
   useLayoutEffect(() => {

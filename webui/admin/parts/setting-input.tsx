@@ -31,7 +31,9 @@ const frenchExampleWords: Readonly<Record<string, string>> = {
   office: "accueil",
 };
 
-/** Removes the quotes or brackets that an example has in the settings file, and translates its made-up names. */
+/**
+ * Removes the quotes or brackets that an example has in the settings file, and translates its made-up names.
+ */
 function toFieldExample(example: string, language: string): string {
   const bare = example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
   return language === "fr" && bare.includes("school.example")

@@ -29,7 +29,9 @@ export async function giveSlips(logins: readonly string[], again = false): Promi
   return result;
 }
 
-/** Makes one person's slip, in place of an unused one, and downloads it. Throws the reason if they get none. */
+/**
+ * Makes one person's slip, in place of an unused one, and downloads it. Throws the reason if they get none.
+ */
 export async function giveOneSlip(login: string): Promise<void> {
   const [skipped] = (await giveSlips([login], true)).skipped;
   if (skipped) throw new Problem({ code: skipped.why, status: 409, detail: skipped.sentence });

@@ -27,7 +27,10 @@ type UnitsQuery = NonNullable<ClientInput<Contract["GET /api/v1/groups"]>["query
 export const fetchUnits = (kind: UnitKind, query: UnitsQuery) =>
   callApi(`GET /api/v1/${pathSegments[kind]}` as "GET /api/v1/groups", { query });
 
-/** Query for all organisational units of one kind, for a page that lists them. To show a name, use `useUnitNames`. */
+/**
+ * Query for all organisational units of one kind, for a page that lists them. To show a name, use
+ * `useUnitNames`.
+ */
 export const unitsQuery = (kind: UnitKind) =>
   queryOptions({
     queryKey: ["units", kind],

@@ -1,12 +1,14 @@
-// Converts between the names and the titles of sites, groups, departments or activities. A person's record stores
-// the names, which may be codes from a directory.
+// Converts between the names and the titles of sites, groups, departments or activities. A person's record
+// stores the names, which may be codes from a directory.
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { fetchUnits, type UnitKind, unitTitle } from "./unit-kinds.ts";
 
-/** A site with more units of a kind is asked for the others by name, or by what is typed. */
+/**
+ * The page loads this many units of a kind at first. It fetches others by name, or by what the user types.
+ */
 const firstPageSize = 100;
 const namesPerRequest = 40;
 
@@ -48,7 +50,7 @@ function useKnownUnits(kind: UnitKind, typed: string) {
       const unit = byName.get(name);
       if (unit || !first) return unit;
       if (!hasMore || name === "" || answered.has(name)) return null;
-      // Names are met while the page is drawn. They are sent together once that is done.
+      // Collect the unknown names during rendering, and request them together afterwards.
       if (!asked.all.has(name) && asked.unsent.push(name) === 1) queueMicrotask(sendNames);
       asked.all.add(name);
       return undefined;

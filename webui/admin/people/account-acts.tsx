@@ -49,7 +49,7 @@ export function AccountActs({ user, changeCredit }: Props) {
   );
 }
 
-/** The button is the page's main one only for somebody whose credit pays for prints. */
+/** The button is the page's primary one only if the person's credit pays for their prints. */
 function TakePaymentButton({ user, changeCredit }: Props) {
   const { say } = useWords();
   const { preset, beyond } = usePayer(user.login);

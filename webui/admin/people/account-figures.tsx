@@ -22,7 +22,9 @@ export function AccountFigures({ user }: Props) {
   );
 }
 
-/** Returns the purse that pays a user's prints, and what happens beyond their offered pages, if they have any. */
+/**
+ * Returns the purse that pays a user's prints, and what happens beyond their offered pages, if they have any.
+ */
 export function usePayer(login: string) {
   const { data } = useQuery({
     queryKey: ["user", login, "purses"],

@@ -1,4 +1,5 @@
-// Drawer that adds one person as a list would: with a login made of their name, their class's groups, and a slip.
+// Drawer that adds one person as a list would: with a login made of their name, their class's groups, and a
+// slip.
 import { Button, Group, Stack, Text } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { useRef, useState } from "react";

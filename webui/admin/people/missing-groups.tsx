@@ -1,4 +1,5 @@
-// Says that a person is in none of the groups that the rest of their class is in, and adds them with one press.
+// Says that a person is in none of the groups that the rest of their class is in, and adds them with one
+// press.
 import { Alert, Button, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";

@@ -51,7 +51,9 @@ export function toProposalQuery(school: School, newcomer: Newcomer) {
   return { first, last, department, group: (kind && school?.[kind]?.group) ?? "" };
 }
 
-/** Adds the person with the proposed login and groups. Returns undefined if there is no login to give them. */
+/**
+ * Adds the person with the proposed login and groups. Returns undefined if there is no login to give them.
+ */
 export async function addNewcomer(school: School, newcomer: Newcomer) {
   // The proposal on the screen may be older than the last keystroke.
   const proposal = await callApi("GET /api/v1/user-proposal", { query: toProposalQuery(school, newcomer) });

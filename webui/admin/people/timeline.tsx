@@ -26,10 +26,12 @@ import { Filters, useFilters } from "../jobs/filters.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
 
-/** With the few documents that wait, which the box adds, the first page fits on the screen. */
+/**
+ * The first page is short, so that it fits on the screen together with the waiting jobs that the box adds.
+ */
 const firstPageSize = 6;
 const pageSize = 50;
-/** The list of jobs has the others. */
+/** The timeline shows at most this many waiting or printing jobs. The list of jobs shows them all. */
 const maxLiveJobs = 30;
 
 const marks = {

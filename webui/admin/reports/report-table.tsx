@@ -18,7 +18,7 @@ interface ReportTableProps {
   readonly report: ReportView;
   /** The report's active filters. */
   readonly query: Readonly<Record<string, string>>;
-  /** Draws the bars of the pages, instead of those of the costs. */
+  /** If true, the bars show pages instead of costs. */
   readonly isByPages: boolean;
   /** Sorts the rows by the length of their bars, instead of keeping the order of the report. */
   readonly isLongestFirst: boolean;

@@ -24,7 +24,9 @@ const request = {
   pages: z.int(),
   printed: z.int(),
   amount: moneyOut,
-  /** The budget or the establishment that paid, and gets the money back. Absent if the person's credit paid. */
+  /**
+   * The budget or the establishment that paid, and gets the money back. Absent if the person's credit paid.
+   */
   purse: purse.exactOptional(),
   /** Set if a quota offered pages of the print, and gets them back. */
   offered: z.literal(true).exactOptional(),

@@ -28,13 +28,16 @@ export const newcomerHandlers: Handlers<typeof newcomerRoutes> = {
     withUser(core, params.login, (user) => ({ groups: listMissingGroups(core, user) })),
 };
 
-/** Of a larger department, only this many people are compared. */
+/** In a larger department, only this many people are compared. */
 const maxCompared = 100;
-/** Fewer people than this show no habit. */
+/** With fewer people than this, the department's usual groups cannot be inferred. */
 const minCompared = 3;
 const commonShare = 0.9;
 
-/** Somebody who shares one of the common groups was placed on purpose, and lacks nothing. */
+/**
+ * Lists the groups that nearly everybody else in the user's department is in. Returns none if the user is in
+ * one of them, because somebody then chose the user's groups on purpose.
+ */
 function listMissingGroups({ accounting }: Core, user: User): string[] {
   if (user.department === undefined || user.kind === "guest") return [];
   const others = accounting

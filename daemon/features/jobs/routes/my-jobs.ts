@@ -63,7 +63,10 @@ export const myJobView = jobView
     activity: z.string().exactOptional(),
     /** Who can pay for a waiting job. Absent if the owner has only their credit, and that pays. */
     purses: z.array(purseStanding).exactOptional(),
-    /** True if `GET /api/v1/me/purses` finds further ones by a search. */
+    /**
+     * True if the user may choose more purses than are listed. A search with `GET /api/v1/me/purses` finds
+     * them.
+     */
     hasMorePurses: z.literal(true).exactOptional(),
     /** Custom fields that can be filled in for the job. */
     extras: z.array(jobField).exactOptional(),

@@ -32,7 +32,10 @@ const pursesView = z
     group: z.string().exactOptional(),
     /** Every purse that may be chosen, the preset one first. `spendable` is absent where there is no limit. */
     purses: z.array(purseStanding),
-    /** True if access to every activity opens more budgets than are listed. `search` finds them. */
+    /**
+     * True if the user may print for every activity and not all those budgets are listed. `search` finds the
+     * others.
+     */
     hasMore: z.literal(true).exactOptional(),
   })
   .meta({ id: "Purses" });

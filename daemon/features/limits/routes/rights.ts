@@ -51,7 +51,10 @@ export const rightRoutes = defineRoutes({
     answer: z.object({
       rights: z.array(
         rightsRow.extend({
-          /** With `printer`: whether the whole row has nothing but `never`, so that the row `*` still applies. */
+          /**
+           * Only in answers for one `printer`: true if the whole row has nothing but `never`, so the row `*`
+           * still applies.
+           */
           onlyNever: z.boolean().exactOptional(),
         }),
       ),

@@ -128,7 +128,8 @@ export class OwnCertificates {
 
   /**
    * Reissues the authority's certificate if it is due, if it has no constraints, or if they lack a name or
-   * domain of the settings. Nothing else widens them: a DHCP server can choose the machine's name and addresses.
+   * domain of the settings. Nothing else widens them: a DHCP server can choose the machine's name and
+   * addresses.
    */
   async #constrain({ ip }: CertificateNames): Promise<void> {
     const before = this.#authority.constraints;

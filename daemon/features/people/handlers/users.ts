@@ -17,7 +17,7 @@ import { buildUserView, buildViewsWithStanding } from "../user-view.ts";
 import { confirmCredentials } from "../credential-confirmation.ts";
 import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 
-/** The standings of a batch share their reading of prices and rights. */
+/** Users are described in batches of this size, so that prices and rights are read once for each batch. */
 const viewBatchSize = 50;
 
 export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {

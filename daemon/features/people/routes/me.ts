@@ -52,7 +52,9 @@ export const meView = z
     ...creditParts,
     /** The budget or the establishment, if one of them pays for the user instead of their credit. */
     payer: purseStanding.exactOptional(),
-    /** What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota. */
+    /**
+     * What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota.
+     */
     offered: z
       .object({
         left: z.partialRecord(z.enum(["pages", "sheets", "color", "amount"]), z.int()),

@@ -79,7 +79,10 @@ export async function giveSlips(
   }
 }
 
-/** Names some slips after their one owner, or after their classes. The slips are in the order of their classes. */
+/**
+ * Returns a title for a file of slips: the person's name for a single slip, or else the classes. `slips` must
+ * be sorted by class.
+ */
 function nameSlips(slips: readonly PrintedSlip[], language: Language): string {
   const [only, another] = slips;
   if (only && !another) return say(language, "slips.file.one", { name: only.name });

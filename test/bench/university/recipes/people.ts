@@ -43,7 +43,7 @@ const joinGroup: Recipe = async (campus) => ({
     what: { act: "join", kind: "group", unit: newName(campus) },
   },
 });
-/** A class gets its slips at once. */
+/** Requests slips for one person in a hundred at once. */
 const slips: Recipe = ({ size }) => ({
   body: { logins: countTo(size.people / 100).map((n) => loginOf(n + 10)), again: true },
 });

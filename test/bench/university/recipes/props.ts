@@ -38,7 +38,7 @@ export async function addPerson(campus: Campus): Promise<{ login: string; id: st
   return { login, id: (await campus.owner.call("POST /users", { body })).id };
 }
 
-/** For requests that change how somebody signs in. */
+/** Adds a person and signs them in, for requests that change how somebody signs in. */
 export async function signInNewPerson(campus: Campus): Promise<{ login: string; caller: Caller }> {
   const { login } = await addPerson(campus);
   await campus.owner.call("PUT /users/{login}/password", { params: { login }, body: { password } });

@@ -4,7 +4,9 @@ import { test } from "node:test";
 import { CommitBatches } from "../../../../daemon/printing/jobs/commit-batches.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 
-/** Sends jobs for two seconds, and returns the times at which an inspector that is never busy got its turn. */
+/**
+ * Sends jobs for two seconds, and returns the times at which an inspector that is never busy got its turn.
+ */
 async function turnsOfInspection(jobsIn10Ms: number): Promise<number[]> {
   const clock = new ManualClock();
   const batches = new CommitBatches(clock);

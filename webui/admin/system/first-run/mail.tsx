@@ -14,7 +14,10 @@ import { Section } from "../../parts/section.tsx";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-/** Alerts go to the administrators who have an address, so the first one needs hers. */
+/**
+ * Saves the address on the administrator's account if it has none, since alerts go only to those who have
+ * one.
+ */
 async function keepAddress(email: string): Promise<void> {
   if (!(await callApi("GET /api/v1/me")).email) await callApi("PATCH /api/v1/me", { body: { email } });
 }
