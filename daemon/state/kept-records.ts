@@ -4,7 +4,7 @@
 import { defined } from "../domain/defined.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import type { Prefix, Records } from "./keys.ts";
-import { parseEarlier } from "./long-records.ts";
+import { findOwnerOfPart, parseEarlier } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
 import { createRecordReader, type ReadableKeys } from "./records.ts";
 import { SortedIndex } from "./sorted-index.ts";
@@ -113,6 +113,10 @@ export class KeptRecords {
 
   apply(revision: number, changes: readonly { key: string; value: string | undefined }[]): void {
     for (const { key, value } of changes) this.#listOf(key)?.write(key, value);
+    // A copy that is read anew reports only values that differ, and the number of a record's parts may not.
+    for (const owner of new Set(changes.flatMap(({ key }) => findOwnerOfPart(key) ?? [])))
+      if (!changes.some(({ key }) => key === owner))
+        this.#listOf(owner)?.write(owner, this.#projection.get(owner)?.value);
     this.#revision = revision;
   }
 

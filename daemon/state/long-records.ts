@@ -12,6 +12,10 @@ const partLength = 16_000;
 /** Whether the record under this key may be stored in parts. */
 export const mayBeLong = (key: string): boolean => longKinds.test(key);
 
+/** Returns the key of the long record that a part belongs to, or undefined if `key` names no part. */
+export const findOwnerOfPart = (key: string): string | undefined =>
+  /^\/q\/page\/part(\/.+)\/\d+$/.exec(key)?.[1];
+
 const countParts = (stored: string | undefined): number =>
   Number(stored?.match(/^\{"parts":(\d+)\}$/)?.[1] ?? 0);
 

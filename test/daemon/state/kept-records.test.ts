@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deriveFrom, KeptRecords } from "../../../daemon/state/kept-records.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { listTextWrites } from "../../../daemon/state/long-records.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
 
 function createStore(activities: number) {
@@ -28,6 +29,14 @@ function createStore(activities: number) {
       if (value) stored.set(key, { value, revision: store.revision });
       else stored.delete(key);
       return [{ key, value }];
+    },
+    /** Writes a long record. Returns only the keys whose values differ, as a copy that is read anew does. */
+    writeLong(key: string, record: object) {
+      const writes = listTextWrites(key, JSON.stringify(record), stored.get(key)?.value, true);
+      const changed = writes.filter(([each, value]) => stored.get(each)?.value !== value);
+      store.revision += 1;
+      for (const [each, value = ""] of writes) stored.set(each, { value, revision: store.revision });
+      return changed.map(([each, value]) => ({ key: each, value }));
     },
     list: () => store.scan("/q/unit/").map(({ value }) => JSON.parse(value)),
   };
@@ -82,4 +91,18 @@ test("listing reads nothing from the store, and an index is derived anew only af
   records.apply(store.revision, changes);
   assert.deepEqual(countUnits(state), { units: 899, derivation: 2 });
   assert.equal(store.reads, 0);
+});
+
+test("a long record follows a change that is reported for one of its parts alone", () => {
+  const store = createStore(0);
+  const key = "/q/queue/all";
+  const printers = Array.from({ length: 2_000 }, (_, n) => `printer-${n}`);
+  store.writeLong(key, { name: "all", printers, leastStrength: "named" });
+  const records = new KeptRecords(store);
+  Array.from(records.preload());
+  const changes = store.writeLong(key, { name: "all", printers, leastStrength: "proven" });
+  assert.ok(changes.every((change) => change.key !== key));
+  records.apply(store.revision, changes);
+  assert.equal(records.get(key)?.leastStrength, "proven");
+  assert.equal([...records.scan("/q/queue/")][0]?.leastStrength, "proven");
 });
