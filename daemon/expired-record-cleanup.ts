@@ -110,7 +110,7 @@ export async function trimStore({
     ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
     breathe,
   );
-  await trimQuotas({ accounting, clock });
+  if (isClockRight) await trimQuotas({ accounting, clock });
   const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now), breathe);
   await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, breathe);
   if (isClockRight) await trimMoney({ accounting, clock });

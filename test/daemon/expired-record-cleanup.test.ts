@@ -344,3 +344,20 @@ test("ended orders and decided refunds are left alone while the clock is stepped
   };
   assert.deepEqual([await listTrimmed(true), await listTrimmed(false)], [["/q/refund/", "/q/order/"], []]);
 });
+
+test("a clock that is known to be years ahead resets no quota", async () => {
+  const account = { id: "quota.user.ann.pages.2029-09-01", next: "2030-09-01", reserved: 0, allowances: 0 };
+  const isDeleted = async (isClockRight: boolean): Promise<boolean> => {
+    let deleted = false;
+    const accounting = {
+      trim: async (prefix: string, isStale: (record: object) => boolean) => {
+        if (prefix === "/q/account/") deleted ||= isStale(account);
+      },
+      query: () => undefined,
+    } as never;
+    const clock = { now: () => Date.UTC(2040, 0, 1), sleep: async () => {} };
+    await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
+    return deleted;
+  };
+  assert.deepEqual([await isDeleted(true), await isDeleted(false)], [true, false]);
+});

@@ -188,7 +188,7 @@ export class PrivacyUpkeep {
       await accounting.amend("/q/erased/", (each) => (isOver(each) ? undefined : each));
       const people = mayJudgeAge ? await removeLeavers(this.#parts) : 0;
       if (people > 0) log.info("people who left long ago were removed", { people });
-      await removeSpentVouchers(this.#parts);
+      if (mayJudgeAge) await removeSpentVouchers(this.#parts);
     }
     await this.#compactIfDue(clock.now(), Math.max(0, ...erasures.map(({ at }) => at)));
     if (rows + leftovers.length + backups.length > 0)

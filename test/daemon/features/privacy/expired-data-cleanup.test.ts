@@ -414,3 +414,17 @@ test("an erased person is no budget's head or member, and has no payer", async (
   assert.deepEqual(readFacts(), { joined: [], left: [], headed: [], approvals: [] });
   await place.close();
 });
+
+test("a clock that is known to be wrong removes no voucher that is still good", async () => {
+  const place = await withZoe("vouchers");
+  const { accounting } = place;
+  const batch = { id: "autumn", title: "Autumn", endsAt: start + 90 * day };
+  await accounting.execute({ name: "add-vouchers", by, batch, cards: [{ index: "a", amount: money(500) }] });
+  const hasVoucher = () => accounting.query({ name: "has-voucher", voucher: "a" });
+  await place.keep();
+  await place.upkeepAt(start + 3_650 * day, false);
+  assert.equal(hasVoucher(), true);
+  await place.upkeepAt(start + 3_650 * day);
+  assert.equal(hasVoucher(), false);
+  await place.close();
+});
