@@ -32,8 +32,6 @@ import type { IdempotencyRecord } from "./state/keys.ts";
  * client that lost its response retries within minutes, and is then answered without a ledger lookup.
  */
 export const idempotencyRetentionMs = 24 * hourMs;
-/** How long the result of a command that wrote no ledger row is stored. No client retries after this time. */
-const rowlessRetentionMs = 60 * 24 * hourMs;
 /**
  * How long quota counters are kept after their period ends, so that setting the clock forward a few days and
  * back does not reset them.
@@ -59,7 +57,7 @@ const paidRetentionMs = 60 * 24 * hourMs;
 const unpaidRetentionMs = 30 * 24 * hourMs;
 
 export interface TrimmingParts {
-  readonly accounting: Pick<BoxAccounting, "trim" | "query" | "rows">;
+  readonly accounting: Pick<BoxAccounting, "trim" | "query">;
   readonly books: Pick<Books, "findCommand">;
   readonly clock: Pick<Clock, "now" | "sleep">;
   /** The store revision up to which every box of the cluster has copied rows into its ledger. */
@@ -75,8 +73,8 @@ export interface TrimmingParts {
  * Deletes obsolete records from the store and returns how many were deleted. A command's stored result (its
  * idempotency record) prevents the command from running twice. It is deleted only once a repeat can be
  * detected in another way: the ledger has the command's row or, for a command that releases a job, the job is
- * gone. So a wrong clock cannot make a command run twice. Other commands wrote no row and moved no money;
- * their results go after two months.
+ * gone. So a wrong clock cannot make a command run twice. The stored results of other commands that wrote no
+ * ledger row are kept.
  */
 export async function trimStore({
   accounting,
@@ -88,16 +86,11 @@ export async function trimStore({
   const now = clock.now();
   const breathe = (): Promise<void> => clock.sleep(0);
   const isOld = isOldAt(now);
-  let hasWaitingRows: boolean | undefined;
-  const isRedundant = ({ fingerprint, outcome, at }: IdempotencyRecord, id: string): boolean => {
+  const isRedundant = ({ fingerprint, outcome }: IdempotencyRecord, id: string): boolean => {
     if (isRefusal(outcome)) return true; // any retry of a refused command has long since arrived
     const command = JSON.parse(fingerprint) as Command;
     if (command.name === "reserve") return accounting.query({ name: "job", id: command.job }) === undefined;
-    if (books.findCommand(id as CommandId).length > 0) return true;
-    // While rows wait for the ledger, one of them may be this command's.
-    return (
-      isClockRight && isOld(at, rowlessRetentionMs) && !(hasWaitingRows ??= accounting.rows(1).length > 0)
-    );
+    return books.findCommand(id as CommandId).length > 0;
   };
   const receipts = await accounting.trim(
     "/k/receipt/",

@@ -26,6 +26,9 @@ export function readmitBox(
 ): Partial<BoxRecord> | Refusal {
   if (journalEnd === undefined) return refuse("box-not-awaited");
   if (featureLevelOf(view.get(keys.meta)) < boxReturnsFrom) return refuse("upgrade-under-way");
+  // A token does not prove which box holds it, so it must not take the vote of a box that is merely off.
+  if (before.role === "voter" && !before.removed && !before.declaredDead)
+    return refuse("already-exists", { kind: "box", name: before.name });
   const epoch = view.get(keys.epoch(before.id)) ?? { epoch: 1 };
   const distrustedUpTo = Math.max(journalEnd, epoch.distrustedUpTo ?? 0);
   view.put(keys.epoch(before.id), { ...epoch, distrustedUpTo });

@@ -3,10 +3,11 @@
 import { z } from "zod";
 import type { RouteName } from "../../../daemon/contract.ts";
 import { routeCallers } from "../../daemon/http/callers.ts";
-import { Caller, type Input, routeNames, routeOf, type ShortName } from "./caller.ts";
+import { Caller, routeNames, routeOf, type ShortName } from "./caller.ts";
 import type { Campus } from "./campus.ts";
 import type { Case } from "./case.ts";
 import { findKnownValue } from "./known-values.ts";
+import type { Recipes, Values } from "./recipe.ts";
 import { jobRecipes } from "./recipes/jobs.ts";
 import { moneyRecipes } from "./recipes/money.ts";
 import { peopleRecipes } from "./recipes/people.ts";
@@ -14,21 +15,6 @@ import { readRecipes } from "./recipes/reads.ts";
 import { setupRecipes } from "./recipes/setup.ts";
 import { signInRecipes } from "./recipes/sign-in.ts";
 import { unmeasuredRoutes } from "./unmeasured.ts";
-
-/** Prepares a request, and returns the parts of it that differ from what the schema suggests. */
-export type Recipe = (campus: Campus, trial: Trial) => Promise<RecipeInput> | RecipeInput;
-export interface RecipeInput extends Input {
-  readonly caller?: Caller;
-  /** Waits for the work that the box goes on with after its answer, so that this is measured too. */
-  readonly finish?: () => Promise<unknown>;
-}
-
-/** Who is going to call, and the values of path and query that this case tries. */
-interface Trial {
-  readonly caller: Caller;
-  readonly choice: Values;
-}
-export type Recipes = Readonly<Partial<Record<ShortName, Recipe>>>;
 
 const recipes: Recipes = {
   ...readRecipes,
@@ -43,7 +29,6 @@ const recipes: Recipes = {
 const beyondOneSite = /^GET \/(budgets|budget-statements)\/\{/;
 
 type Schema = z.core.JSONSchema.JSONSchema;
-type Values = Readonly<Record<string, unknown>>;
 
 interface Variant {
   readonly params?: Values;

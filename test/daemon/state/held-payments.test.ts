@@ -130,3 +130,14 @@ test("no token brings back a box of another cluster, or any box before every box
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 2 }]]));
   assert.deepEqual(join(world, "b", returning), { refused: "upgrade-under-way" });
 });
+
+test("a token takes the place of a voter only once that voter is removed or declared dead", () => {
+  const { world } = setUp();
+  const returning = { returns: true, journalEnd: 2 };
+  const { removed: _, ...member } = world.get(keys.box(attic)) as BoxRecord;
+  const voter = { ...member, role: "voter" };
+  world.apply(new Map([[keys.box(attic), voter]]));
+  assert.partialDeepStrictEqual(join(world, "a", returning), { refused: "already-exists" });
+  world.apply(new Map([[keys.box(attic), { ...voter, declaredDead: { at: world.now } }]]));
+  assert.partialDeepStrictEqual(join(world, "b", returning), { role: "observer" });
+});

@@ -190,8 +190,8 @@ export const clusterRoutes = defineRoutes({
   },
   "DELETE /api/v1/cluster/boxes/{box}/holdings": {
     summary: {
-      en: "Free what is set aside for a box, and reserved there: nobody expects it back soon. What it tells later of prints goes to suspense, with an alarm; what was paid in there is credited",
-      fr: "Libérer la réserve locale d'un boîtier et ce qui y est réservé : personne ne l'attend de sitôt. Ce qu'il reportera d'impressions sera mis en suspens, avec une alarme ; ce qui y a été rechargé sera crédité",
+      en: "Free what is set aside for a box, and reserved there: nobody expects it back soon. What it tells later of prints goes to suspense; what was paid in there is credited",
+      fr: "Libérer la réserve locale d'un boîtier et ce qui y est réservé : personne ne l'attend de sitôt. Ce qu'il reportera d'impressions sera mis en suspens ; ce qui y a été rechargé sera crédité",
     },
     subject: "cluster",
     who: "operator",

@@ -3,7 +3,7 @@
 export const returns = {
   "doctor.box-expired": "{name} can't rejoin the cluster: its certificate has expired.",
   "doctor.box-expired.remedy":
-    "Connect it to a main box, and update both if needed. If nothing changes, bring it back with a token, under Boxes.",
+    "Connect it to a main box, and update both if needed. If nothing changes, remove it under Boxes and bring it back with a token.",
   "doctor.box-removed": "{name} can't rejoin the cluster: it was removed or replaced.",
   "doctor.box-removed.remedy":
     "Bring it back with a token in its own console, under Boxes, or empty it there.",

@@ -3,7 +3,7 @@
 export const returns = {
   "doctor.box-expired": "{name} ne peut pas revenir dans l'ensemble : son certificat a expiré.",
   "doctor.box-expired.remedy":
-    "Reliez-le à un boîtier principal, et mettez-les à jour au besoin. Sinon, réadmettez-le avec un jeton, page Boîtiers.",
+    "Reliez-le à un boîtier principal, et mettez-les à jour au besoin. Sinon, retirez-le page Boîtiers et réadmettez-le avec un jeton.",
   "doctor.box-removed": "{name} ne peut pas revenir dans l'ensemble : il a été retiré ou remplacé.",
   "doctor.box-removed.remedy": "Dans sa console, page Boîtiers, réadmettez-le avec un jeton ou videz-le.",
   "doctor.box-dead": "{name} ne peut pas revenir dans l'ensemble : réserve libérée et certificat expiré.",

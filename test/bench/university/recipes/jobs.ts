@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { onePagePdf } from "../../one-page.ts";
 import type { Campus } from "../campus.ts";
 import { listRules } from "../furnish.ts";
-import type { Recipe, Recipes } from "../route-cases.ts";
+import type { Recipe, Recipes } from "../recipe.ts";
 import {
   administrator,
   busiest,

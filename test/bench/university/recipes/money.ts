@@ -3,7 +3,7 @@ import { maxVouchersPerBatch } from "../../../../daemon/domain/voucher.ts";
 import { until } from "../../../e2e/box-process.ts";
 import type { Campus } from "../campus.ts";
 import { dayOf, listRules } from "../furnish.ts";
-import type { Recipe, Recipes } from "../route-cases.ts";
+import type { Recipe, Recipes } from "../recipe.ts";
 import { activityOf, countTo, groupOf, loginOf, printerOf } from "../size.ts";
 import { after, putAndDelete } from "./paired.ts";
 import {

@@ -1,6 +1,6 @@
 // Recipes for routes that undo another route, and so need that route's request first.
 import type { ShortName } from "../caller.ts";
-import type { Recipe, Recipes } from "../route-cases.ts";
+import type { Recipe, Recipes } from "../recipe.ts";
 
 /** Returns a recipe that sends `first` as its recipe says, and then names the same things in its own path. */
 export const after =

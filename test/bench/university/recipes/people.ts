@@ -4,7 +4,7 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { until } from "../../../e2e/box-process.ts";
 import type { Campus } from "../campus.ts";
 import { dayOf, listPeople } from "../furnish.ts";
-import type { Recipe, RecipeInput, Recipes } from "../route-cases.ts";
+import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { activityOf, busiest, countTo, departmentOf, groupOf, loginOf, queue, sites } from "../size.ts";
 import { after, putAndDelete } from "./paired.ts";
 import {

@@ -4,7 +4,7 @@ import { drawCrestPng } from "../../../../daemon/demo/crest.ts";
 import { until } from "../../../e2e/box-process.ts";
 import type { Answer } from "../caller.ts";
 import { dayOf, historyDays } from "../furnish.ts";
-import type { Recipe, Recipes } from "../route-cases.ts";
+import type { Recipe, Recipes } from "../recipe.ts";
 import { activityOf, busiest } from "../size.ts";
 import {
   addCopier,

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { until } from "../../../e2e/box-process.ts";
 import type { Campus } from "../campus.ts";
-import type { Recipe, Recipes } from "../route-cases.ts";
+import type { Recipe, Recipes } from "../recipe.ts";
 import { countTo, password, printerOf, queue } from "../size.ts";
 import { after, putAndDelete } from "./paired.ts";
 import { copier, newName } from "./props.ts";

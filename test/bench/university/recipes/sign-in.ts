@@ -4,7 +4,7 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { FakeAuthenticator } from "../../../fakes/authenticator.ts";
 import type { Caller } from "../caller.ts";
 import type { Campus } from "../campus.ts";
-import type { Recipe, RecipeInput, Recipes } from "../route-cases.ts";
+import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { password } from "../size.ts";
 import { putAndDelete } from "./paired.ts";
 import { addPerson, newName, signInNewPerson } from "./props.ts";
