@@ -23,7 +23,7 @@ export function UnclaimedJobs() {
                 ? say("portal.from-here.unread", { at: when(createdAt) })
                 : say("portal.from-here", { n: impressions, at: when(createdAt) })}
             </Text>
-            <Button flex="none" loading={claim.isPending} onClick={() => claim.mutate(id)}>
+            <Button variant="default" flex="none" loading={claim.isPending} onClick={() => claim.mutate(id)}>
               {say("portal.from-here.mine")}
             </Button>
           </Group>

@@ -114,7 +114,7 @@ function membershipChangesAt(
   };
   const identity = (): Partial<NodeIdentity> => ({ ca: ca.certificate });
   const clustered =
-    place && ({ place, peers, voters: () => ["other"], identity } as unknown as ClusterAccess);
+    place && ({ place, peers, voters: () => ["other"], identity, own: {} } as unknown as ClusterAccess);
   return createMembershipChanges({
     data,
     box,
