@@ -27,15 +27,19 @@ function listOpenedPowers({ served: { box }, ids }: School, user: UserId): strin
     accounting
       .query({ name: "shared-jobs", user, operates: true, printers: ["later" as PrinterName] })
       .some(({ sender }) => sender.user === ids.root);
+  const read = (): User => box.world.get(keys.user(user)) as User;
   // Nobody may change by hand the groups that a source supplies, so the person is taken out of their sources.
-  const record = box.world.records.get(keys.user(user));
-  if (record)
-    box.world.records.set(keys.user(user), { ...record, value: { ...(record.value as User), sources: [] } });
+  const before = { ...read(), sources: [] };
+  const reset = (): void => void box.world.apply(new Map([[keys.user(user), before]]));
+  reset();
   const opened: string[] = [];
   change({ roles: ["operator"], scope: {}, groups: [] });
-  if (releases()) opened.push("role");
+  // A role ends an unused slip, with its password and code. Whoever made the slip then has no way in.
+  const hasLostSlip = before.slip !== undefined && read().password === undefined && read().code === undefined;
+  if (releases() && !hasLostSlip) opened.push("role");
   for (const { id: hash } of accounting.query({ name: "queue-tokens", user }))
     if (!accounting.query({ name: "address-on-hold", hash })) opened.push("address");
+  if (hasLostSlip) reset();
   change({ roles: [], groups: ["keyholders"] });
   if (releases()) opened.push("Admin");
   change({ groups: [] });
