@@ -55,10 +55,10 @@ test("the list of people is searched by the box, sorted, kept in the address and
     page.getByRole("button", { name: "Télécharger en CSV" }).click(),
   ]);
   const text = await readDownloadText(file);
-  assert.match(text, /^\uFEFFNom;État;Pages restantes;Identifiant;/);
+  assert.match(text, /^\uFEFFNom;Identifiant;.*;État;Pages restantes\r\n/);
   assert.match(
     text,
-    /"'=Zoé;1";Peut imprimer;;zoe;;;5;0;/,
+    /"'=Zoé;1";zoe;;;5;0;.*;Peut imprimer;/,
     "what a spreadsheet would run is inert, and an amount is a number",
   );
   await page.getByLabel("Filtrer la liste").fill("nobody of that name");
