@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmod, mkdtemp, readdir, rm, stat } from "node:fs/promises";
+import { statSync } from "node:fs";
+import { chmod, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -34,7 +35,8 @@ test("no file of a running box can be read or entered by others", async (t) => {
   assert.match(String(output), /"ready":true/);
   const open: string[] = [];
   for (const entry of await readdir(data, { recursive: true })) {
-    const { mode } = await stat(join(data, entry));
+    // The running box may have renamed a temporary file meanwhile.
+    const { mode = 0 } = statSync(join(data, entry), { throwIfNoEntry: false }) ?? {};
     if ((mode & 0o077) !== 0) open.push(`${entry} ${(mode & 0o777).toString(8)}`);
   }
   assert.deepEqual(open, []);
