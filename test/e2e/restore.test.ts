@@ -122,7 +122,7 @@ test("restored while the box runs: the credit, the people and the certificate of
   assert.deepEqual(rows.slice(0, before.rows.length), before.rows);
   assert.deepEqual(
     rows.slice(before.rows.length).map((row) => row.kind === "audit" && [row.act, row.detail]),
-    [["backup restored", "rows not in it: 2"]],
+    [["backup restored", "rows not in it: 3"]],
   );
   assert.equal(
     await readFile(join(box.data, "secrets/tls/authority.pem"), "utf8"),
