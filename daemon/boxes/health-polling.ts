@@ -44,7 +44,7 @@ export interface NeighbourStatus {
   readonly silent: boolean;
   /** Set if that box answered that this box is not a member. */
   readonly disowns?: true;
-  /** Set if that box is switched on, but presents an expired certificate. */
+  /** Set if the polled box answers, but presents an expired certificate. */
   readonly hasExpired?: true;
 }
 

@@ -14,7 +14,7 @@ const question = z.object({
   now: z.number(),
   /** Whether the caller is set up as a voter. */
   votes: z.boolean(),
-  /** A certificate request. Without one the caller only asks, and nothing changes. */
+  /** A request for a new certificate. If absent, the voter only says whether the caller is still a member. */
   csr: z.string().exactOptional(),
 });
 export type ReturnQuestion = z.infer<typeof question>;

@@ -1,6 +1,6 @@
-// Long records: settings that are read and changed as a whole, and whose lists follow the size of the site,
-// such as a queue with all printers. The store holds the text of a long one in parts, and their number under
-// the record's own key. That key is written at every change, so it guards the parts as a table's head does.
+// Stores a setting that can outgrow one record, such as a queue that lists every printer. Its JSON text is cut
+// into parts, each under a key of its own. The setting's usual key holds the number of parts. Every change
+// rewrites that key, so a transaction needs only that key as its condition.
 import { keys } from "./keys.ts";
 
 type ReadText = (key: string) => { readonly value: string } | undefined;

@@ -23,7 +23,7 @@ import { note } from "../route.ts";
  */
 export const maxTextLength = 200;
 
-/** Size limit for the body of a request that replaces a setting whose lists grow with the site. */
+/** Largest request body for a setting that is sent whole and can be long, such as all print rules. */
 export const maxSettingsBodyBytes = 1_000_000;
 
 export const text = z.string().trim().min(1).max(maxTextLength);

@@ -24,7 +24,7 @@ export interface Campus {
   readonly kiosk: Caller;
   /** A temporary folder for backups and the simulated printers' output. */
   readonly scratch: string;
-  /** Ends the simulated servers that recipes have started, and removes the folder. */
+  /** Disposing of this stops the simulated servers that the benchmark started, and removes `scratch`. */
   readonly servers: AsyncDisposableStack;
   /** Returns a number that it has not returned before. */
   nextNumber(): number;

@@ -26,7 +26,7 @@ async function createBox(t: TestContext) {
     warnings: [] as number[],
     now,
     send: (): void => void (box.job = buildSpoolJob({ createdAt: now() })),
-    /** Lets time pass, and sweeps once. */
+    /** Moves the clock forward, then runs the check for expired jobs once. */
     run: (ms: number, state = time.state): Promise<void> => {
       clock.advance(ms);
       time.state = state;
