@@ -401,6 +401,11 @@ test("skipped steps wait on the home page; a restart and a second browser resume
   assert.partialDeepStrictEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [
     { name: "Pupils", pages: 100, beyond: "credit" },
   ]);
+  await one.page.goto(`${after.ready.http}/admin/first-run/prices`);
+  await one.page.getByRole("radio", { name: say("en", "first-run.way.prepaid") }).click();
+  await press(one.page, "Continue");
+  await checklist.waitFor();
+  assert.deepEqual((await after.client.call("GET /api/v1/quotas", {})).quotas, [], "prepaid offers no pages");
   const backup = join(box.data, "all.backup");
   await after.quoin("backup", backup);
   await after.stop();
