@@ -14,6 +14,9 @@ export interface Cost {
   readonly total: number;
 }
 
+/** A start and an end, in the microseconds of a processor profile. */
+export type Span = readonly [number, number];
+
 /** The box also runs these timers soon after its start, and they would disturb the first measurements. */
 const runAtStart = new Set(["verify the books", "delete personal data"]);
 const timers = new Map<string, PlannedRun>();
@@ -29,11 +32,17 @@ let sampler: NodeJS.Timeout | undefined;
 let startedAt = 0;
 let sampledAt = 0;
 let hold = 0;
+let turnStart = 0;
+let longestTurn: Span = [0, 0];
+
+/** Returns the time as processor profiles count it. */
+const readMicroseconds = (): number => Number(process.hrtime.bigint() / 1000n);
 
 function sample(): void {
   const now = toMs(process.threadCpuUsage());
-  hold = Math.max(hold, now - sampledAt);
-  sampledAt = now;
+  const turnEnd = readMicroseconds();
+  if (now - sampledAt > hold) [hold, longestTurn] = [now - sampledAt, [turnStart, turnEnd]];
+  [sampledAt, turnStart] = [now, turnEnd];
 }
 
 const readCost = (): Cost => ({ hold, total: toMs(process.cpuUsage()) - startedAt });
@@ -53,6 +62,7 @@ const commands: Readonly<Record<string, (argument: string) => unknown>> = {
   begin: () => {
     startedAt = toMs(process.cpuUsage());
     sampledAt = toMs(process.threadCpuUsage());
+    turnStart = readMicroseconds();
     hold = 0;
     clearInterval(sampler);
     // biome-ignore lint/style/noRestrictedGlobals: the probe has to run in every turn of the event loop
@@ -73,7 +83,9 @@ const commands: Readonly<Record<string, (argument: string) => unknown>> = {
     await inspector.post("Profiler.start");
   },
   save: async (file) => {
-    await writeFile(file, JSON.stringify((await inspector.post("Profiler.stop")).profile));
+    const turn = longestTurn;
+    const { profile } = await inspector.post("Profiler.stop");
+    await writeFile(file, JSON.stringify({ ...profile, longestTurn: turn }));
     inspector.disconnect();
   },
 };

@@ -2,6 +2,7 @@
 // and of one with a tenth of it. Prints the offenders, worst first, and fails if there is one.
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { errorMessage } from "../../../daemon/domain/error-message.ts";
 import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
 import type { Figure } from "../figure.ts";
 import type { Case } from "./case.ts";
@@ -30,7 +31,7 @@ interface UniversityOptions {
   readonly keep?: string;
   /** A regular expression that selects cases by their names. */
   readonly only?: string;
-  /** Also writes a processor profile of each case. */
+  /** Writes a processor profile of each case, and measures it only once. */
   readonly profile?: boolean;
 }
 
@@ -50,10 +51,9 @@ export async function runBenchmarks({ keep, only = "", profile }: UniversityOpti
     if (cases.length === 0 && !isChosen(browsing))
       throw new Error(`No route, screen or timer matches ${only}.`);
     for (const each of cases) {
-      const result = await measureAtBothSizes(each, full, tenth);
+      const result = profile ? await writeProfile(each, full) : await measureAtBothSizes(each, full, tenth);
       results.push(result);
       console.error(formatResult(result));
-      if (profile && !("failure" in result)) await writeProfile(each, full);
     }
     if (isChosen(browsing)) {
       // The writing routes have changed the copy of the data, so start from a fresh copy.
@@ -102,8 +102,12 @@ async function measureAtBothSizes(each: Case, full: Stage, tenth: Stage): Promis
   return { name, ...large, growth };
 }
 
-async function writeProfile(each: Case, stage: Stage): Promise<void> {
-  const file = join(tmpdir(), `${each.name.replaceAll(/\W+/g, "-")}.cpuprofile`);
-  await stage.sample(each, "cold", file);
+/** Profiles the first measurement of a case, which is usually its worst. */
+async function writeProfile(each: Case, stage: Stage): Promise<Result> {
+  const { name } = each;
+  const file = join(tmpdir(), `${name.replaceAll(/\W+/g, "-")}.cpuprofile`);
+  const first = await stage.sample(each, "cold", file).catch(errorMessage);
+  if (typeof first === "string") return { name, failure: first };
   console.error(`${file}\n${await summarizeProfile(file)}`);
+  return { name, first, cold: first, warm: first };
 }
