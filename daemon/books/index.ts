@@ -26,10 +26,8 @@ import { hasPrintedSince } from "./person-rows.ts";
 import {
   type AccountSum,
   type ArchiveRow,
-  type ArchiveSpan,
   dumpLedger,
   type EndedJobsQuery,
-  findArchiveSpan,
   findCommand,
   findHighestJobNumber,
   findJob,
@@ -105,11 +103,6 @@ export interface Books {
   recentDifferenceRows(since: number): readonly TillRow[];
   /** Returns how much money a till held just before one of its rows. */
   tillHeldBefore(till: TillName, row: RowId): number;
-  /**
-   * Returns the range of ledger rows that belong in a year's archive. The year starts at `from` (inclusive)
-   * and ends at `to` (exclusive).
-   */
-  archive(from: number, to: number, year: string): ArchiveSpan;
   archiveRows(first: number, last: number): Iterable<ArchiveRow>;
   balances(): readonly AccountSum[];
   /** Says whether any amount was ever booked. */
@@ -165,7 +158,6 @@ export function openBooks(
     recentDifferenceRows: (since) => listRecentDifferenceRows(file, since),
     tillHeldBefore: createTillHeldReader(file),
     tillDifferences: (till) => listTillDifferences(file, till),
-    archive: (from, to, year) => findArchiveSpan(file, from, to, year),
     archiveRows: (first, last) => iterateArchiveRows(file, first, last),
     balances: () => sumBalances(file),
     hasMoney: () => hasMoney(file),

@@ -47,6 +47,7 @@ export class BooksFile {
   readonly #report: StatementSync;
   readonly #alert: { readonly begin: StatementSync; readonly end: StatementSync };
   readonly #savePosition: StatementSync;
+  readonly #prepared = new Map<string, StatementSync>();
   #seq = 0;
   #hash: Uint8Array = initialChainHash;
   #isSalted = false;
@@ -99,6 +100,13 @@ export class BooksFile {
       this.database.close();
       throw error;
     }
+  }
+
+  /** Prepares a statement once. For queries that run for each line of a list, and whose text is fixed. */
+  prepareOnce(sql: string): StatementSync {
+    const statement = this.#prepared.get(sql) ?? this.database.prepare(sql);
+    this.#prepared.set(sql, statement);
+    return statement;
   }
 
   /** Parses a stored row's JSON and decrypts its title. */

@@ -31,7 +31,6 @@ export interface LedgerReader
       | "tillDifferences"
       | "recentDifferenceRows"
       | "tillHeldBefore"
-      | "archive"
       | "archiveRows"
       | "entries"
       | "entry"
@@ -124,7 +123,7 @@ export function createLedgerReader({
     tillHeldBefore: (till, row) => books.tillHeldBefore(till, row),
     recentDifferenceRows: (since) => books.recentDifferenceRows(since),
     tillDifferences: (till) => books.tillDifferences(till),
-    archive: (...args) => books.archive(...args),
+    archive: (...args) => reporting.query("archive", ...args),
     archiveRows: (first, last) => books.archiveRows(first, last),
     use: (...args) => reading.query("use", ...args),
     budgetUse: shareConcurrentCalls((...args) => reporting.query("budgetUse", ...args)),

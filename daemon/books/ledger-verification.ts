@@ -35,8 +35,8 @@ export interface AccountPosition {
   readonly balance: number;
 }
 
-/** Rows checked before yielding to other work: about 10 ms. */
-const rowsPerSlice = 200;
+/** Rows checked before yielding to other work: about 5 ms. */
+const rowsPerSlice = 50;
 /**
  * Number of legs (a ledger row's amounts, one per account) summed in SQL before yielding to other work: about
  * 5 ms.

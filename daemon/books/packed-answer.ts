@@ -3,21 +3,28 @@
 import { deserialize, serialize } from "node:v8";
 import type { LongWork } from "../domain/long-work.ts";
 
-const rowsPerPart = 1_000;
+const rowsPerPart = 500;
 
 export interface PackedAnswer {
   /** The answer, with its long lists emptied. */
   readonly answer: unknown;
-  readonly parts: readonly { readonly field: string; readonly rows: Uint8Array }[];
+  /** A part without a field belongs to an answer that is itself a list. */
+  readonly parts: readonly { readonly field?: string; readonly rows: Uint8Array }[];
 }
 
+const isLongList = (value: unknown): value is unknown[] => Array.isArray(value) && value.length > rowsPerPart;
+
+const packRows = (rows: readonly unknown[]): { rows: Uint8Array }[] =>
+  Array.from({ length: Math.ceil(rows.length / rowsPerPart) }, (_, n) => ({
+    rows: serialize(rows.slice(n * rowsPerPart, (n + 1) * rowsPerPart)),
+  }));
+
 export function packAnswer(answer: unknown): PackedAnswer {
+  if (isLongList(answer)) return { answer: [], parts: packRows(answer) };
   const isRecord = typeof answer === "object" && answer !== null && !Array.isArray(answer);
-  const parts: PackedAnswer["parts"][number][] = [];
-  for (const [field, rows] of isRecord ? Object.entries(answer) : [])
-    if (Array.isArray(rows) && rows.length > rowsPerPart)
-      for (let at = 0; at < rows.length; at += rowsPerPart)
-        parts.push({ field, rows: serialize(rows.slice(at, at + rowsPerPart)) });
+  const parts = (isRecord ? Object.entries(answer) : []).flatMap(([field, rows]) =>
+    isLongList(rows) ? packRows(rows).map((part) => ({ field, ...part })) : [],
+  );
   if (parts.length === 0) return { answer, parts };
   return {
     answer: { ...(answer as object), ...Object.fromEntries(parts.map(({ field }) => [field, []])) },
@@ -27,7 +34,8 @@ export function packAnswer(answer: unknown): PackedAnswer {
 
 export function* unpackAnswer({ answer, parts }: PackedAnswer): LongWork<unknown> {
   for (const { field, rows } of parts) {
-    (answer as Record<string, unknown[]>)[field]?.push(...deserialize(rows));
+    const list = field === undefined ? answer : (answer as Record<string, unknown>)[field];
+    (list as unknown[]).push(...deserialize(rows));
     yield;
   }
   return answer;

@@ -54,7 +54,7 @@ export interface AccountSum {
  * Number of ledger rows per read. Reading in pages means that a slow reader does not keep a cursor open,
  * which would get in the way of writes to the ledger.
  */
-const pageSize = 500;
+const pageSize = 200;
 
 /** All rows in order, from row `first` on. */
 export function* iterateStoredRows(books: BooksFile, first = 1): Generator<StoredRow> {
@@ -79,13 +79,14 @@ export interface ArchiveSpan {
 
 /**
  * Returns the range of a year's rows, extended to include the year's till closings and receipt corrections,
- * which are written later.
+ * which are written later. The year starts at `from` (inclusive) and ends at `to` (exclusive).
  */
 export function findArchiveSpan(books: BooksFile, from: number, to: number, year: string): ArchiveSpan {
   const selectSeq = (sql: string, ...parameters: (string | number)[]): number =>
     Number(books.guard(() => books.database.prepare(sql).get(...parameters))?.seq ?? 0);
   const first =
-    selectSeq("SELECT min(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to) || books.rows + 1;
+    selectSeq("SELECT min(seq) AS seq FROM row WHERE at >= ? AND at < ?", from, to) ||
+    selectSeq("SELECT max(seq) AS seq FROM row") + 1;
   const closing =
     "kind = 'till' AND json_extract(json, '$.till.closing.span') = 'year' AND json_extract(json, '$.till.closing.start') = ?";
   const lastClosing = selectSeq(`SELECT max(seq) AS seq FROM row WHERE at >= ? AND ${closing}`, from, year);
@@ -460,7 +461,7 @@ export function listJobCharges(books: BooksFile, id: JobId): MoneyRow[] {
     UNION ALL SELECT seq, json FROM row WHERE ${isOrderChargeSql} AND json_extract(json, '$.job') = :job
     ORDER BY seq`;
   const rows = books
-    .guard(() => books.database.prepare(select).all({ job: id }))
+    .guard(() => books.prepareOnce(select).all({ job: id }))
     .map(({ json }) => books.row(json));
   return rows.filter((row): row is MoneyRow => row.kind === "charge");
 }

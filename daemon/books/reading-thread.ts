@@ -19,7 +19,7 @@ import { computePeriodSums, listBudgetLines } from "./cost-queries.ts";
 import { BooksFile } from "./ledger-database.ts";
 import { listPrintedPaper, sumTakings } from "./period-totals.ts";
 import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./person-rows.ts";
-import { findEndedJobs, sumUserUsage } from "./queries.ts";
+import { findArchiveSpan, findEndedJobs, sumUserUsage } from "./queries.ts";
 import { listReceiptRows } from "./till-rows.ts";
 import { ReportSumsFile } from "./report-cache.ts";
 import {
@@ -45,6 +45,7 @@ const budgetSpending = (books: BooksFile, period: Pick<SumsQuery, "from" | "to">
 
 const queries = {
   alerts: listAlerts,
+  archive: findArchiveSpan,
   budgetSpending,
   budgetUse: readBudgetUse,
   changes: findChanges,

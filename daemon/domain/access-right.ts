@@ -78,15 +78,29 @@ export function judgeRight(
   printerFunction: PrinterFunction,
   printer?: GroupedPrinter,
 ): RightVerdict {
+  return judgeByRows(selectRightRows(rights, groups), printerFunction, printer);
+}
+
+type RightRows = readonly (readonly [group: string, row: GroupRights])[];
+
+/** Returns the rows of the matrix that decide for a member of these groups. */
+export function selectRightRows(rights: Rights, groups: readonly string[]): RightRows {
   const userGroups = new Set(groups.map(foldForSearch));
   const own = Object.keys(rights)
     .filter((group) => group !== defaultRightsGroup && userGroups.has(foldForSearch(group)))
     .map((group) => [group, rights[group] as GroupRights] as const);
   const fallback = entryOf(rights, defaultRightsGroup);
-  const rows =
-    fallback && own.every(([, row]) => saysOnlyNever(row))
-      ? [...own, [defaultRightsGroup, fallback] as const]
-      : own;
+  return fallback && own.every(([, row]) => saysOnlyNever(row))
+    ? [...own, [defaultRightsGroup, fallback] as const]
+    : own;
+}
+
+/** Does the second half of `judgeRight`, for callers that judge one person at many printers. */
+export function judgeByRows(
+  rows: RightRows,
+  printerFunction: PrinterFunction,
+  printer: GroupedPrinter | undefined,
+): RightVerdict {
   const ticks = rows.map(([group, row]) => ({ group, allowed: tickOf(row, printerFunction, printer) }));
   const never = ticks.find(({ allowed }) => allowed === "never");
   if (never) return { allowed: false, group: never.group, never: true };

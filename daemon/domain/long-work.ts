@@ -20,3 +20,24 @@ export function* mapInSteps<Item, Result>(
 export function finishAtOnce<Result>(work: LongWork<Result>): Result {
   for (let step = work.next(); ; step = work.next()) if (step.done) return step.value;
 }
+
+/** How many items are sorted or merged in one step. */
+const itemsPerStep = 512;
+
+/** Sorts like `toSorted`, by merging short runs. */
+export function* sortInSteps<Item>(
+  items: readonly Item[],
+  compare: (a: Item, b: Item) => number,
+): LongWork<Item[]> {
+  yield;
+  if (items.length <= itemsPerStep) return items.toSorted(compare);
+  const left = yield* sortInSteps(items.slice(0, items.length >> 1), compare);
+  const right = yield* sortInSteps(items.slice(items.length >> 1), compare);
+  const merged: Item[] = [];
+  let [l, r] = [0, 0];
+  while (l < left.length && r < right.length) {
+    const isRightFirst = compare(right[r] as Item, left[l] as Item) < 0;
+    if (merged.push((isRightFirst ? right[r++] : left[l++]) as Item) % itemsPerStep === 0) yield;
+  }
+  return merged.concat(left.slice(l), right.slice(r));
+}

@@ -209,7 +209,7 @@ function matchesCondition(
   time: LocalTime,
   priced: (ticket: Ticket) => Quote,
 ): boolean {
-  if (when.groups && !job.groups.some((group) => accepts(when.groups, group))) return false;
+  if (when.groups && !sharesName(when.groups, job.groups)) return false;
   if (!accepts(when.departments, job.department) || !accepts(when.logins, job.login)) return false;
   if (!accepts(when.queues, job.queue) || !accepts(when.printers, job.printer)) return false;
   if (when.format !== undefined && !accepts([when.format], job.format)) return false;
@@ -246,6 +246,10 @@ function accepts(list: readonly string[] | undefined, value: string | undefined)
   if (!foldedLists.has(list)) foldedLists.set(list, new Set(list.map(foldForSearch)));
   return foldedLists.get(list)?.has(foldForSearch(value)) === true;
 }
+
+/** Whether two lists have a name in common. Each name of the shorter list is looked up in the longer one. */
+const sharesName = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length > b.length ? sharesName(b, a) : a.some((name) => accepts(b, name));
 
 const labelOf = ({ isConfidential, ticket }: RuledJob): RuleCondition["label"] =>
   isConfidential || ticket.confidential ? "confidential" : "none";

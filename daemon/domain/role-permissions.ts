@@ -154,7 +154,7 @@ export const programActorNames: ReadonlySet<string> = new Set([...trustedProgram
 /** The sites and departments whose users a permission covers. */
 export type Reach = "everywhere" | Required<RoleScope>;
 
-type Member = Pick<User, "site" | "department">;
+type Member = { readonly site?: string | undefined; readonly department?: string | undefined };
 
 function rolesWith(user: User, permission: Permission): readonly Role[] {
   if (programActorNames.has(user.login) && !isAdministrator(user)) return [];

@@ -2,28 +2,17 @@
 // item, so that other work has its turns however large the answer is.
 import { z } from "zod";
 import type { LongWork } from "../domain/long-work.ts";
+import { encodeInSteps } from "../runtime/long-json.ts";
 
 /** A list of up to this many items is checked together with the rest of its answer. */
 const maxShortList = 8;
-const chunkLength = 64 * 1024;
 
 /**
  * Returns the JSON of what the schema keeps of `answer`, in chunks. Throws if the answer does not fit the
  * schema.
  */
-export function* encodeAnswer(schema: z.ZodType, answer: unknown): LongWork<Buffer[]> {
-  const chunks: Buffer[] = [];
-  let text = "";
-  for (const piece of writeValue(schema, answer)) {
-    text += piece;
-    if (text.length >= chunkLength) {
-      chunks.push(Buffer.from(text));
-      text = "";
-    }
-    yield;
-  }
-  return text === "" ? chunks : [...chunks, Buffer.from(text)];
-}
+export const encodeAnswer = (schema: z.ZodType, answer: unknown): LongWork<Buffer[]> =>
+  encodeInSteps(writeValue(schema, answer));
 
 function* writeValue(schema: z.ZodType, value: unknown): Generator<string> {
   const lists = findLongLists(schema, value);

@@ -15,20 +15,22 @@ export interface Day {
   readonly to: number;
 }
 
-const createFormatter = (zone: string): Intl.DateTimeFormat =>
-  new Intl.DateTimeFormat("en-CA", {
-    timeZone: zone,
-    hourCycle: "h23",
-    dateStyle: "short",
-    timeStyle: "medium",
-  });
+/** The formatter of the last zone is kept, because making one takes a hundred times as long as using it. */
+let kept: { readonly zone: string; readonly formatter: Intl.DateTimeFormat } | undefined;
+
+function formatterOf(zone: string): Intl.DateTimeFormat {
+  const style = { hourCycle: "h23", dateStyle: "short", timeStyle: "medium" } as const;
+  if (kept?.zone !== zone)
+    kept = { zone, formatter: new Intl.DateTimeFormat("en-CA", { timeZone: zone, ...style }) };
+  return kept.formatter;
+}
 
 /** Returns the date, such as `2026-11-26`, of a time in ms since 1970. */
-export const dayAt = (at: number, zone: string): string => formatDate(createFormatter(zone), at);
+export const dayAt = (at: number, zone: string): string => formatDate(formatterOf(zone), at);
 
 /** Returns the local wall-clock time at a moment, in ms since 1970 as if that time were UTC. */
 export function wallTimeOf(at: number, zone: string): number {
-  const formatter = createFormatter(zone);
+  const formatter = formatterOf(zone);
   return parseTimestamp(formatDate(formatter, at)) + msSinceMidnight(formatter, at);
 }
 
@@ -37,7 +39,7 @@ export function wallTimeOf(at: number, zone: string): number {
  * starts from noon UTC on that date, which is at most one day off in any time zone.
  */
 export function beginningOf(day: string, zone: string): number {
-  const formatter = createFormatter(zone);
+  const formatter = formatterOf(zone);
   const noon = parseTimestamp(`${day}T12:00:00Z`);
   const near = [noon - dayMs, noon, noon + dayMs].find((at) => formatDate(formatter, at) === day) ?? noon;
   return startOfDay(formatter, near);
@@ -45,7 +47,7 @@ export function beginningOf(day: string, zone: string): number {
 
 /** Lists the last `count` days, oldest first and ending with today. */
 export function lastDays(now: number, count: number, zone: string): Day[] {
-  const formatter = createFormatter(zone);
+  const formatter = formatterOf(zone);
   const days: Day[] = [];
   // A day has 23 to 25 hours, so 36 hours after midnight is always in the next day.
   let to = startOfDay(formatter, startOfDay(formatter, now) + dayMs * 1.5);

@@ -39,8 +39,11 @@ export async function* inSlices(bytes: Buffer): AsyncGenerator<Buffer> {
   }
 }
 
-/** How long a computation goes on before others get a turn. */
-const turnMs = 10;
+/**
+ * How long a computation goes on before others get a turn. A release takes some twenty turns until its first
+ * byte, and waits this long in each of them.
+ */
+const turnMs = 2;
 
 /**
  * Does long work, and yields to the event loop whenever it has taken one turn. Throws once `signal` aborts.

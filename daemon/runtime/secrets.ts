@@ -127,8 +127,8 @@ export async function openSecrets({
   const boxKey = await load("box.key");
   const cards = await loadVersions(directory, "card", random);
   const codes = await loadVersions(directory, "code", random);
-  const pepper = await load("pepper.key");
-  const hasher = createHasher({ pepper: createSecretKey(pepper), random, clock, cost: hashCost });
+  const pepper = createSecretKey(await load("pepper.key"));
+  const hasher = createHasher({ pepper, random, clock, cost: hashCost });
   return {
     boxKey,
     made,

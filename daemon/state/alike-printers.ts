@@ -1,6 +1,12 @@
 // Finds the printers at which a release is decided in the same way, so that a job is decided once for each
 // kind of printer instead of once for each of hundreds.
-import { type GroupRights, hasTick, judgeRight, type Rights } from "../domain/access-right.ts";
+import {
+  type GroupRights,
+  hasTick,
+  judgeByRows,
+  type Rights,
+  selectRightRows,
+} from "../domain/access-right.ts";
 import type { PrinterName } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import type { Rule } from "../domain/print-rule.ts";
@@ -65,11 +71,9 @@ class PrinterKinds {
     const functions = (["print", "print-color", "free"] as const).filter((each) =>
       rows.some((row) => hasTick(row, each, true, false, "never")),
     );
+    const deciding = selectRightRows(rights, groups);
     const describe = (printer: Printer, n: number): string =>
-      JSON.stringify([
-        this.#equipment[n],
-        functions.map((each) => judgeRight(rights, groups, each, printer)),
-      ]);
+      JSON.stringify([this.#equipment[n], functions.map((each) => judgeByRows(deciding, each, printer))]);
     const kinds = functions.length === 0 ? this.#equipment : numberTexts(this.#printers.map(describe));
     if (this.#known.size >= maxKnownRights) this.#known.clear();
     this.#known.set(key, { rows, kinds });

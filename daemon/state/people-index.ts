@@ -136,6 +136,7 @@ type PersonFacts = Omit<Person, "id" | "foundBy" | "block" | "department" | "gro
  * full.
  */
 const maxSortedMatches = 2_000;
+const maxKeptReaches = 20;
 
 /** Indexes users for the user list, by mail address and by unit. A column is sorted on first use. */
 export class PeopleIndex {
@@ -155,6 +156,8 @@ export class PeopleIndex {
   readonly #texts = new SearchTexts<Person>((person) =>
     searchedColumns.map((column) => person[column]).join("\t"),
   );
+  /** The answers of `within`, until somebody comes, goes or changes their units. */
+  readonly #idsByReach = new Map<string, readonly UserId[]>();
   #searchSerial = 0;
 
   /** Adds or updates a user, with their account. */
@@ -182,6 +185,7 @@ export class PeopleIndex {
       this.#setEmails(person.email, (ids) => ids.filter((id) => id !== user.id));
       this.#setEmails(facts.email, (ids) => [...ids, user.id]);
     }
+    if (person.belonging !== facts.belonging) this.#idsByReach.clear();
     this.labels.release(person.belonging);
     Object.assign(person, facts);
     for (const people of affectedIndexes) people.add(person);
@@ -207,6 +211,7 @@ export class PeopleIndex {
     this.#texts.remove(person, person.block);
     this.labels.release(person.belonging);
     this.#people.delete(id);
+    this.#idsByReach.clear();
     this.#closedPeople.delete(person);
   }
 
@@ -344,8 +349,13 @@ export class PeopleIndex {
 
   /** Returns the people that an operator may see, closed users included. */
   within(reach: Reach): readonly UserId[] {
+    const key = JSON.stringify(reach);
+    const known = this.#idsByReach.get(key);
+    if (known) return known;
     const ids: UserId[] = [];
     for (const { id, belonging } of this.#people.values()) if (isLabelWithin(belonging, reach)) ids.push(id);
+    if (this.#idsByReach.size >= maxKeptReaches) this.#idsByReach.clear();
+    this.#idsByReach.set(key, ids);
     return ids;
   }
 

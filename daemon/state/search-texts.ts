@@ -23,6 +23,8 @@ export class SearchTexts<Owner extends object> {
   add(owner: Owner): Block<Owner> {
     let block = this.#blocks.at(-1);
     if (!block || block.owners.length === textsPerBlock) {
+      // Join the full block's texts now, so that the first search does not have to join all.
+      if (block) this.#readText(block);
       block = { owners: [], text: undefined };
       this.#blocks.push(block);
     }
@@ -37,11 +39,11 @@ export class SearchTexts<Owner extends object> {
     block.text = undefined;
   }
 
-  /** Yields the owners whose text contains all the words. */
-  *search([first = "", ...others]: readonly string[]): Iterable<Owner> {
+  /** Lists the owners whose text contains all the words. */
+  search([first = "", ...others]: readonly string[]): Owner[] {
+    const found: Owner[] = [];
     for (const block of this.#blocks) {
-      block.text ??= block.owners.map((owner) => `${this.#textOf(owner).replaceAll("\n", " ")}\n`).join("");
-      const { text, owners } = block;
+      const text = this.#readText(block);
       let line = 0;
       let begin = 0;
       for (let at = text.indexOf(first); at >= 0; at = text.indexOf(first, begin)) {
@@ -50,11 +52,20 @@ export class SearchTexts<Owner extends object> {
           begin = end + 1;
         }
         const end = text.indexOf("\n", begin);
-        const lineText = text.slice(begin, end);
-        if (others.every((word) => lineText.includes(word))) yield owners[line] as Owner;
+        if (others.length === 0 || hasWords(text.slice(begin, end), others))
+          found.push(block.owners[line] as Owner);
         line++;
         begin = end + 1;
       }
     }
+    return found;
+  }
+
+  #readText(block: Block<Owner>): string {
+    block.text ??= block.owners.map((owner) => `${this.#textOf(owner).replaceAll("\n", " ")}\n`).join("");
+    return block.text;
   }
 }
+
+const hasWords = (text: string, words: readonly string[]): boolean =>
+  words.every((word) => text.includes(word));

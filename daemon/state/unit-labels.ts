@@ -5,7 +5,6 @@ import { everyActivity, type UnitKind } from "../domain/organisational-unit.ts";
 import { isWithinReach, type Reach } from "../domain/role-permissions.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { User } from "../domain/user.ts";
-import { defined } from "../domain/defined.ts";
 
 export interface UnitName {
   readonly kind: UnitKind;
@@ -53,7 +52,7 @@ export const listUnitNames = ({ units }: UnitLabel, kind: UnitKind): readonly st
   units.filter((unit) => unit.kind === kind).map(({ name }) => name);
 
 export const isLabelWithin = ({ site, departmentName: department }: UnitLabel, reach: Reach): boolean =>
-  reach === "everywhere" || isWithinReach(reach, defined({ site, department }));
+  reach === "everywhere" || isWithinReach(reach, { site, department });
 
 type Labels = ReadonlySet<UnitLabel>;
 
@@ -123,6 +122,13 @@ export class UnitLabels {
         if (label.countedBy !== serial) members += label.members;
         label.countedBy = serial;
       }
+    return members;
+  }
+
+  /** Counts the active people that an operator may see. */
+  countWithin(reach: Reach): number {
+    let members = 0;
+    for (const label of this.#byKey.values()) if (isLabelWithin(label, reach)) members += label.members;
     return members;
   }
 

@@ -79,7 +79,7 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
         .filter((row): row is MoneyRow => isPosted(row) && row.legs.some((leg) => leg.account === account))
         .toReversed()
         .slice(0, limit),
-    archive: () => ({ first: 1, last: 0, before: "00".repeat(32) }),
+    archive: async () => ({ first: 1, last: 0, before: "00".repeat(32) }),
     archiveRows: () => [],
     receiptRows: async (till, receipt) =>
       world.rows.filter(isMoneyRow).filter((row) => row.till?.name === till && row.till.receipt === receipt),

@@ -320,8 +320,8 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     privacy: {
       clearRows: async () => ({ rows: 0 }),
       applySoon: () => undefined,
-      fileOf: async (user) => user.name,
-      exportFor: async (_by, user) => user.name,
+      fileOf: async (user) => Buffer.from(user.name),
+      exportFor: async (_by, user) => Buffer.from(user.name),
       erase: async (user, by, erasure) => {
         const erased = await eraseUser(
           { ...erasure, query: accounting.query },

@@ -12,8 +12,7 @@ import type { Gift, GiftCost, GiftOrder, GiftResult, GiftReversal } from "./rout
 /** Lists each recipient once. A unit's members are those whom the operator may see. */
 function listRecipients({ accounting }: Core, { to }: Gift): readonly UserId[] {
   if ("users" in to) return [...new Set(to.users)] as UserId[];
-  const everyone = { sort: "login", down: false, words: [], closed: false, limit: Infinity } as const;
-  return accounting.query({ name: "people", ...everyone, unit: to }).users.map(({ id }) => id);
+  return accounting.query({ name: "member-ids", unit: to });
 }
 
 export const measureGift = (core: Core, gift: Gift): ActSize =>

@@ -7,18 +7,17 @@ import { Readable } from "node:stream";
 import { createGzip } from "node:zlib";
 import type { ArchiveRow } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
+import type { LongWork } from "../../domain/long-work.ts";
 import type { FileAnswer } from "../../http/handler.ts";
 import { beginningOf } from "../../runtime/days.ts";
+import { finishInTurns, inTurns } from "../../runtime/event-loop.ts";
 import { buildTarHeader, tarEnd, tarPadding } from "../../runtime/tar.ts";
-
-/** Number of rows to read (about 10 ms) before yielding to the event loop. */
-const rowsPerYield = 1_000;
 
 export async function buildYearArchive(
   { books, zone, clock, config }: Core,
   year: number,
 ): Promise<FileAnswer> {
-  const { first, last, before } = books.archive(
+  const { first, last, before } = await books.archive(
     beginningOf(`${year}-01-01`, zone),
     beginningOf(`${year + 1}-01-01`, zone),
     `${year}-01-01`,
@@ -28,12 +27,7 @@ export async function buildYearArchive(
   const rows = (): Generator<string> => toJsonLines(books.archiveRows(first, last));
   const at = Math.floor(clock.now() / 1_000);
   // A tar header needs the file's size first. Read the rows twice rather than hold a whole year in memory.
-  let bytes = Buffer.byteLength(head);
-  let rowCount = 0;
-  for (const line of rows()) {
-    bytes += Buffer.byteLength(line);
-    if (++rowCount % rowsPerYield === 0) await clock.sleep(0);
-  }
+  const bytes = Buffer.byteLength(head) + (await finishInTurns(countBytes(rows())));
   async function* parts(): AsyncGenerator<Buffer> {
     yield Buffer.concat([
       buildTarHeader("verify.py", program.length, at),
@@ -41,7 +35,7 @@ export async function buildYearArchive(
       tarPadding(program.length),
     ]);
     yield Buffer.concat([buildTarHeader("ledger.jsonl", bytes, at), Buffer.from(head)]);
-    for (const line of rows()) yield Buffer.from(line);
+    for await (const line of inTurns(rows(), ({ length }) => length)) yield Buffer.from(line);
     yield Buffer.concat([tarPadding(bytes), tarEnd]);
   }
   return {
@@ -49,6 +43,15 @@ export async function buildYearArchive(
     type: "application/gzip",
     body: Readable.from(parts()).pipe(createGzip()),
   };
+}
+
+function* countBytes(lines: Iterable<string>): LongWork<number> {
+  let bytes = 0;
+  for (const line of lines) {
+    bytes += Buffer.byteLength(line);
+    yield;
+  }
+  return bytes;
 }
 
 function* toJsonLines(rows: Iterable<ArchiveRow>): Generator<string> {

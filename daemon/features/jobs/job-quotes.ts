@@ -15,7 +15,7 @@ import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { isPrinterDown, mapPrinterStates } from "./job-printers.ts";
 import { findLiveJob, type JobRef } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
-import { mapInSteps } from "../../domain/long-work.ts";
+import type { LongWork } from "../../domain/long-work.ts";
 
 /** Sorts the printers by how many of the jobs they accept, then running before stopped, then by price. */
 export function* quoteJobs(context: JobsContext, user: UserId, refs: readonly JobRef[], language: Language) {
@@ -31,12 +31,14 @@ export function* quoteJobs(context: JobsContext, user: UserId, refs: readonly Jo
     ...new Set(queues.flatMap((queue) => accounting.query({ name: "queue", queue })?.printers ?? [])),
   ];
   const standIns = accounting.query({ name: "stand-in-printers", jobs: jobs.map(({ id }) => id), printers });
-  const quotes = new Map<PrinterName, ReturnType<typeof quoteAtPrinter>>();
-  const places = yield* mapInSteps(printers.entries(), ([n, printer]) => {
-    const quote = quotes.get(standIns[n] as PrinterName) ?? quoteAtPrinter(context, jobs, printer, language);
+  const quotes = new Map<PrinterName, PrinterQuote>();
+  const places = [];
+  for (const [n, printer] of printers.entries()) {
+    const alike = quotes.get(standIns[n] as PrinterName);
+    const quote = alike ?? (yield* quoteAtPrinter(context, jobs, printer, language));
     quotes.set(printer, quote);
-    return { printer, state: states.get(printer) ?? "unknown", ...quote };
-  });
+    places.push({ printer, state: states.get(printer) ?? "unknown", ...quote });
+  }
   return places
     .filter((place) => place.jobs.length > 0)
     .sort(
@@ -46,6 +48,8 @@ export function* quoteJobs(context: JobsContext, user: UserId, refs: readonly Jo
         a.total - b.total,
     );
 }
+
+type PrinterQuote = ReturnType<typeof quoteAtPrinter> extends LongWork<infer Result> ? Result : never;
 
 interface PricedJob {
   readonly job: Job;
@@ -58,15 +62,18 @@ interface PricedJob {
  * Prices the jobs at one printer, each as if those before it had printed. Leaves out the jobs that have no price
  * there. A single job comes with a breakdown of its price.
  */
-function quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName, language: Language) {
+function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName, language: Language) {
   const asked = jobs.map(({ id }) => ({ job: id, printers: [printer] }));
-  const priced = core.accounting
-    .query({ name: "explain-releases", jobs: asked, depth: "verdict" })
-    .flatMap(([explanation], n): PricedJob[] => {
-      if (!explanation?.quote) return [];
-      const { quote, credit } = explanation;
-      return [{ job: jobs[n] as Job, quote, credit, refusal: certainRefusalOf(explanation) }];
-    });
+  const explanations = yield* core.accounting.query({
+    name: "explain-many-releases",
+    jobs: asked,
+    depth: "verdict",
+  });
+  const priced = explanations.flatMap(([explanation], n): PricedJob[] => {
+    if (!explanation?.quote) return [];
+    const { quote, credit } = explanation;
+    return [{ job: jobs[n] as Job, quote, credit, refusal: certainRefusalOf(explanation) }];
+  });
   const refused = priced.flatMap((each) =>
     each.refusal && !isPayable(each)
       ? { id: each.job.id, sentence: refusalSentence(language, each.refusal, core.currency, core.zone) }

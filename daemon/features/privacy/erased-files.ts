@@ -3,21 +3,29 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ErasedPeople, shortNumber } from "../../books/index.ts";
 import type { UserId } from "../../domain/ids.ts";
-import { replaceFile } from "../../runtime/files.ts";
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
+import { parseLongJson } from "../../runtime/long-json.ts";
+import { replaceLongJsonFile } from "../../runtime/long-json-file.ts";
 import type { StartupCore } from "../../core.ts";
 import { editRefusedSettings } from "../../settings-file.ts";
 
-/** Returns a copy of a JSON value without the array entries that refer to erased users. */
-function withoutErased(value: unknown, isErased: (user: UserId) => boolean): unknown {
+/** Removes the array entries that refer to erased users from a parsed JSON object, and counts them. */
+function* removeErased(record: object, isErased: (user: UserId) => boolean): LongWork<number> {
   const refersToErased = (entry: unknown): boolean => {
     const user = typeof entry === "object" && entry !== null && "user" in entry ? entry.user : entry;
     return typeof user === "string" && isErased(user as UserId);
   };
-  if (Array.isArray(value)) return value.filter((entry) => !refersToErased(entry));
-  if (typeof value !== "object" || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([field, part]) => [field, withoutErased(part, isErased)]),
-  );
+  let removed = 0;
+  for (const [field, value] of Object.entries(record)) {
+    if (Array.isArray(value)) {
+      const areErased = yield* mapInSteps(value, refersToErased);
+      const kept = value.filter((_, n) => !areErased[n]);
+      removed += value.length - kept.length;
+      Reflect.set(record, field, kept);
+    } else if (typeof value === "object" && value !== null) removed += yield* removeErased(value, isErased);
+  }
+  return removed;
 }
 
 export async function eraseFromImportRecords(
@@ -27,10 +35,12 @@ export async function eraseFromImportRecords(
   const directory = join(data, "imports");
   for (const name of await readdir(directory).catch(() => [])) {
     if (!name.endsWith(".json")) continue;
-    const text = await readFile(join(directory, name), "utf8").catch(() => "");
-    if (text === "") continue;
-    const cleaned = JSON.stringify(withoutErased(JSON.parse(text), isErased));
-    if (cleaned !== text) await replaceFile(join(directory, name), cleaned);
+    const file = join(directory, name);
+    // The record may have been deleted meanwhile.
+    const bytes = await readFile(file).catch(() => Buffer.alloc(0));
+    if (bytes.length === 0) continue;
+    const record = await finishInTurns(parseLongJson(bytes));
+    if ((await finishInTurns(removeErased(record, isErased))) > 0) await replaceLongJsonFile(file, record);
   }
 }
 

@@ -82,8 +82,8 @@ const outcomeRetentionMs = 2 * 24 * 60 * 60_000;
  * open reader of the ledger still uses that text.
  */
 const readerWaitMs = 60_000;
-/** Rows processed before yielding to the event loop (about 5 ms). */
-const rowsPerBatch = 1_000;
+/** Rows processed before yielding to the event loop (about 15 ms if all of them change). */
+const rowsPerBatch = 200;
 
 /**
  * Starts the task that deletes personal data: soon after the start, regularly, and at once after an erasure.

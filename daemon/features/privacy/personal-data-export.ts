@@ -21,6 +21,8 @@ import { type Language, say } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
 import { purseLabel } from "../../words/purses.ts";
 import type { Scan } from "../scans/index.ts";
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
+import { writeLongJson } from "../../runtime/long-json.ts";
 
 export interface PersonData {
   readonly user: User;
@@ -54,6 +56,8 @@ export interface PersonalDataSettings {
 }
 
 type Cells = readonly (string | number | undefined)[];
+/** Pieces of HTML. */
+type Section = Iterable<string>;
 
 /** Fields left out of the export: secrets and their hashes are of use only to the box. */
 const secretFields: ReadonlySet<string> = new Set([
@@ -71,20 +75,27 @@ const secretFields: ReadonlySet<string> = new Set([
   "deleted",
 ]);
 
-/** Serialises the data as JSON without secrets, escaped for embedding in HTML. */
-const toEmbeddedJson = (data: PersonData): string =>
-  JSON.stringify(data, (name, value: unknown) =>
-    secretFields.has(name) && name !== "" ? undefined : value,
-  ).replaceAll("<", "\\u003c");
-
-/** Blanks the titles of documents wherever they occur, and the file names of scans. */
-export function withoutTitles(data: PersonData): PersonData {
-  const blank = <T>(part: T, fields: readonly string[]): T =>
-    JSON.parse(JSON.stringify(part, (name, value: unknown) => (fields.includes(name) ? "" : value))) as T;
-  return { ...blank(data, ["title"]), scans: blank(data.scans, ["title", "name"]) };
+/** Serialises the data as one line of JSON without secrets, escaped for embedding in HTML. */
+function* writeEmbeddedJson(data: PersonData): Generator<string> {
+  const hideSecrets = (name: string, value: unknown): unknown => (secretFields.has(name) ? undefined : value);
+  for (const piece of writeLongJson(data, hideSecrets))
+    yield piece.replaceAll("\n", "").replaceAll("<", "\\u003c");
 }
 
-export function renderPersonalDataPage(data: PersonData, settings: PersonalDataSettings): string {
+/** Blanks the titles of documents wherever they occur, and the file names of scans. */
+export function* withoutTitles({ rows, waiting, scans, ...rest }: PersonData): LongWork<PersonData> {
+  const blank = <T>(part: T, fields: readonly string[] = ["title"]): T =>
+    JSON.parse(JSON.stringify(part, (name, value: unknown) => (fields.includes(name) ? "" : value))) as T;
+  return {
+    ...blank(rest),
+    waiting: yield* mapInSteps(waiting, (job) => blank(job)),
+    scans: blank(scans, ["title", "name"]),
+    rows: yield* mapInSteps(rows, (row) => blank(row)),
+  };
+}
+
+/** Yields the page piece by piece. The rows of its tables are formatted as they are taken. */
+export function* renderPersonalDataPage(data: PersonData, settings: PersonalDataSettings): Generator<string> {
   const { language, now } = settings;
   const { user, cards, clouds, devices, browsers, messages, waiting, refunds, payments } = data;
   const date = (at: number | undefined): string =>
@@ -128,7 +139,7 @@ export function renderPersonalDataPage(data: PersonData, settings: PersonalDataS
       settings,
       say(language, "privacy.file.waiting"),
       head("date", "title"),
-      waiting.map((job) => [date(job.createdAt), job.title]),
+      waiting.values().map((job) => [date(job.createdAt), job.title]),
     ),
     scanTable(data, settings, date),
     renderTable(
@@ -152,21 +163,23 @@ export function renderPersonalDataPage(data: PersonData, settings: PersonalDataS
     ...payingTables(data.paying, settings, date),
     ...(data.rows.length < maxExportedRows
       ? []
-      : [`<p>${escapeHtml(say(language, "privacy.file.cut", { at: date(data.rows[0]?.at) }))}</p>`]),
+      : [[`<p>${escapeHtml(say(language, "privacy.file.cut", { at: date(data.rows[0]?.at) }))}</p>\n`]]),
     ...ledgerTables(data, settings, date),
   ];
-  return `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>
+  yield `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>
 <style>${style}</style><h1>${escapeHtml(title)}</h1><p>${escapeHtml(say(language, "privacy.file.made", { at: date(now) }))}</p>
-${sections.join("\n")}
-<script type="application/json" id="data">${toEmbeddedJson(data)}</script></html>
 `;
+  for (const section of sections) yield* section;
+  yield '<script type="application/json" id="data">';
+  yield* writeEmbeddedJson(data);
+  yield "</script></html>\n";
 }
 
 const scanTable = (
   { scans }: PersonData,
   settings: PersonalDataSettings,
   date: (at: number) => string,
-): string => {
+): Section => {
   const heads = (["date", "title", "printer", "pages"] as const).map((name) =>
     say(settings.language, `privacy.file.${name}`),
   );
@@ -183,7 +196,7 @@ const passkeyTable = (
   { passkeys }: PersonData,
   settings: PersonalDataSettings,
   date: (at: number) => string,
-): string => {
+): Section => {
   const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
   const rows = passkeys.map(({ addedAt, name, host }) => [date(addedAt), `${name} (${host})`]);
   return renderTable(settings, say(settings.language, "factor.passkeys"), heads, rows);
@@ -193,7 +206,7 @@ const cloudTable = (
   clouds: PersonData["clouds"],
   settings: PersonalDataSettings,
   date: (at: number) => string,
-): string => {
+): Section => {
   const heads = (["date", "what"] as const).map((name) => say(settings.language, `privacy.file.${name}`));
   const rows = clouds.map(({ since, address, login }) => [date(since), `${address} ${login}`]);
   return renderTable(settings, say(settings.language, "privacy.file.clouds"), heads, rows);
@@ -203,7 +216,7 @@ function payingTables(
   { payer, joined, left, headed, approvals }: PayingFacts,
   settings: PersonalDataSettings,
   date: (at: number) => string,
-): string[] {
+): Section[] {
   const { language, currency } = settings;
   const budgetRows = (list: "joined" | "left", owners: readonly BudgetOwner[]): Cells[] =>
     owners.map((owner) => [say(language, `privacy.file.${list}`), purseLabel(language, toBudgetName(owner))]);
@@ -253,7 +266,7 @@ function ledgerTables(
   { user, rows }: PersonData,
   settings: PersonalDataSettings,
   date: (at: number) => string,
-): string[] {
+): Section[] {
   const { language, currency } = settings;
   const heads = (...names: readonly (keyof typeof headKeys)[]): string[] =>
     names.map((name) => say(language, headKeys[name]));
@@ -269,14 +282,17 @@ function ledgerTables(
         ? `copier.made.${row.service}`
         : `timeline.state.${endOfJob(row)}`,
     );
-  const jobs = rows.flatMap((row): Cells[] =>
-    row.kind === "job"
-      ? [[date(row.at), stateOf(row), row.title, printerOf(row), row.impressions, costOf(row)]]
-      : row.kind === "attempt"
-        ? [[date(row.at), say(language, "timeline.state.refused"), "", printerOf(row), 0, ""]]
-        : [],
-  );
+  const jobs = rows
+    .values()
+    .flatMap((row): Cells[] =>
+      row.kind === "job"
+        ? [[date(row.at), stateOf(row), row.title, printerOf(row), row.impressions, costOf(row)]]
+        : row.kind === "attempt"
+          ? [[date(row.at), say(language, "timeline.state.refused"), "", printerOf(row), 0, ""]]
+          : [],
+    );
   const moneyRows = rows
+    .values()
     .filter(isMoneyRow)
     .flatMap((row): Cells[] =>
       row.legs
@@ -290,11 +306,13 @@ function ledgerTables(
           amountOf(balance),
         ]),
     );
-  const auditRows = rows.flatMap((row): Cells[] =>
-    row.kind === "audit"
-      ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]]
-      : [],
-  );
+  const auditRows = rows
+    .values()
+    .flatMap((row): Cells[] =>
+      row.kind === "audit"
+        ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]]
+        : [],
+    );
   return [
     renderTable(
       settings,
@@ -330,21 +348,22 @@ const headKeys = {
   by: "privacy.file.by",
 } as const;
 
-function renderTable(
+function* renderTable(
   { language }: PersonalDataSettings,
   title: string,
   heads: readonly string[],
-  rows: readonly Cells[],
-): string {
+  rows: Iterable<Cells>,
+): Section {
   const cells = (row: Cells, tag: "td" | "th"): string =>
     row.map((cell = "") => `<${tag}>${escapeHtml(String(cell))}</${tag}>`).join("");
-  const body = rows.map((row) => `<tr>${cells(row, "td")}</tr>`).join("\n");
   const head = heads.length === 0 ? "" : `<thead><tr>${cells(heads, "th")}</tr></thead>`;
-  const content =
-    rows.length === 0
-      ? `<p>${escapeHtml(say(language, "privacy.file.none"))}</p>`
-      : `<table>${head}<tbody>${body}</tbody></table>`;
-  return `<h2>${escapeHtml(title)}</h2>\n${content}`;
+  yield `<h2>${escapeHtml(title)}</h2>\n`;
+  let isEmpty = true;
+  for (const row of rows) {
+    yield `${isEmpty ? `<table>${head}<tbody>` : "\n"}<tr>${cells(row, "td")}</tr>`;
+    isEmpty = false;
+  }
+  yield isEmpty ? `<p>${escapeHtml(say(language, "privacy.file.none"))}</p>\n` : "</tbody></table>\n";
 }
 
 const escapeHtml = (text: string): string =>

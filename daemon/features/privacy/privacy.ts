@@ -14,6 +14,8 @@ import type { Language } from "../../words/index.ts";
 import type { Scan } from "../scans/index.ts";
 import { eraseUser, refundRequestsOf, saveErasedList } from "./erasing.ts";
 import { type PersonData, renderPersonalDataPage, withoutTitles } from "./personal-data-export.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
+import { encodeInSteps } from "../../runtime/long-json.ts";
 
 export interface PrivacyParts {
   readonly data: string;
@@ -84,14 +86,14 @@ export class Privacy {
    * Exports a user's data for an operator. Refused for a user who has more rights. Titles of documents are
    * left out unless the operator may read that user's titles.
    */
-  async exportFor(by: Actor, user: User, language: Language): Promise<string | Refusal> {
+  async exportFor(by: Actor, user: User, language: Language): Promise<Buffer | Refusal> {
     const refusalOf = (permission: Permission): Refusal | undefined =>
       this.#parts.accounting.query({ name: "operator-refusal", by, permission, user: user.id });
     return refusalOf("people.change") ?? this.fileOf(user, language, refusalOf("titles.see") === undefined);
   }
 
   /** Exports all data about a user as an HTML page. */
-  async fileOf(user: User, language: Language, hasTitles = true): Promise<string> {
+  async fileOf(user: User, language: Language, hasTitles = true): Promise<Buffer> {
     const { accounting, clock, currency, zone } = this.#parts;
     const { id } = user;
     const data = {
@@ -110,13 +112,14 @@ export class Privacy {
       scans: await this.#parts.scansOf(id),
       rows: await this.#rowsOf(user),
     };
-    return renderPersonalDataPage(hasTitles ? data : withoutTitles(data), {
+    const page = renderPersonalDataPage(hasTitles ? data : await finishInTurns(withoutTitles(data)), {
       language,
       currency,
       zone,
       now: clock.now(),
       printerTitles: printerTitles({ accounting }),
     });
+    return Buffer.concat(await finishInTurns(encodeInSteps(page)));
   }
 
   #rowsOf({ id, login, logins = [] }: User): Promise<readonly Row[]> {

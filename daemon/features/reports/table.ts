@@ -24,7 +24,7 @@ import {
   type ReportDefinition,
 } from "./job-report-definitions.ts";
 import type { CostTrend } from "./routes/reports.ts";
-import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
+import { type LongWork, mapInSteps, sortInSteps } from "../../domain/long-work.ts";
 
 export interface ReportTable {
   readonly title: string;
@@ -124,8 +124,7 @@ interface JobTableParts extends TableParts {
  */
 export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable> {
   const { definition, by, result, before, language, nameOf, keyOf = (key) => key } = parts;
-  const lines = linesOf(parts);
-  yield;
+  const lines = yield* linesOf(parts);
   const unknown = definition.fewerThan === undefined ? result.unknown : noSums;
   const { late = noSums } = parts;
   const all = (definition.fewerThan === undefined ? [result.total, unknown, late] : lines).reduce<ReportSums>(
@@ -196,8 +195,14 @@ export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable
   };
 }
 
-function linesOf({ definition, result, before, complete = [] }: JobTableParts): readonly ReportLine[] {
-  const known = new Set(result.lines.map(({ key }) => key));
+function* linesOf({
+  definition,
+  result,
+  before,
+  complete = [],
+}: JobTableParts): LongWork<readonly ReportLine[]> {
+  const known = new Set<string>();
+  yield* mapInSteps(result.lines, ({ key }) => known.add(key));
   const added = [
     ...complete,
     ...(before?.lines ?? []).filter(isReportLineShown).map(({ key }) => ({ ...noSums, key })),
@@ -205,10 +210,10 @@ function linesOf({ definition, result, before, complete = [] }: JobTableParts): 
   const last = new Map(complete.map((line) => [line.key, line.last]));
   const { fewerThan } = definition;
   if (fewerThan === undefined)
-    return [
-      ...result.lines.filter(isReportLineShown),
-      ...added.filter(({ key }) => !known.has(key)),
-    ].toSorted(compareByPages);
+    return yield* sortInSteps(
+      [...result.lines.filter(isReportLineShown), ...added.filter(({ key }) => !known.has(key))],
+      compareByPages,
+    );
   // Leave out printers that have been removed.
   return [...result.lines.filter(({ key }) => last.has(key)), ...added.filter(({ key }) => !known.has(key))]
     .filter((line) => pagesOf(line) < fewerThan)

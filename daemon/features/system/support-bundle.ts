@@ -13,6 +13,7 @@ import { listFindings } from "./findings.ts";
 import type { SystemContext } from "./service.ts";
 import { buildSettingView } from "./settings-view.ts";
 import { buildStatusView } from "./status-view.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 
 const compress = promisify(gzip);
 /**
@@ -25,8 +26,10 @@ export async function packDiagnostics(context: SystemContext, language: Language
   const files = {
     "status.json": toRedactedJson(buildStatusView(context, status)),
     "findings.json": toRedactedJson(await listFindings(context, status, language)),
-    "settings.json": toRedactedJson(context.settings.list().map((state) => buildSettingView(state, "en"))),
-    "printers.json": toRedactedJson(listPrinterDiagnostics(context, status.printers)),
+    "settings.json": toRedactedJson(
+      await mapInTurns(context.settings.list(), (state) => buildSettingView(state, "en")),
+    ),
+    "printers.json": toRedactedJson(await listPrinterDiagnostics(context, status.printers)),
     "machine.json": toRedactedJson(describeMachine()),
     "log.ndjson": await readRecentLog(context),
   };
@@ -41,8 +44,8 @@ const toRedactedJson = (value: unknown): string =>
 const listPrinterDiagnostics = (
   { accounting }: Core,
   conditions: readonly { readonly name: string }[],
-): object[] =>
-  accounting.query({ name: "printers" }).map(({ snmp: _, ...printer }) => ({
+): Promise<object[]> =>
+  mapInTurns(accounting.query({ name: "printers" }), ({ snmp: _, ...printer }) => ({
     ...printer,
     condition: conditions.find(({ name }) => name === printer.name),
   }));

@@ -3,6 +3,7 @@ import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { formatVoucherCode } from "../../domain/voucher-code.ts";
 import type { FileAnswer } from "../../http/handler.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { Language } from "../../words/index.ts";
 import { deriveVoucherCodes } from "./code-derivation.ts";
 import type { VouchersContext } from "./service.ts";
@@ -21,7 +22,7 @@ export async function printBatch(
   if (!batch || batch.imported || batch.amount === undefined)
     return refuse("no-such-thing", { kind: "vouchers", name });
   const { id, title, amount, count, endsAt } = batch;
-  const codes = deriveVoucherCodes(context.secrets, id, count).map(formatVoucherCode);
+  const codes = await mapInTurns(await deriveVoucherCodes(context.secrets, id, count), formatVoucherCode);
   const letterhead = context.accounting.query({ name: "letterhead" }) ?? { name: context.config.box.name };
   const { http, https = http } = context.addresses();
   const order = {

@@ -85,7 +85,7 @@ export async function createBatch(
   if (endsAt !== undefined && endsAt <= core.clock.now())
     return refuse("bad-input", { field: "endsAt", detail: "past" });
   const id = uuidv7(core.clock.now(), core.random);
-  const codes = deriveVoucherCodes(core.secrets, id, count);
+  const codes = await deriveVoucherCodes(core.secrets, id, count);
   const made = await addBatch(
     core,
     by,

@@ -1,13 +1,17 @@
 // Derives voucher codes, and the lookup keys under which vouchers are stored.
 import { createHash } from "node:crypto";
 import { createVoucherCode, normalizeVoucherCode } from "../../domain/voucher-code.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
 /**
  * Derives a batch's codes from the site's secret, so that sheets can be reprinted without storing the codes.
  */
-export const deriveVoucherCodes = ({ mac }: Pick<Secrets, "mac">, batch: string, count: number): string[] =>
-  Array.from({ length: count }, (_, i) => codeFrom(mac(`voucher ${batch} ${i}`)));
+export const deriveVoucherCodes = (
+  { mac }: Pick<Secrets, "mac">,
+  batch: string,
+  count: number,
+): Promise<string[]> => mapInTurns(Array(count).keys(), (i) => codeFrom(mac(`voucher ${batch} ${i}`)));
 
 /**
  * Derives the code of the voucher that holds a visitor's leftover credit. The code is derived from the id of

@@ -16,6 +16,7 @@ import {
   type VoucherProblem,
 } from "./voucher-list.ts";
 import type { VoucherField } from "./voucher-fields.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 
 interface VoucherImportParts {
   readonly accounting: Pick<Accounting, "query">;
@@ -43,11 +44,10 @@ export async function planVoucherImport(
   const list = await readVoucherList(rows, { ...choices, currency, today: dateAt(clock.now(), zone) });
   if (list.cards.length > maxVouchersPerBatch)
     return refuse("bad-input", { field: "vouchers", detail: "too-many", n: maxVouchersPerBatch });
-  const known = new Set(
-    list.cards.filter(({ code }) =>
-      accounting.query({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),
-    ),
+  const areKnown = await mapInTurns(list.cards, ({ code }) =>
+    accounting.query({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),
   );
+  const known = new Set(list.cards.filter((_, n) => areKnown[n]));
   const cards = list.cards.filter((card) => !known.has(card));
   const refused = [
     ...list.refused,

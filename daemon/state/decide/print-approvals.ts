@@ -24,6 +24,7 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 import { enqueueNotification } from "./mail-queue.ts";
 import { notifyOfAnswer, removeApprovalMessages } from "./notifications.ts";
 import { mayRelease, type PricedJob, priceRelease } from "./payer-and-print-checks.ts";
+import { readRuleBook } from "../rule-books.ts";
 
 export interface PrintApprovalCommands {
   /**
@@ -135,6 +136,7 @@ export function checkApproved(view: Reads, job: Job, ticket: Ticket, priced: Pri
  * where it will be printed, and is checked again at its release.
  */
 export function checkOrderApproved(view: Reads, job: Job, ticket: Ticket): Refusal | undefined {
+  if (!readRuleBook(view)?.rules.some(({ action }) => action.do === "approve")) return undefined;
   for (const printer of view.get(keys.queue(job.queue))?.printers ?? []) {
     const priced = priceRelease(view, job, printer, ticket, []);
     const refused = isRefusal(priced) ? undefined : checkApproved(view, job, ticket, priced);

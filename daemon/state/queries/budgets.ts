@@ -38,6 +38,7 @@ import type { StateReader } from "../reader.ts";
 import { readTable } from "../tables.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 import { ifUserInScope } from "./scope-rules.ts";
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
 
 export interface BudgetQueries {
   /** The terms of every budget. The query `budget` also returns a budget's balance. */
@@ -48,7 +49,7 @@ export interface BudgetQueries {
   /** The quota of money of a department or activity that has no budget. */
   "convertible-quota": { input: { owner: BudgetOwner }; answer: ConvertibleQuota | undefined };
   /** The budgets whose refill is due and not booked yet. */
-  "due-refills": { input: object; answer: readonly BudgetOwner[] };
+  "due-refills": { input: object; answer: LongWork<readonly BudgetOwner[]> };
   /** Every payer that was set for a group or a person. */
   payers: { input: object; answer: readonly OwnedPayerSetting[] };
   /**
@@ -92,7 +93,7 @@ export const budgetQueries: QueryTable<BudgetQueries> = {
     answer: (state, { owner }) => findConvertibleQuota(state, owner, state.at),
     scope: { filter: () => undefined },
   },
-  "due-refills": { answer: listDueRefills, scope: { filter: () => [] } },
+  "due-refills": { answer: listDueRefills, scope: { filter: () => mapInSteps([], (owner) => owner) } },
   payers: {
     answer: (state) =>
       [...readTable(state, "group-payers").values(), ...state.scan("/q/payer/")].filter(
@@ -128,11 +129,12 @@ function listMembers(
     .filter((user) => !user.closed && isBudgetMember(state, user, owner));
 }
 
-function listDueRefills(state: StateReader): readonly BudgetOwner[] {
+function* listDueRefills(state: StateReader): LongWork<readonly BudgetOwner[]> {
   const isDue = (budget: Budget): boolean =>
     currentBudgetAccount(state, budget, state.at).nextRefill !==
     storedBudgetAccount(state, budgetAccount(budget.owner)).nextRefill;
-  return [...state.scan("/q/budget/")].filter(isDue).map(({ owner }) => owner);
+  const budgets = [...state.scan("/q/budget/")];
+  return (yield* mapInSteps(budgets, (budget) => (isDue(budget) ? [budget.owner] : []))).flat();
 }
 
 function listPurses(

@@ -32,6 +32,7 @@ import {
 } from "./people-lookup.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
 import { findUnit, listUnits, readWholeNesting } from "../units.ts";
+import type { UnitName } from "../unit-labels.ts";
 
 export interface PeopleQueries {
   user: { input: { id: UserId }; answer: User | undefined };
@@ -58,6 +59,8 @@ export interface PeopleQueries {
     input: PeopleQuery & { among?: ReadonlySet<UserId> };
     answer: { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition };
   };
+  /** Ids of a unit's active members, by login. */
+  "member-ids": { input: { unit: UnitName; within?: Reach }; answer: readonly UserId[] };
   /** Whether an operator may see what belongs to this user or, without `user`, to nobody. */
   "is-in-scope": { input: { user?: UserId }; answer: boolean };
   /** Ids of the people that an operator may see, closed users included. */
@@ -117,6 +120,10 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
     scope: { filter: (all, { reach }) => all.filter((name) => reach.departments.includes(name)) },
   },
   people: { answer: listPeople, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
+  "member-ids": {
+    answer: listMemberIds,
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
   "is-in-scope": { answer: () => true, scope: { filter: (_, scope, { user }) => scope.includesUser(user) } },
   "people-within": {
     answer: (state, query) => state.people.within(query.reach),
@@ -208,9 +215,14 @@ function listPeople(
   return { ...page, users: ids.flatMap((id) => state.get(keys.user(id)) ?? []) };
 }
 
+function listMemberIds(state: StateReader, query: Query<"member-ids">): readonly UserId[] {
+  const everyone = { sort: "login", down: false, words: [], closed: false, limit: Infinity } as const;
+  return state.people.page({ ...query, ...everyone }, readWholeNesting(state)).ids;
+}
+
 function countUsers(state: StateReader, { within }: Query<"user-count">): number {
   if (within === undefined) return state.get(keys.userCount) ?? 0;
-  return state.people.page({ sort: "login", down: false, words: [], closed: false, within, limit: 1 }).total;
+  return state.people.labels.countWithin(within);
 }
 
 function listClosedUsers(state: StateReader, { login, owed = false }: Query<"closed-users">): User[] {

@@ -21,7 +21,6 @@ const takeLesser = (a: Sample, b: Sample): Sample => ({
 export class Stage {
   readonly #folder: string;
   readonly #size: Size;
-  #data: string | undefined;
   #running: { readonly box: BoxProcess; readonly campus: Campus } | undefined;
 
   constructor(folder: string, size: Size) {
@@ -32,23 +31,20 @@ export class Stage {
   /** Starts the box unless it is running. */
   async open(): Promise<{ readonly box: BoxProcess; readonly campus: Campus }> {
     if (this.#running) return this.#running;
-    this.#data ??= await copyFurnished(this.#folder);
-    const box = await startProbedBox(this.#data, configOf(this.#size));
+    const box = await startProbedBox(await copyFurnished(this.#folder), configOf(this.#size));
     await askProbe(box, "settle");
     this.#running = { box, campus: await openCampus(box, this.#size) };
     return this.#running;
   }
 
+  /** Ends the box and removes its data. The next case starts on a fresh copy. */
   async close(): Promise<void> {
-    await this.#kill();
-    if (this.#data) await removeDirectory(this.#data);
-    this.#data = undefined;
-  }
-
-  async #kill(): Promise<void> {
-    await this.#running?.box.kill();
-    await this.#running?.campus.servers.disposeAsync();
+    if (!this.#running) return;
+    const { box, campus } = this.#running;
     this.#running = undefined;
+    await box.kill();
+    await campus.servers.disposeAsync();
+    await removeDirectory(box.data);
   }
 
   async sample(each: Case, state: "cold" | "warm", profile?: string): Promise<Sample> {
@@ -58,15 +54,24 @@ export class Stage {
     if (profile) await askProbe(box, "profile");
     const sample = await measureAct(box, act);
     if (profile) await askProbe(box, "save", profile);
-    if (sample.isCutShort) await this.#kill();
+    // The box is still at work, and may leave the data half changed.
+    if (sample.isCutShort) await this.close();
     return sample;
+  }
+
+  /** An earlier case may have changed what this one needs, so a failure is tried again on fresh data. */
+  async measure(each: Case): Promise<Measured | { readonly failure: string }> {
+    const result = await this.#tryMeasuring(each);
+    if (!("failure" in result)) return result;
+    await this.close();
+    return this.#tryMeasuring(each);
   }
 
   /**
    * Measures a case for the first time, warm, and cold after a change. A turn near the bound may be the
    * garbage collector's, so it is measured again and the lesser figure counts.
    */
-  async measure(each: Case): Promise<Measured | { readonly failure: string }> {
+  async #tryMeasuring(each: Case): Promise<Measured | { readonly failure: string }> {
     try {
       const first = await this.sample(each, "cold");
       if (first.isCutShort || first.total > longMs) {

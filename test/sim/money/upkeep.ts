@@ -6,6 +6,7 @@ import { boxActor } from "./actions/action.ts";
 import type { SiteBox } from "./box.ts";
 import { admin } from "./school.ts";
 import type { Site } from "./site.ts";
+import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
 
 /**
  * Runs the periodic housekeeping. It processes payment notifications, closes expired accounts (such as
@@ -21,7 +22,7 @@ export async function runUpkeep(site: Site): Promise<void> {
   );
   const { users } = office.query({ name: "due-grants", limit: 100 });
   if (users.length > 0) await site.execute({ name: "book-grants", by: boxActor(main), users });
-  for (const owner of office.query({ name: "due-refills" }))
+  for (const owner of finishAtOnce(office.query({ name: "due-refills" })))
     await site.execute({ name: "refill-budget", by: boxActor(main), owner });
   for (const box of boxes)
     for (const { till, state } of box.run?.accounting.query({ name: "tills" }) ?? [])

@@ -7,12 +7,13 @@ import type { Actor } from "../../../domain/ledger.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
 import { assignCopierCodes, copierCodeOf } from "../../../printing/printers/copier-codes.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 import { escapeCsvCell } from "../../../runtime/sheets/csv-cell.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import type { CopierCodeUser } from "./maker-interface.ts";
 import { findCodeMaker } from "./registry.ts";
 
-const usersPerBatch = 200;
+const usersPerBatch = 100;
 
 /** Yields all users in batches, regardless of the caller's scope. */
 export async function* userBatches({ accounting, clock }: Core): AsyncIterable<readonly User[]> {
@@ -54,15 +55,14 @@ export async function exportCodes(
 ): Promise<string | Refusal> {
   const people: CodedUser[] = [];
   for await (const users of userBatches(core)) {
-    const listed = users.filter((user) => mayCopy(core, copier, user) && mayReadCode(core, by, user));
+    const isListed = (user: User): boolean => mayCopy(core, copier, user) && mayReadCode(core, by, user);
+    const listed = (await mapInTurns(users, (user) => (isListed(user) ? [user] : []))).flat();
     const lacking = listed.flatMap(({ id }) => (copierCodeOf(core, id) ? [] : [id]));
     const refusal = await assignCopierCodes(core, lacking, by);
     if (refusal) return refusal;
     people.push(...withCodes(core, listed));
   }
   await point.listCodes(people.map(({ user }) => user));
-  const lines = findCodeMaker(copier.profile)
-    .list(people)
-    .map((cells) => `${cells.map(escapeCsvCell).join(",")}\r\n`);
-  return lines.join("");
+  const rows = findCodeMaker(copier.profile).list(people);
+  return (await mapInTurns(rows, (cells) => `${cells.map(escapeCsvCell).join(",")}\r\n`)).join("");
 }

@@ -1,5 +1,5 @@
 // Records what each recent import changed, one file per import, so that it can be undone.
-import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Refill } from "../../../domain/budget.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -9,10 +9,11 @@ import type { UnitKind } from "../../../domain/organisational-unit.ts";
 import { isPersonField, type PersonFieldName } from "../../../domain/person-fields.ts";
 import type { Quota } from "../../../domain/quota.ts";
 import type { PrintCode, User } from "../../../domain/user.ts";
-import { replaceFile } from "../../../runtime/files.ts";
+import { readLongJsonFile, replaceLongJsonFile } from "../../../runtime/long-json-file.ts";
 import { importFields } from "./import-fields.ts";
 import type { CreditTerms } from "../../credit/index.ts";
 import type { ImportedCredit } from "./opening-credit.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 
 /**
  * The steps of one import. They are written before the first step runs, so that even an interrupted import
@@ -126,7 +127,7 @@ export class ImportRecords {
   async read(id: string): Promise<ImportRecord | undefined> {
     if (this.#underWay.has(id)) return undefined;
     try {
-      return JSON.parse(await readFile(this.#file(id), "utf8")) as ImportRecord;
+      return (await readLongJsonFile(this.#file(id))) as unknown as ImportRecord;
     } catch {
       return undefined;
     }
@@ -143,37 +144,30 @@ export class ImportRecords {
   /** Imports that can be undone, newest first. */
   async past(): Promise<readonly PastImport[]> {
     const ids = (await this.#files()).map((name) => name.slice(0, -".json".length));
-    const records = await Promise.all(
-      ids.toReversed().map(async (id) => ({ id, record: await this.read(id) })),
-    );
-    return records.flatMap(({ id, record }) => {
-      if (!record) return [];
-      const changed = new Set(
-        [...record.changed, ...record.cards, ...(record.codes ?? [])]
-          .map(({ user }) => user)
-          .concat(record.pins ?? []),
-      );
-      const counts = {
+    const past: PastImport[] = [];
+    for (const id of ids.toReversed()) {
+      const record = await this.read(id);
+      if (!record) continue;
+      const changed = new Set(record.pins);
+      for (const changes of [record.changed, record.cards, record.codes ?? []])
+        await mapInTurns<{ user: UserId }, unknown>(changes, ({ user }) => changed.add(user));
+      past.push({
+        id,
+        at: Number.parseInt(id.replace("-", "").slice(0, 12), 16),
         added: record.added.length,
         changed: changed.size,
         ...defined({ units: record.units?.length }),
-      };
-      return [
-        {
-          id,
-          at: Number.parseInt(id.replace("-", "").slice(0, 12), 16),
-          ...counts,
-          partial: record.ended !== true,
-        },
-      ];
-    });
+        partial: record.ended !== true,
+      });
+    }
+    return past;
   }
 
   #file = (id: string): string => join(this.#directory, `${id}.json`);
 
   async #write(id: string, record: ImportRecord): Promise<void> {
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
-    await replaceFile(this.#file(id), JSON.stringify(record));
+    await replaceLongJsonFile(this.#file(id), record);
     for (const name of (await this.#files()).slice(0, -maxUndoableImports))
       for (const each of [name, name.replace(/json$/, "pins")])
         await rm(join(this.#directory, each), { force: true });

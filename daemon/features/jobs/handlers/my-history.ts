@@ -6,6 +6,7 @@ import { jobDetailsOf, toStatementRows } from "../../credit/index.ts";
 import { buildEndedJobView } from "../job-view.ts";
 import { chargeOf, summarizeUse } from "../my-history.ts";
 import type { myHistoryRoutes } from "../routes/my-history.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 
 export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {
   "GET /api/v1/me/history": async (core, { me, query: { before, ...filter } }) => {
@@ -16,7 +17,7 @@ export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {
       ...(lastSeenJob ? { before: lastSeenJob.id } : {}),
     });
     return {
-      jobs: jobs.map((job) => ({
+      jobs: await mapInTurns(jobs, (job) => ({
         ...buildEndedJobView(core, job),
         ...chargeOf(core, job),
         ...defined({ refunded: job.refunded }),

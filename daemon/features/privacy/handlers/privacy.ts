@@ -42,7 +42,7 @@ async function buildPrivacyView({ accounting, privacy }: PrivacyContext): Promis
 }
 
 /** Characters that are unsafe in an HTTP header are replaced in the file name. */
-function toDataFile(user: User, page: string): FileAnswer {
+function toDataFile(user: User, page: Buffer): FileAnswer {
   const name = `${(user.login || user.id).replaceAll(/[^\w.-]/g, "_")}.html`;
-  return { name, type: "text/html; charset=utf-8", body: Buffer.from(page) };
+  return { name, type: "text/html; charset=utf-8", body: page };
 }

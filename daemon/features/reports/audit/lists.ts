@@ -5,6 +5,7 @@ import type { UnitKind } from "../../../domain/organisational-unit.ts";
 import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts";
 import { dayMs } from "../../../domain/time-units.ts";
 import { beginningOf, dayAt } from "../../../runtime/days.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
 import { type LogFileLine, parseLogLine } from "../../../runtime/log-line.ts";
 import type { Language } from "../../../words/index.ts";
 import type { AuditEntry, AuditPage, ChangeListQuery, SignInListQuery } from "../routes/audit.ts";
@@ -50,7 +51,8 @@ export async function listChanges(
     unit: query.unit === undefined ? undefined : parseUnit(query.unit),
     about: query.about === undefined ? undefined : findPerson(context, query.about),
   });
-  return { entries: changes.map(({ row }) => describeChange(context, row, language)), ...defined({ next }) };
+  const entries = await mapInTurns(changes, ({ row }) => describeChange(context, row, language));
+  return { entries, ...defined({ next }) };
 }
 
 const entriesPerRead = 500;

@@ -21,6 +21,7 @@ import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { requestApi, startFurnishedApi } from "../../http/api-fixture.ts";
 import { operator as by } from "../../state/school.ts";
 import type { World } from "../../state/world.ts";
+import { findArchiveSpan } from "../../../../daemon/books/queries.ts";
 
 const at = Date.UTC(2025, 5, 10);
 const base = { at, by, box: "box-1" };
@@ -141,7 +142,14 @@ test("the archive of a year verifies once an entry of a later year explains its 
   const { deps, world } = fakeBox(new ManualClock());
   const verify = async (): Promise<string> => {
     const { body } = await buildYearArchive(
-      { ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } },
+      {
+        ...deps,
+        books: {
+          ...deps.books,
+          archive: async (...year) => findArchiveSpan(books.file, ...year),
+          archiveRows: books.archiveRows,
+        },
+      },
       2025,
     );
     writeFileSync(join(folder, "archive.tar.gz"), await buffer(body as Readable));

@@ -54,7 +54,9 @@ test("copies, scans, budgets and approvals stand in the tables and in the data f
     payments: [],
   };
   const data: PersonData = { ...none, user, paying, scans: [scan], rows: [copies] };
-  const file = renderPersonalDataPage(data, { language: "en", currency: "EUR", zone: "UTC", now: at });
+  const render = (person: PersonData): string =>
+    [...renderPersonalDataPage(person, { language: "en", currency: "EUR", zone: "UTC", now: at })].join("");
+  const file = render(data);
   assert.match(file, /<td>copied<\/td><td>Copies<\/td><td>library<\/td><td>7<\/td><td>€0\.28<\/td>/);
   assert.match(file, /<td>Contract &lt;1&gt;\.pdf<\/td><td>copier<\/td><td>3<\/td>/);
   for (const cells of [
@@ -71,9 +73,6 @@ test("copies, scans, budgets and approvals stand in the tables and in the data f
 
   assert.doesNotMatch(file, /is left out/);
   const rows = Array<JobRow>(maxExportedRows).fill({ kind: "alert", at } as never);
-  const long = renderPersonalDataPage(
-    { ...data, rows },
-    { language: "en", currency: "EUR", zone: "UTC", now: at },
-  );
+  const long = render({ ...data, rows });
   assert.match(long, /What happened before .* is left out/);
 });

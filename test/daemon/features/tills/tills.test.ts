@@ -25,6 +25,7 @@ import {
   startFurnishedApi,
   startTestApi,
 } from "../../http/api-fixture.ts";
+import { findArchiveSpan } from "../../../../daemon/books/queries.ts";
 
 let key = 0;
 const post = (endpoint: Endpoint, path: string, body: object): Promise<ApiAnswer> =>
@@ -213,7 +214,14 @@ test("the archive of a year verifies without Quoin, and not once a row was chang
   });
   books.file.append(rows, { incarnation: "i", revision: 1 });
   const { body } = await buildYearArchive(
-    { ...deps, books: { ...deps.books, archive: books.archive, archiveRows: books.archiveRows } },
+    {
+      ...deps,
+      books: {
+        ...deps.books,
+        archive: async (...year) => findArchiveSpan(books.file, ...year),
+        archiveRows: books.archiveRows,
+      },
+    },
     2026,
   );
   const file = join(folder, "archive.tar.gz");
