@@ -11,7 +11,7 @@ import type {
   VerifiedBooks,
 } from "./ledger-verification.ts";
 
-const accountsPerSlice = 1_000;
+const accountsPerSlice = 200;
 const unusedPosition: AccountPosition = { n: 0, balance: 0 };
 
 export interface VerifiableBooks {

@@ -5,26 +5,36 @@ import { holdHeapGrowth } from "./memory.ts";
 
 export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
+/**
+ * How long a computation goes on before others get a turn. A release takes some twenty turns until its first
+ * byte, and waits this long in each of them.
+ */
+const turnMs = 2;
 /** How many bytes a reader works through before others get a turn. */
 const turnBytes = 64 * 1024;
 /** What an item costs apart from its length, expressed in bytes. */
 const itemBytes = 64;
 
-/** Hands out the items one by one, and yields to the event loop whenever their sizes add up to one turn. */
+/**
+ * Hands out the items one by one, and yields to the event loop whenever their sizes add up to one turn, or
+ * the reader has spent a turn's time on them.
+ */
 export async function* inTurns<Item>(
   items: Iterable<Item>,
   sizeOf: (item: Item) => number = () => 0,
 ): AsyncGenerator<Item> {
   let bytes = 0;
+  let since = systemClock.monotonic();
   let release: (() => void) | undefined;
   try {
     for (const item of items) {
       yield item;
       bytes += itemBytes + sizeOf(item);
-      if (bytes < turnBytes) continue;
+      if (bytes < turnBytes && systemClock.monotonic() - since < turnMs) continue;
       bytes = 0;
       release ??= holdHeapGrowth();
       await yieldToEventLoop();
+      since = systemClock.monotonic();
     }
   } finally {
     release?.();
@@ -38,12 +48,6 @@ export async function* inSlices(bytes: Buffer): AsyncGenerator<Buffer> {
     yield bytes.subarray(at, at + turnBytes);
   }
 }
-
-/**
- * How long a computation goes on before others get a turn. A release takes some twenty turns until its first
- * byte, and waits this long in each of them.
- */
-const turnMs = 2;
 
 /**
  * Does long work, and yields to the event loop whenever it has taken one turn. Throws once `signal` aborts.

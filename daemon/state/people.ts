@@ -6,7 +6,7 @@ import { accountOwnerOf, PeopleIndex, peopleColumns } from "./people-index.ts";
 import type { StateReader } from "./reader.ts";
 
 /** Users loaded before yielding to other work; a batch takes about 5 ms. */
-const loadBatchSize = 500;
+const loadBatchSize = 200;
 
 export class People {
   readonly #state: Pick<StateReader, "get" | "scan">;

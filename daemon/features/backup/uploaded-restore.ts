@@ -52,7 +52,7 @@ const maxUploadBytes = 4 * 1024 ** 3;
 const diskSpaceFactor = 3;
 const minFreeBytes = 256 * 1024 ** 2;
 /** Rows compared before yielding to the event loop. */
-const rowsPerBatch = 1_000;
+const rowsPerBatch = 200;
 
 /** An upload holds everybody's data, so one that nobody restores is deleted after this time. */
 const uploadLifetimeMs = dayMs;

@@ -6,7 +6,7 @@ import { defined } from "../../domain/defined.ts";
 import type { Role, User } from "../../domain/user.ts";
 import { type Language, languageOf } from "../../words/index.ts";
 
-const usersPerBatch = 500;
+const usersPerBatch = 200;
 
 /** Language of a mail to a user: their own, else the box's. */
 export const mailLanguageOf = ({ config }: Pick<Core, "config">, user: User | undefined): Language =>

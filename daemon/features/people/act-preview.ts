@@ -13,6 +13,7 @@ import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { checkCanLeave, profileChangeOf } from "./bulk-user-actions.ts";
 import type { ActPreview, UserAct } from "./routes/user-acts.ts";
+import { inTurns } from "../../runtime/event-loop.ts";
 
 interface Preview {
   readonly core: Core;
@@ -21,15 +22,15 @@ interface Preview {
   readonly titlesOf: (kind: UnitKind, names: readonly string[]) => string;
 }
 
-export function previewUserAct(
+export async function previewUserAct(
   core: Core,
   users: readonly UserId[],
   action: UserAct,
   language: Language,
-): ActPreview {
+): Promise<ActPreview> {
   const preview = { core, language, titlesOf: createTitleLookup(core) };
   const result: ActPreview = { changed: [], unchanged: [], failed: [] };
-  for (const id of new Set(users)) {
+  for await (const id of inTurns(new Set(users))) {
     const user = core.accounting.query({ name: "user", id });
     const name = user?.name ?? id;
     const refused = user ? findRefusal(core, user, action) : noSuchUser(id);

@@ -25,7 +25,7 @@ interface LeaverParts {
 }
 
 /** Users or rows scanned before yielding to the event loop (about 10 ms). */
-const scanBatchSize = 1_000;
+const scanBatchSize = 200;
 
 /** Removes the closed user accounts whose retention period is over, and returns how many were removed. */
 export async function removeLeavers(parts: LeaverParts): Promise<number> {

@@ -29,6 +29,7 @@ import {
   parseAccountList,
 } from "./shared-accounts.ts";
 import type { ImportRecords } from "./undo-records.ts";
+import { finishInTurns } from "../../../runtime/event-loop.ts";
 
 export interface AccountImporterDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -72,7 +73,7 @@ export interface AccountPreview extends AccountCounts {
 }
 
 /** Users read per batch before yielding to the event loop. */
-const userBatchSize = 500;
+const userBatchSize = 200;
 
 export class AccountImporter {
   readonly #deps: AccountImporterDeps;
@@ -154,12 +155,12 @@ export class AccountImporter {
   async #parseAndPlan(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
     const rows = await readSheetInWorker(file, this.#deps.clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
-    const list = parseAccountList(rows, this.#deps.currency, fields);
+    const list = await parseAccountList(rows, this.#deps.currency, fields);
     const { accounting, zone } = this.#deps;
     const quotas = new Map<string, Quota>();
     for (const quota of accounting.query({ name: "quotas" }))
       if (quota.owner.kind === kind) quotas.set(quota.owner.name, quota);
-    const plan = planAccounts(list, {
+    const planning = planAccounts(list, {
       kind,
       span,
       zone,
@@ -175,7 +176,7 @@ export class AccountImporter {
         ? await this.#listOpenUsers()
         : [],
     });
-    return { list, plan };
+    return { list, plan: await finishInTurns(planning) };
   }
 
   async #listOpenUsers(): Promise<readonly User[]> {

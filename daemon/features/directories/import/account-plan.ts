@@ -13,6 +13,7 @@ import type {
   SharedAccount,
 } from "./shared-accounts.ts";
 import type { ProfileChange, UnitStep } from "./undo-records.ts";
+import { type LongWork, mapInSteps } from "../../../domain/long-work.ts";
 
 export interface AccountStep
   extends UnitStep,
@@ -47,9 +48,12 @@ const maxActivities = 50;
 /** The most logins listed in one remark about a row of the imported file. */
 const maxListedLogins = 5;
 
-export function planAccounts({ accounts, refused }: AccountList, existing: ExistingAccounts): AccountPlan {
+export function* planAccounts(
+  { accounts, refused }: AccountList,
+  existing: ExistingAccounts,
+): LongWork<AccountPlan> {
   const known = new Map(existing.units.map(({ unit }) => [foldForSearch(unit.name), unit]));
-  const units = accounts.map((account): AccountStep => {
+  const units = yield* mapInSteps(accounts, (account): AccountStep => {
     const unit = known.get(foldForSearch(account.name));
     const name = unit?.name ?? account.name;
     const { row, title, comment, closed } = account;
@@ -67,7 +71,7 @@ export function planAccounts({ accounts, refused }: AccountList, existing: Exist
     ...refused,
     ...units.flatMap(({ row, name, remark }) => (remark ? [{ row, why: remark, what: name }] : [])),
   ];
-  const members = planMemberships(accounts, units, existing, (remark) => remarks.push(remark));
+  const members = yield* planMemberships(accounts, units, existing, (remark) => remarks.push(remark));
   const sum = (field: "listed" | "before" | "added"): number =>
     units.reduce((total, unit) => total + unit[field], 0);
   return {
@@ -83,13 +87,13 @@ export function planAccounts({ accounts, refused }: AccountList, existing: Exist
  * Works out which users join which imported shared accounts, by login or by group. Returns one change per
  * user.
  */
-function planMemberships(
+function* planMemberships(
   accounts: readonly SharedAccount[],
   units: readonly AccountStep[],
   existing: ExistingAccounts,
   remark: (remark: AccountRemark) => void,
-): MemberStep[] {
-  const peopleIn = indexUsersByGroup(existing);
+): LongWork<MemberStep[]> {
+  const peopleIn = yield* indexUsersByGroup(existing);
   const found = new Map<
     User["id"],
     { readonly user: User; readonly row: number; readonly names: string[] }
@@ -105,6 +109,7 @@ function planMemberships(
       ...listed,
       ...(isForAll ? existing.everybody : groups.flatMap((group) => peopleIn.get(group) ?? [])),
     ]) {
+      yield;
       const step = found.get(user.id) ?? { user, row, names: [] };
       const problem = findMembershipProblem(
         existing.kind,
@@ -117,18 +122,24 @@ function planMemberships(
     }
     for (const [problem, skippedLogins] of Object.entries(skipped))
       remark({ row, why: problem as AccountProblem, what: formatLogins(skippedLogins) });
+    yield;
   }
-  return [...found.values()].map((step) => memberStep(existing.kind, step));
+  return yield* mapInSteps(found.values(), (step) => memberStep(existing.kind, step));
 }
 
-function indexUsersByGroup({ everybody, groupsOf }: ExistingAccounts): ReadonlyMap<string, readonly User[]> {
+function* indexUsersByGroup({
+  everybody,
+  groupsOf,
+}: ExistingAccounts): LongWork<ReadonlyMap<string, readonly User[]>> {
   const found = new Map<string, User[]>();
-  for (const user of everybody)
+  for (const user of everybody) {
+    yield;
     for (const group of groupsOf(user).map(foldForSearch)) {
       const members = found.get(group);
       if (members) members.push(user);
       else found.set(group, [user]);
     }
+  }
   return found;
 }
 

@@ -21,6 +21,7 @@ import {
   maxHeaderSearchRows,
   type RefusedCell,
 } from "../../../runtime/sheets/table.ts";
+import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
 
 export const accountFields = [
   "name",
@@ -108,11 +109,11 @@ export interface AccountList {
 }
 
 /** Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. */
-export function parseAccountList(
+export async function parseAccountList(
   rows: readonly SheetRow[],
   currency: string,
   chosen?: readonly (AccountField | undefined)[],
-): AccountList {
+): Promise<AccountList> {
   const fieldOf = (head: string): AccountField | undefined =>
     accountFields.find((field) =>
       headersByField[field].split(" ").includes(normalizeAmountHeader(head, currency)),
@@ -129,7 +130,7 @@ export function parseAccountList(
   const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
   const accounts = new Map<string, SharedAccount>();
   const refused: AccountRemark[] = [];
-  for (const row of table.rows) {
+  for await (const row of rowsInTurns(table.rows)) {
     const parsed = findMisplacedCell(table, row, ["credit"]) ?? parseAccountRow(table, row, currency);
     const before = "why" in parsed ? undefined : accounts.get(foldForSearch(parsed.name));
     if ("why" in parsed) refused.push(parsed);

@@ -15,7 +15,7 @@ export interface KnownUsers {
 }
 
 /** Users scanned before yielding to the event loop (about 10 ms). */
-const usersPerYield = 1_000;
+const usersPerYield = 200;
 
 /**
  * Collects the users previously imported from a directory or list file, keyed by the id that this source

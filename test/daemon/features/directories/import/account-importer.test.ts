@@ -240,11 +240,9 @@ test("a file that is imported twice, even at once, allocates once, and a budget 
   assert.deepEqual(budgets(), [["Chess", 99_000, true, undefined]]);
 });
 
-test("while a box is too old for budgets, a balance is planned as a quota", () => {
-  const [account] = parseAccountList(
-    [{ row: 1, cells: ["Chess", "", "Y", "", "12.50", "Y"] }],
-    "EUR",
-  ).accounts;
+test("while a box is too old for budgets, a balance is planned as a quota", async () => {
+  const [account] = (await parseAccountList([{ row: 1, cells: ["Chess", "", "Y", "", "12.50", "Y"] }], "EUR"))
+    .accounts;
   assert.ok(account);
   const plan = planMoney(account, "Chess", {
     kind: "activity",
@@ -265,7 +263,7 @@ test("whatever stands in a cell, a name stays one line of text, or its row is to
     ["x".repeat(10_000), "1,00"],
     [`a${",".repeat(999)}`, "1,00"],
   ];
-  const { accounts, refused } = parseAccountList(
+  const { accounts, refused } = await parseAccountList(
     rows.map((cells, i) => ({ row: i + 1, cells })),
     "EUR",
   );
@@ -285,7 +283,7 @@ test("whatever stands in a cell, a name stays one line of text, or its row is to
 test("columns that a person chose count, whatever their heads are", async () => {
   const rows = await readSheetRows(Buffer.from("Konto;Rest\nChor;12,00\n"));
   assert.ok(typeof rows !== "string");
-  const { accounts, refused } = parseAccountList(rows, "EUR", ["name", "credit"]);
+  const { accounts, refused } = await parseAccountList(rows, "EUR", ["name", "credit"]);
   assert.deepEqual(
     accounts.map(({ name, credit }) => [name, credit]),
     [["Chor", 120_000]],

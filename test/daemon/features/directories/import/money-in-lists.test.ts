@@ -171,12 +171,12 @@ test("a price that cannot be read never takes that of another column", async () 
 });
 
 test("a total is no shared account, and a balance is no sub-account", async () => {
-  const headed = parseAccountList(
+  const headed = await parseAccountList(
     await rowsOf("Compte;Solde;Limité\nPhysique;120;oui\nChimie;5;peut-être\nTotal;125;"),
     "EUR",
   );
   assert.deepEqual([headed.accounts.length, reasons(headed.refused)], [1, ["3 bad-answer", "4 total"]]);
-  assert.deepEqual(reasons(parseAccountList(await rowsOf("Physique;120,00"), "EUR").refused), [
+  assert.deepEqual(reasons((await parseAccountList(await rowsOf("Physique;120,00"), "EUR")).refused), [
     "1 unclear-column",
   ]);
 });
