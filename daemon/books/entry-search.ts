@@ -27,7 +27,7 @@ export function findEntry(books: BooksFile, id: RowId): Entry | undefined {
   return found && { seq: Number(found.seq), row: books.row(found.json) as MoneyRow };
 }
 
-/** Rows scanned before yielding to other work: about 20 ms if all of them match. */
+/** Rows scanned before yielding to other work: about 10 ms if all of them match. */
 const rowsPerSlice = 500;
 
 /** Yields the matching rows, and undefined after each slice so that the caller can pause for other work. */

@@ -33,7 +33,7 @@ export interface ReviewParts {
 }
 
 /** Rows scanned before yielding to other work: about 10 ms if all are payments. */
-const rowsPerSlice = 500;
+const rowsPerSlice = 1_000;
 
 /**
  * Reads the rows of a slice that the review needs. Jobs and charges, the bulk of the ledger, are not parsed.

@@ -7,7 +7,7 @@ import { finishAtOnce } from "../../../daemon/domain/long-work.ts";
 test("long lists are passed in parts, and every other answer as it is", () => {
   const lines = Array.from({ length: 2_500 }, (_, n) => ({ key: `user ${n}`, last: undefined }));
   const report = { upTo: 7, lines, others: [1, 2] };
-  assert.equal(packAnswer(report).parts.length, 3);
+  for (const answer of [report, lines]) assert.equal(packAnswer(answer).parts.length, 5);
   for (const answer of [report, lines, undefined, 3, new Map([["hall", 1]])])
     assert.deepEqual(finishAtOnce(unpackAnswer(structuredClone(packAnswer(answer)))), answer);
 });

@@ -75,7 +75,7 @@ test("while it reads, it says how far it is; who asks meanwhile joins, and hears
   assert.equal(first, second);
   assert.deepEqual(await second, { ok: true, rows: place.books.rows });
   assert.equal(verifier.running, undefined);
-  assert.deepEqual(seen.slice(0, 2), [200, 400]);
+  assert.deepEqual(seen.slice(0, 2), [50, 100]);
   await keeper.close();
   await place.close();
 });
