@@ -55,16 +55,31 @@ export class Caller {
 
   async send(name: ShortName, input: Input, signal?: AbortSignal): Promise<Answer> {
     const response = await this.#open(name, input, signal);
-    for (const line of response.headers["set-cookie"] ?? []) {
-      const [cookie = ""] = line.split(";");
-      this.#cookies.set(cookie.split("=")[0] ?? "", cookie);
-    }
+    this.#keepCookies(response);
     const status = response.statusCode ?? 0;
     const type = response.headers["content-type"] ?? "";
     if (!/[/+]json/.test(type)) return { status, json: undefined, lines: await countLines(response, name) };
     const json = JSON.parse(Buffer.concat(await response.toArray()).toString());
     this.#csrf = json?.csrf ?? this.#csrf;
     return { status, json, lines: Math.max(1, countEntries(json)) };
+  }
+
+  /** Opens a page outside the API, and returns the address to which the box sends the browser on. */
+  async follow(path: string): Promise<URL> {
+    const { hostname, port } = new URL(this.#box.ready.http);
+    const headers = { host: `localhost:${port}`, cookie: [...this.#cookies.values()].join("; ") };
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      request({ hostname, port, path, headers, agent: false }, resolve).on("error", reject).end();
+    });
+    this.#keepCookies(response.resume());
+    return new URL(String(response.headers.location), `http://localhost:${port}`);
+  }
+
+  #keepCookies({ headers }: IncomingMessage): void {
+    for (const line of headers["set-cookie"] ?? []) {
+      const [cookie = ""] = line.split(";");
+      this.#cookies.set(cookie.split("=")[0] ?? "", cookie);
+    }
   }
 
   #open(name: ShortName, input: Input, signal?: AbortSignal): Promise<IncomingMessage> {

@@ -8,6 +8,8 @@ export type Values = Readonly<Record<string, unknown>>;
 export type Recipe = (campus: Campus, trial: Trial) => Promise<RecipeInput> | RecipeInput;
 export interface RecipeInput extends Input {
   readonly caller?: Caller;
+  /** Is repeated until the answer comes, for a request that waits for somebody at a device. */
+  readonly meanwhile?: () => Promise<unknown>;
   /** Waits for the work that the box goes on with after its answer, so that this is measured too. */
   readonly finish?: () => Promise<unknown>;
 }

@@ -2,16 +2,19 @@
 // a change here. A route needs a recipe only if its schema does not say how to make a request that succeeds.
 import { z } from "zod";
 import type { RouteName } from "../../../daemon/contract.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { routeCallers } from "../../daemon/http/callers.ts";
 import { Caller, routeNames, routeOf, type ShortName } from "./caller.ts";
 import type { Campus } from "./campus.ts";
 import type { Case } from "./case.ts";
 import { findKnownValue } from "./known-values.ts";
 import type { Recipes, Values } from "./recipe.ts";
+import { deviceRecipes } from "./recipes/devices.ts";
 import { jobRecipes } from "./recipes/jobs.ts";
 import { moneyRecipes } from "./recipes/money.ts";
 import { peopleRecipes } from "./recipes/people.ts";
 import { readRecipes } from "./recipes/reads.ts";
+import { serverRecipes } from "./recipes/servers.ts";
 import { setupRecipes } from "./recipes/setup.ts";
 import { signInRecipes } from "./recipes/sign-in.ts";
 import { unmeasuredRoutes } from "./unmeasured.ts";
@@ -23,10 +26,15 @@ const recipes: Recipes = {
   ...moneyRecipes,
   ...jobRecipes,
   ...setupRecipes,
+  ...deviceRecipes,
+  ...serverRecipes,
 };
 
 /** Routes that a site's administrator cannot call, because a budget belongs to no site. */
 const beyondOneSite = /^GET \/(budgets|budget-statements)\/\{/;
+
+/** The pause between two acts at a device while a request waits for them. */
+const pauseMs = 200;
 
 type Schema = z.core.JSONSchema.JSONSchema;
 
@@ -125,7 +133,7 @@ function makeCase(name: ShortName, variant: Variant): Case {
     name: [name, ...choices, ...(variant.isScoped ? ["(one site)"] : [])].join(" "),
     prepare: async (campus) => {
       const trial = { caller: chooseCaller(campus, name, variant), choice };
-      const { caller = trial.caller, finish, ...given } = (await recipes[name]?.(campus, trial)) ?? {};
+      const { caller = trial.caller, meanwhile, finish, ...given } = (await recipes[name]?.(campus, trial)) ?? {};
       const input = {
         ...given,
         params: { ...fillObject(toSchema(params), name), ...given.params, ...variant.params },
@@ -135,7 +143,9 @@ function makeCase(name: ShortName, variant: Variant): Case {
       const kind = variant.params?.["kind"];
       if (kind !== undefined) Object.assign(input.params, { name: findKnownValue(String(kind), {}, name) });
       return async (signal) => {
-        const { status, json, lines } = await caller.send(name, input, signal);
+        const answer = caller.send(name, input, signal);
+        if (meanwhile) while (!(await Promise.race([answer, systemClock.sleep(pauseMs)]))) await meanwhile();
+        const { status, json, lines } = await answer;
         if (status >= 400) throw new Error(`answered ${status} ${json?.code}: ${json?.detail}`);
         if (json?.failed?.length > 0) throw new Error(`failed for ${JSON.stringify(json.failed[0])}`);
         await finish?.();

@@ -7,6 +7,7 @@ import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
 import type { Figure } from "../figure.ts";
 import type { Case } from "./case.ts";
 import { furnishOnce } from "./furnished-data.ts";
+import { listIppCases } from "./ipp-cases.ts";
 import { summarizeProfile } from "./profile.ts";
 import { listRouteCases } from "./route-cases.ts";
 import { divideSize } from "./size.ts";
@@ -79,7 +80,7 @@ const browsing = "waits while browsing";
 async function listCases(stage: Stage): Promise<Case[]> {
   const isWrite = ({ name }: Case): number => Number(/^(POST|PUT|PATCH|DELETE) /.test(name));
   const timers = await listTimerCases((await stage.open()).box);
-  return [...listRouteCases(), ...listScreenCases(), ...timers].toSorted((a, b) => isWrite(a) - isWrite(b));
+  return [...listRouteCases(), ...listIppCases(), ...listScreenCases(), ...timers].toSorted((a, b) => isWrite(a) - isWrite(b));
 }
 
 const listUnmeasured = (): [string, string][] =>

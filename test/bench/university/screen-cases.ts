@@ -1,10 +1,14 @@
 // The way to each screen of the terminal, for the person with the waiting jobs. The compiler asks for an
 // entry when a screen is added.
+import { operations } from "../../../daemon/ipp-protocol/codes.ts";
+import { onePageRaster } from "../one-page.ts";
 import { payerKey } from "../../../daemon/terminals/payer-choice.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";
 import type { Campus } from "./campus.ts";
 import type { Case } from "./case.ts";
-import { leaveTerminal, newCard, openList, pressKeys, showCard, waitForScreen } from "./recipes/props.ts";
+import { listRules } from "./furnish.ts";
+import { addPerson, askIpp, leaveTerminal, newCard, newDigits, onceFor, openList, pressKeys, printJob, sendJob, sendLockedJob, sendSpecialJob, showCard, waitForScreen } from "./recipes/props.ts";
+import { groupOf, printerOf } from "./size.ts";
 
 interface Way {
   /**
@@ -12,8 +16,51 @@ interface Way {
    * screen.
    */
   readonly before?: string;
+  /** Sets up what the screen needs, before the person comes to the terminal. */
+  readonly arrange?: (campus: Campus) => Promise<unknown>;
+  /** Undoes that, once the screen has been shown. */
+  readonly undo?: (campus: Campus) => Promise<unknown>;
   readonly step: string | ((campus: Campus) => Promise<unknown>);
 }
+
+const addCardWithPin = onceFor(async (campus) => {
+  const params = await addPerson(campus);
+  const number = newCard(campus);
+  await campus.owner.call("POST /users/{login}/cards", { params, body: { number } });
+  await campus.owner.call("PUT /users/{login}/pin", { params, body: { pin: newDigits(campus) } });
+  return number;
+});
+
+async function refundJob(campus: Campus): Promise<void> {
+  const params = { job: await printJob(campus) };
+  await campus.owner.call("PUT /jobs/{job}/refund", { params, body: { reason: "Streaks" } });
+}
+
+/** Puts a job at the top of the list, and deletes it afterwards. */
+function withNewJob(send: (campus: Campus) => Promise<string>): Pick<Way, "arrange" | "undo"> {
+  let job = "";
+  return {
+    arrange: async (campus) => {
+      job = await send(campus);
+    },
+    undo: ({ owner }) => owner.call("DELETE /jobs/{job}", { params: { job } }),
+  };
+}
+
+function sendTwoPages(campus: Campus): Promise<string> {
+  const page = onePageRaster();
+  return sendSpecialJob(campus, { document: Buffer.concat([page, page.subarray("RaS2".length)]) });
+}
+
+const setTrouble = ({ kiosk }: Campus, body: object): Promise<unknown> =>
+  kiosk.call("PUT /kiosk/simulation/printers/{printer}", { params: { printer: printerOf(0) }, body });
+
+const addRuleThatAsks = ({ owner, size }: Campus): Promise<unknown> => {
+  const rule = { id: "question", when: { groups: [groupOf(0)] }, action: { do: "ask" } };
+  return owner.call("PUT /rules", { body: { rules: [...listRules(size).slice(1), rule] } });
+};
+const restoreRules = ({ owner, size }: Campus): Promise<unknown> =>
+  owner.call("PUT /rules", { body: { rules: listRules(size) } });
 
 const onTheWay = (screen: Screen["state"]): string =>
   `it is shown on the way to "${screen}", and measured with it`;
@@ -22,19 +69,19 @@ const needsDevice = "it needs a payment device at the terminal";
 /** How to reach each screen. A string instead gives the reason why that screen has no case of its own. */
 const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
   idle: { before: "", step: "*" },
-  identify: "it shows the name of one queue",
+  identify: { step: (campus) => askIpp(campus, { code: operations.identifyPrinter }) },
   code: { step: "1" },
   checking: onTheWay("list"),
-  pin: "it comes before anything of the person's is read",
+  pin: { step: async (campus) => showCard(campus, await addCardWithPin(campus)), arrange: addCardWithPin },
   message: { step: (campus) => showCard(campus, newCard(campus)) },
   opening: onTheWay("list"),
-  told: "it shows one message, after the work of the list",
+  told: { arrange: refundJob, step: showCard },
   list: { step: showCard },
   job: { before: "1", step: "#" },
   copies: { before: "1#", step: "1" },
-  pages: "it needs a document of several pages",
+  pages: { ...withNewJob(sendTwoPages), before: "1#", step: "7" },
   choices: "it needs a printer with finishers or trays",
-  secret: "it needs a locked document",
+  secret: { ...withNewJob(sendLockedJob), before: "1#", step: "#" },
   payer: { before: "0#", step: payerKey },
   basket: { before: "0", step: "#" },
   change: needsDevice,
@@ -43,10 +90,18 @@ const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
   deleting: { before: "0#", step: "4" },
   notice: "it shows one refusal",
   releasing: onTheWay("result"),
-  stopped: "it needs a printer that jams",
+  stopped: {
+    arrange: sendJob,
+    before: "1#",
+    step: async (campus) => {
+      await setTrouble(campus, { trouble: "empty" });
+      await pressKeys(campus, "#");
+    },
+    undo: (campus) => setTrouble(campus, {}),
+  },
   "price-changed": "it needs a price that changes between two keys",
-  question: "it needs a rule that asks",
-  result: { before: "1#", step: "#" },
+  question: { arrange: addRuleThatAsks, undo: restoreRules, before: "1#", step: "#" },
+  result: { arrange: sendJob, before: "1#", step: "#" },
   countdown: "it draws the screen under it after thirty idle seconds",
 };
 
@@ -63,12 +118,15 @@ export const listScreenCases = (): Case[] =>
       : [{ name: `screen ${screen}`, prepare: (campus) => walkTo(campus, screen, way) }],
   );
 
-async function walkTo(campus: Campus, screen: string, { before, step }: Way): ReturnType<Case["prepare"]> {
+async function walkTo(campus: Campus, screen: string, way: Way): ReturnType<Case["prepare"]> {
+  const { arrange, before, step, undo } = way;
+  await arrange?.(campus);
   if (before === undefined) await leaveTerminal(campus);
   else await openList(campus);
   if (before) await pressKeys(campus, before);
   return async () => {
     await (typeof step === "string" ? pressKeys(campus, step) : step(campus));
-    return (await waitForScreen(campus, screen)).lines.length;
+    const { lines } = await waitForScreen(campus, screen).finally(() => undo?.(campus));
+    return lines.length;
   };
 }

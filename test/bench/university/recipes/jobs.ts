@@ -19,6 +19,7 @@ import { after, putAndDelete } from "./paired.ts";
 import {
   addScanner,
   beginScan,
+  jobPin,
   leaveTerminal,
   listWaitingJobs,
   makeScan,
@@ -29,6 +30,7 @@ import {
   printRoom,
   scanOrder,
   sendJob,
+  sendLockedJob,
   waitUntilPrinted,
   waitUntilScanned,
 } from "./props.ts";
@@ -141,6 +143,11 @@ export const jobRecipes: Recipes = {
     ...(await newJob(campus, trial)),
     body: { color: "monochrome" },
   }),
+  "POST /me/jobs/{job}/unlock": async (campus) => ({
+    params: { job: await sendLockedJob(campus) },
+    body: { secret: jobPin },
+  }),
+  "PUT /jobs/{job}/approval": async (campus) => ({ params: { job: await printJob(campus) } }),
   "POST /jobs/{job}/stop": stuckJob,
   "POST /me/jobs/{job}/stop": stuckJob,
   "POST /jobs/{job}/queue": async (campus, trial) => ({

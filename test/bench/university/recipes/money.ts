@@ -1,10 +1,11 @@
 // Recipes for the routes that move money, and for quotas, budgets, rights and rules.
+import { deliverNotification } from "../../../../daemon/demo/payments/provider-server.ts";
 import { maxVouchersPerBatch } from "../../../../daemon/domain/voucher.ts";
 import { until } from "../../../e2e/box-process.ts";
-import type { Campus } from "../campus.ts";
+import { type Campus, signIn } from "../campus.ts";
 import { dayOf, listRules } from "../furnish.ts";
 import type { Recipe, Recipes } from "../recipe.ts";
-import { activityOf, countTo, groupOf, loginOf, printerOf } from "../size.ts";
+import { activityOf, administrator, countTo, groupOf, loginOf, printerOf } from "../size.ts";
 import { after, putAndDelete } from "./paired.ts";
 import {
   addContract,
@@ -16,6 +17,7 @@ import {
   payOnline,
   printJob,
 } from "./props.ts";
+import { closeMonth } from "./reads.ts";
 
 const reason = "Benchmark";
 const giftToClass: Recipe = () => ({ body: { to: { kind: "group", name: groupOf(2) } } });
@@ -52,6 +54,37 @@ async function openTill(campus: Campus): Promise<{ params: { till: string } }> {
 async function requestRefund(campus: Campus): Promise<{ body: { job: string; reason: string } }> {
   return { body: { job: await printJob(campus), reason } };
 }
+
+/** Has the provider announce a payment that the box never began. */
+const reportUnknownPayment: Recipe = async (campus) => {
+  const { stripe } = await addContract(campus);
+  const order = `QN019B${String(campus.nextNumber()).padStart(22, "0")}`;
+  const payment = { reference: `cs_${order}`, order, cents: 1_000, currency: "eur", back: "" };
+  await deliverNotification(
+    new URL("/payments/cards/notification", campus.box.ready.http).href,
+    stripe.event({ ...payment, asked: { client_reference_id: order }, end: "paid" }),
+  );
+  const { id } = await until("a finding", async () => {
+    const { findings } = await campus.owner.call("GET /payment-findings");
+    return findings.find((each: { payment: string }) => each.payment === order);
+  });
+  return { params: { finding: id }, body: { login: loginOf(2) } };
+};
+
+/** Has an administrator ask for a top-up that needs approval, and switches approvals off again. */
+const requestLargeTopUp: Recipe = async ({ box, owner }) => {
+  await owner.call("PUT /approvals", { body: { amount: 200_000, people: 20 } });
+  const author = await signIn(box, administrator);
+  await author.send("POST /users/{login}/top-ups", {
+    params: { login: loginOf(2) },
+    body: { amount: 300_000, reason },
+  });
+  const { acts } = await owner.call("GET /approvals");
+  return {
+    params: { act: acts.find(({ state }: { state: string }) => state === "waiting").id },
+    finish: () => owner.call("PUT /approvals", { body: { amount: 0, people: 0 } }),
+  };
+};
 
 const allowTransfers = onceFor(({ owner }) => owner.call("PUT /transfers", { body: { open: true } }));
 
@@ -112,9 +145,10 @@ export const moneyRecipes: Recipes = {
         900_000,
       ),
   }),
-  "PUT /closed-months/{month}": async ({ owner }) => ({
-    params: { month: (await owner.call("GET /budget-statements")).closable },
-  }),
+  "PUT /closed-months/{month}": async (campus) => {
+    await closeMonth(campus);
+    return { params: { month: (await campus.owner.call("GET /budget-statements")).closable } };
+  },
   ...putAndDelete("/grants/{group}", () => ({ params: { group: groupOf(1) }, body: { amount: 100 } })),
   "POST /vouchers": ({ size }) => ({ body: { count: Math.min(maxVouchersPerBatch, size.vouchers / 10) } }),
   "POST /vouchers/preview": voucherList,
@@ -127,6 +161,15 @@ export const moneyRecipes: Recipes = {
   "DELETE /tills/{till}": addTill,
   "POST /tills/{till}/opening": addTill,
   "POST /tills/{till}/count": async (campus) => ({ ...(await openTill(campus)), body: { cash: 10_000 } }),
+  "POST /tills/{till}/explanations": async (campus) => {
+    const { params } = await openTill(campus);
+    await campus.owner.call("POST /tills/{till}/count", { params, body: { cash: 9_000, reason } });
+    const { lines } = await campus.owner.call("GET /tills/{till}/lines", { params });
+    const { line } = lines.find(({ kind }: { kind: string }) => kind === "difference");
+    return { params, body: { line } };
+  },
+  "POST /payment-findings/{finding}/settlement": reportUnknownPayment,
+  "POST /approvals/{act}": requestLargeTopUp,
   "POST /tills/{till}/deposits": () => ({ body: { cash: 100 } }),
   "POST /tills/{till}/reversals": async (campus) => ({
     body: { payment: (await payAtTill(campus)).payment },

@@ -4,6 +4,11 @@ import {
   stripeKey,
   stripeWebhookSecret,
 } from "../../../../daemon/demo/payments/stripe-server.ts";
+import { attribute, numberOf } from "../../../../daemon/ipp-protocol/build.ts";
+import { operations } from "../../../../daemon/ipp-protocol/codes.ts";
+import { tags } from "../../../../daemon/ipp-protocol/message.ts";
+import { type IppAnswer, type IppRequest, sendIpp } from "../../../daemon/ipp/ipp-client.ts";
+import { onePagePdf } from "../../one-page.ts";
 import { sameCardMs } from "../../../../daemon/terminals/states-and-timeouts.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { until } from "../../../e2e/box-process.ts";
@@ -67,6 +72,28 @@ export async function sendJob({ box, owner }: Campus, login = busiest): Promise<
   const [job] = await sendJobs(box, [login]);
   return (await owner.call("GET /jobs/{job}", { params: { job } })).id;
 }
+
+export async function askIpp({ box }: Campus, request: IppRequest): Promise<IppAnswer> {
+  const { port, pathname } = new URL(box.ready.ipp);
+  const answer = await sendIpp(Number(port), { printer: pathname, user: busiest, ...request });
+  if (answer.http !== 200 || answer.status >= 0x400)
+    throw new Error(`IPP answered ${answer.http} with the status ${answer.status.toString(16)}`);
+  return answer;
+}
+
+/** Sends a job of the busiest person, and returns its id once the box has inspected it. */
+export async function sendSpecialJob(campus: Campus, request: Partial<IppRequest>): Promise<string> {
+  const { jobs } = await askIpp(campus, { code: operations.printJob, document: onePagePdf(), ...request });
+  const params = { job: numberOf(jobs[0], "job-id") };
+  return until("a job's inspection", async () => {
+    const { id, impressions } = await campus.owner.call("GET /jobs/{job}", { params });
+    return impressions === undefined ? undefined : id;
+  });
+}
+
+export const jobPin = "2468";
+export const sendLockedJob = (campus: Campus): Promise<string> =>
+  sendSpecialJob(campus, { operation: [attribute("job-password", tags.octetString, Buffer.from(jobPin))] });
 
 export const waitUntilPrinted = ({ owner }: Campus, job: string): Promise<true> =>
   until("the end of a job", async () => {

@@ -21,9 +21,10 @@ import {
 
 export const waitingJob: Recipe = async (campus) => ({ params: { job: (await listWaitingJobs(campus))[0] } });
 
-const closeMonth = onceFor(async ({ owner }) => {
-  const { closable } = await owner.call("GET /budget-statements");
-  return owner.call("PUT /closed-months/{month}", { params: { month: closable } });
+/** Closes an early month of the history, so that many months remain for the case that closes one. */
+export const closeMonth = onceFor(async ({ owner }) => {
+  const { month = dayOf(historyDays - 60).slice(0, 7) } = await owner.call("GET /budget-statements");
+  return owner.call("PUT /closed-months/{month}", { params: { month } });
 });
 
 const statement: Recipe = async (campus) => {

@@ -1,0 +1,189 @@
+// Recipes for the routes that talk to another server. Each server is simulated on this machine.
+import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { logIn } from "../../../daemon/features/sign-in/sign-in-services-fixture.ts";
+import { startCasServer } from "../../../fakes/cas-server.ts";
+import { startDovecot } from "../../../fakes/dovecot.ts";
+import { startNextcloud } from "../../../fakes/nextcloud.ts";
+import { startSamlProvider } from "../../../fakes/saml-provider.ts";
+import { startScriptedLdap } from "../../../fakes/scripted-ldap.ts";
+import { startFileServer } from "../../../fakes/smbd.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { onePagePdf } from "../../one-page.ts";
+import { Caller } from "../caller.ts";
+import { type Campus, signIn } from "../campus.ts";
+import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
+import { administrator, busiest, countTo, loginOf, password } from "../size.ts";
+import { newName, onceFor } from "./props.ts";
+
+const changeSettings = ({ owner }: Campus, values: Readonly<Record<string, string>>): Promise<unknown> =>
+  owner.call("PATCH /settings", { body: { values } });
+
+const addMailServer = onceFor(async (campus) => {
+  const server = campus.servers.use(await startSmtpServer());
+  await changeSettings(campus, {
+    "mail.server": "127.0.0.1",
+    "mail.port": String(server.port),
+    "mail.encryption": "none",
+    "mail.sender": "print@university.example",
+    "registration.open": "true",
+  });
+  return server;
+});
+
+const withMail =
+  (input: RecipeInput): Recipe =>
+  (campus) =>
+    addMailServer(campus).then(() => input);
+
+const addMailbox = onceFor(async (campus) => {
+  const { port, user, password } = campus.servers.use(await startDovecot());
+  await changeSettings(campus, {
+    "mailToPrint.address": "documents@university.example",
+    "mailToPrint.server": "127.0.0.1",
+    "mailToPrint.port": String(port),
+    "mailToPrint.encryption": "none",
+    "mailToPrint.user": user,
+    "mailToPrint.password": password,
+  });
+  return {};
+});
+
+/** The box limits the registrations from one address, so this also lifts that lock. */
+async function describeNewcomer(campus: Campus): Promise<{ body: { login: string; email: string } }> {
+  await addMailServer(campus);
+  const params = { kind: "registrations-of-address", name: "127.0.0.1" };
+  await campus.owner.send("DELETE /locks/{kind}/{name}", { params });
+  const login = newName(campus);
+  return { body: { login, email: `${login}@university.example` } };
+}
+
+async function register(campus: Campus): Promise<RecipeInput> {
+  const { body } = await describeNewcomer(campus);
+  const caller = new Caller(campus.box, "browser");
+  const { token } = await caller.call("POST /registration", { body: { ...body, name: "Newcomer" } });
+  const { text } = await (await addMailServer(campus)).mail(({ to }) => to.includes(body.email));
+  const [, code] = /\s(\d{6})\b/.exec(text.slice(text.indexOf("\r\n\r\n"))) ?? [];
+  return { caller, body: { token, code } };
+}
+
+const startReceiver = onceFor(async ({ servers }) => {
+  const server = createServer((request, response) => request.resume().on("end", () => response.end()));
+  await once(servers.use(server).listen(0, "127.0.0.1"), "listening");
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, topics: ["jobs", "money"] };
+});
+
+async function addWebhook(campus: Campus): Promise<{ params: { hook: string } }> {
+  const { id } = await campus.owner.call("POST /webhooks", { body: await startReceiver(campus) });
+  return { params: { hook: id } };
+}
+
+const addCas = onceFor(async ({ owner, servers }) => {
+  const { address } = servers.adopt(await startCasServer({}), (server) => server.close());
+  const params = { service: "school" };
+  await owner.call("PUT /sign-in-services/{service}", { params, body: { kind: "cas", address, offered: true } });
+  return params;
+});
+
+/** Sends a browser to the CAS server and back. */
+async function visitCas(campus: Campus, caller: Caller, purpose: string, login: string): Promise<RecipeInput> {
+  const params = await addCas(campus);
+  const page = await caller.follow(`/sign-in/${params.service}?for=${purpose}`);
+  const { pathname, search } = await logIn(page, "username", login);
+  const { hash } = await caller.follow(pathname + search);
+  return { caller, params, body: { proof: new URLSearchParams(hash.slice(1)).get("proof") } };
+}
+
+async function enterByCas(campus: Campus): Promise<RecipeInput & { caller: Caller }> {
+  const caller = new Caller(campus.box, "browser");
+  return { ...(await visitCas(campus, caller, "portal", loginOf(3))), caller };
+}
+
+const addSaml = onceFor(async ({ owner, servers }) => {
+  const { address } = servers.adopt(await startSamlProvider({}), (server) => server.close());
+  const params = { service: "federation" };
+  const body = { kind: "saml", address: `${address}/metadata` };
+  await owner.call("PUT /sign-in-services/{service}", { params, body });
+  return { params };
+});
+
+const addDirectory = onceFor(async ({ servers }) => {
+  const base = "dc=university,dc=example";
+  const people = countTo(10).map((n) => ({ dn: `uid=${loginOf(n)},${base}`, uid: loginOf(n), entryUUID: `id-${n}` }));
+  const { address } = servers.use(await startScriptedLdap({ pages: [people] }));
+  return { body: { directory: { address, base, preset: "openldap", startTls: false } } };
+});
+
+const addScanFolder = onceFor(async ({ owner, servers }) => {
+  const { share, user } = servers.use(await startFileServer({ password }));
+  await owner.call("PUT /scanning", { body: { folder: { path: share, user, password } } });
+  return { body: { login: busiest } };
+});
+
+const addCloud = onceFor(async (campus) => {
+  const cloud = campus.servers.use(await startNextcloud());
+  await writeFile(join(cloud.files, "thesis.pdf"), onePagePdf());
+  await changeSettings(campus, { "clouds.nextcloud": cloud.address });
+  return cloud;
+});
+
+const params = { cloud: "nextcloud" };
+async function allowAtCloud(campus: Campus): Promise<RecipeInput> {
+  const cloud = await addCloud(campus);
+  const { page, ticket } = await campus.person.call("POST /me/clouds/{cloud}/sign-in", { params });
+  cloud.allow(page);
+  return { params, body: { ticket } };
+}
+
+const withPermission =
+  (body: object): Recipe =>
+  async (campus) => {
+    await campus.person.call("POST /me/clouds/{cloud}/permission", await allowAtCloud(campus));
+    return { params, body };
+  };
+
+export const serverRecipes: Recipes = {
+  "POST /mail/trial": withMail({ body: { to: "it@university.example" } }),
+  "POST /services/{name}/test": async (campus) => ({
+    ...(await addMailServer(campus).then(() => ({ params: { name: "mail" } }))),
+    caller: await signIn(campus.box, administrator),
+  }),
+  "POST /mail/mailbox/trial": addMailbox,
+  "POST /report-mails/{mail}/send": onceFor(async (campus) => {
+    await addMailServer(campus);
+    const body = { report: "users", span: "month", as: "csv", to: ["administrator"] };
+    return { params: { mail: (await campus.owner.call("POST /report-mails", { body })).id } };
+  }),
+  "POST /registration": describeNewcomer,
+  "POST /registration/confirmation": register,
+  "DELETE /locks/{kind}/{name}": async (campus) => {
+    await register(campus);
+    return { params: { kind: "registrations-of-address", name: "127.0.0.1" } };
+  },
+  "POST /webhooks": async (campus) => {
+    const { webhooks } = await campus.owner.call("GET /webhooks");
+    for (const { id } of webhooks) await campus.owner.call("DELETE /webhooks/{hook}", { params: { hook: id } });
+    return { body: await startReceiver(campus) };
+  },
+  "DELETE /webhooks/{hook}": addWebhook,
+  "POST /webhooks/{hook}/send": addWebhook,
+  "POST /session/entry": enterByCas,
+  "POST /session/proof/entry": async (campus) => {
+    const { caller, ...input } = await enterByCas(campus);
+    await caller.call("POST /session/entry", input);
+    return visitCas(campus, caller, "proof", loginOf(3));
+  },
+  "GET /sign-in-services/{service}/trial": async (campus) =>
+    visitCas(campus, await signIn(campus.box, administrator), "trial", loginOf(3)),
+  "POST /sign-in-services/{service}/refresh": addSaml,
+  "POST /sources/trial": addDirectory,
+  "POST /scanning/trial": addScanFolder,
+  "POST /me/clouds/{cloud}/sign-in": (campus) => addCloud(campus).then(() => ({ params })),
+  "POST /me/clouds/{cloud}/permission": allowAtCloud,
+  "DELETE /me/clouds/{cloud}/permission": withPermission({}),
+  "POST /me/clouds/{cloud}/folder": withPermission({ path: [] }),
+  "POST /me/clouds/{cloud}/documents": withPermission({ path: ["thesis.pdf"] }),
+};

@@ -1,0 +1,29 @@
+// Runs the benchmark's cases in its order on one tiny university, and repeats them as the benchmark does.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { errorMessage } from "../../../daemon/domain/error-message.ts";
+import { isSweep } from "../../runner/sweeps.ts";
+import type { Case } from "./case.ts";
+import { listIppCases } from "./ipp-cases.ts";
+import { listRouteCases } from "./route-cases.ts";
+import { listScreenCases } from "./screen-cases.ts";
+import { openTinyCampus } from "./tiny-campus.ts";
+
+test("every case succeeds, and each that changes something does so five times in a row", {
+  timeout: 900_000,
+  skip: !isSweep && "it takes minutes, so it runs in sweeps",
+}, async (t) => {
+  const campus = await openTinyCampus(t, 4);
+  const isWrite = ({ name }: Case): number => Number(/^(POST|PUT|PATCH|DELETE) /.test(name));
+  const cases = [...listRouteCases(), ...listIppCases(), ...listScreenCases()];
+  const problems: string[] = [];
+  for (const each of cases.toSorted((a, b) => isWrite(a) - isWrite(b))) {
+    const times = each.name.startsWith("GET ") ? 1 : 5;
+    try {
+      for (let n = 0; n < times; n++) await (await each.prepare(campus))(t.signal);
+    } catch (error) {
+      problems.push(`${each.name}: ${errorMessage(error)}`);
+    }
+  }
+  assert.deepEqual(problems, []);
+});
