@@ -49,17 +49,19 @@ function countWork(t: TestContext): { work: number } {
 async function compareWork(
   t: TestContext,
   listCases: (campus: TinyCampus) => readonly Case[],
+  options = { hasHistory: true },
 ): Promise<{ problems: string[]; judged: number }> {
   const counter = countWork(t);
-  const small = await openTinyCampus(t, 1);
-  const large = await openTinyCampus(t, scale);
+  const small = await openTinyCampus(t, 1, options);
+  const large = await openTinyCampus(t, scale, options);
+  await changeSomething(small);
+  await changeSomething(large);
   const waitUntilQuiet = async (): Promise<number> => {
     for (let before = -1; before !== counter.work; await systemClock.sleep(3)) before = counter.work;
     return counter.work;
   };
   const count = async (each: Case, campus: TinyCampus): Promise<{ work: number; lines: number }> => {
     const act = await each.prepare(campus);
-    await changeSomething(campus);
     const before = await waitUntilQuiet();
     const lines = await act(t.signal);
     return { work: counter.work - before, lines };
@@ -101,12 +103,16 @@ test("every route of the contract is measured or listed with a reason, and none 
 test("the paged lists, card to list, IPP's lists and the timers do work that grows no faster than the site", async (t) => {
   const isPaged = (name: (typeof routeNames)[number]): boolean =>
     name.startsWith("GET ") && !name.includes("{") && !routeOf(name).file && makePageCase(name).name !== name;
-  const { problems, judged } = await compareWork(t, (campus) => [
-    ...routeNames.filter(isPaged).map(makePageCase),
-    ...listScreenCases().filter(({ name }) => name === "screen list"),
-    ...listIppCases(),
-    ...listTimerCases(campus),
-  ]);
+  const { problems, judged } = await compareWork(
+    t,
+    (campus) => [
+      ...routeNames.filter(isPaged).map(makePageCase),
+      ...listScreenCases().filter(({ name }) => name === "screen list"),
+      ...listIppCases(),
+      ...listTimerCases(campus),
+    ],
+    { hasHistory: false },
+  );
   assert.deepEqual(problems, []);
   assert.ok(judged >= 5, `only ${judged} cases did enough work to be judged`);
 });

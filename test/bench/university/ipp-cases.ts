@@ -10,7 +10,10 @@ const all = keyword("requested-attributes", "all");
 
 const requests: Readonly<Record<string, IppRequest>> = {
   "Get-Jobs": { code: operations.getJobs, operation: [all] },
-  "Get-Jobs my-jobs": { code: operations.getJobs, operation: [all, attribute("my-jobs", tags.boolean, true)] },
+  "Get-Jobs my-jobs": {
+    code: operations.getJobs,
+    operation: [all, attribute("my-jobs", tags.boolean, true)],
+  },
   "Get-Jobs completed": { code: operations.getJobs, operation: [all, keyword("which-jobs", "completed")] },
   "Get-Printer-Attributes": { code: operations.getPrinterAttributes, operation: [all] },
   "CUPS-Get-Printers": { code: operations.cupsGetPrinters, operation: [all] },

@@ -133,7 +133,12 @@ function makeCase(name: ShortName, variant: Variant): Case {
     name: [name, ...choices, ...(variant.isScoped ? ["(one site)"] : [])].join(" "),
     prepare: async (campus) => {
       const trial = { caller: chooseCaller(campus, name, variant), choice };
-      const { caller = trial.caller, meanwhile, finish, ...given } = (await recipes[name]?.(campus, trial)) ?? {};
+      const {
+        caller = trial.caller,
+        meanwhile,
+        finish,
+        ...given
+      } = (await recipes[name]?.(campus, trial)) ?? {};
       const input = {
         ...given,
         params: { ...fillObject(toSchema(params), name), ...given.params, ...variant.params },

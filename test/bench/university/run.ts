@@ -80,7 +80,9 @@ const browsing = "waits while browsing";
 async function listCases(stage: Stage): Promise<Case[]> {
   const isWrite = ({ name }: Case): number => Number(/^(POST|PUT|PATCH|DELETE) /.test(name));
   const timers = await listTimerCases((await stage.open()).box);
-  return [...listRouteCases(), ...listIppCases(), ...listScreenCases(), ...timers].toSorted((a, b) => isWrite(a) - isWrite(b));
+  return [...listRouteCases(), ...listIppCases(), ...listScreenCases(), ...timers].toSorted(
+    (a, b) => isWrite(a) - isWrite(b),
+  );
 }
 
 const listUnmeasured = (): [string, string][] =>

@@ -1,13 +1,29 @@
 // The way to each screen of the terminal, for the person with the waiting jobs. The compiler asks for an
 // entry when a screen is added.
 import { operations } from "../../../daemon/ipp-protocol/codes.ts";
+import { until } from "../../e2e/box-process.ts";
 import { onePageRaster } from "../one-page.ts";
 import { payerKey } from "../../../daemon/terminals/payer-choice.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";
 import type { Campus } from "./campus.ts";
 import type { Case } from "./case.ts";
 import { listRules } from "./furnish.ts";
-import { addPerson, askIpp, leaveTerminal, newCard, newDigits, onceFor, openList, pressKeys, printJob, sendJob, sendLockedJob, sendSpecialJob, showCard, waitForScreen } from "./recipes/props.ts";
+import {
+  addPerson,
+  askIpp,
+  leaveTerminal,
+  newCard,
+  newDigits,
+  onceFor,
+  openList,
+  pressKeys,
+  printJob,
+  sendJob,
+  sendLockedJob,
+  sendSpecialJob,
+  showCard,
+  waitForScreen,
+} from "./recipes/props.ts";
 import { groupOf, printerOf } from "./size.ts";
 
 interface Way {
@@ -31,9 +47,15 @@ const addCardWithPin = onceFor(async (campus) => {
   return number;
 });
 
-async function refundJob(campus: Campus): Promise<void> {
-  const params = { job: await printJob(campus) };
-  await campus.owner.call("PUT /jobs/{job}/refund", { params, body: { reason: "Streaks" } });
+const setPrintedMessages = ({ owner }: Campus, notice: string | null): Promise<unknown> =>
+  owner.call("PATCH /settings", { body: { values: { "messages.printed": notice } } });
+
+/** Prints a job whose owner has to confirm the message about it. */
+async function printWithMessage(campus: Campus): Promise<void> {
+  await setPrintedMessages(campus, "confirm");
+  await printJob(campus);
+  await until("a message", async () => (await campus.person.call("GET /me/messages")).messages[0], 8_000);
+  await setPrintedMessages(campus, null);
 }
 
 /** Puts a job at the top of the list, and deletes it afterwards. */
@@ -75,7 +97,7 @@ const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
   pin: { step: async (campus) => showCard(campus, await addCardWithPin(campus)), arrange: addCardWithPin },
   message: { step: (campus) => showCard(campus, newCard(campus)) },
   opening: onTheWay("list"),
-  told: { arrange: refundJob, step: showCard },
+  told: { arrange: printWithMessage, step: showCard, undo: openList },
   list: { step: showCard },
   job: { before: "1", step: "#" },
   copies: { before: "1#", step: "1" },

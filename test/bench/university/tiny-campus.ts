@@ -1,13 +1,14 @@
 // A tiny university whose box runs in the test's process, with its timers kept until the test fires them.
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { startBox } from "../../../daemon/box.ts";
 import type { PlannedRun } from "../../../daemon/runtime/periodic-tasks.ts";
 import { connectToBox, newDirectory, removeDirectory } from "../../e2e/box-process.ts";
 import { type Campus, openCampus } from "./campus.ts";
-import { configOf } from "./furnish.ts";
+import { Caller } from "./caller.ts";
+import { configOf, type Furnishing, furnishingSteps } from "./furnish.ts";
 import { furnishOnce, type StartBox } from "./furnished-data.ts";
 import { activityOf, busiest, countTo, groupOf, type Size } from "./size.ts";
 
@@ -45,11 +46,24 @@ const startInProcess: StartBox = async (data, settings) => {
   return { ...connectToBox(data, box.ready), stop: () => box.stop() };
 };
 
+/** Leaving out the history saves two restarts of the box and the threads that count the ledger. */
+async function furnishWithoutHistory(site: Furnishing): Promise<void> {
+  for (const n of countTo(site.size.printers)) await mkdir(join(site.paper, String(n)));
+  for (const [name, step] of Object.entries(furnishingSteps))
+    if (step !== "stopped" && name !== "sums") await step(site);
+}
+
 /** Furnishes and opens a university of `times` the smallest size. It is closed when the test ends. */
-export async function openTinyCampus(t: TestContext, times: number): Promise<TinyCampus> {
+export async function openTinyCampus(
+  t: TestContext,
+  times: number,
+  { hasHistory = true } = {},
+): Promise<TinyCampus> {
   const size = sizeOf(times);
   const folder = await newDirectory();
-  await furnishOnce(folder, size, startInProcess);
+  const data = join(folder, "data");
+  if (hasHistory) await furnishOnce(folder, size, startInProcess);
+  else await mkdir(data);
   const timers = new Map<string, PlannedRun>();
   const keepRun = (message: unknown): void => {
     const run = message as PlannedRun;
@@ -58,7 +72,8 @@ export async function openTinyCampus(t: TestContext, times: number): Promise<Tin
   };
   let isStarting = true;
   subscribe("quoin:planned-run", keepRun);
-  const box = await startInProcess(join(folder, "data"), configOf(size));
+  const box = await startInProcess(data, configOf(size));
+  if (!hasHistory) await furnishWithoutHistory({ box, size, owner: new Caller(box, "owner"), paper: folder });
   const campus = await openCampus(box, size);
   isStarting = false;
   t.after(async () => {

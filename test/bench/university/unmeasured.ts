@@ -11,6 +11,8 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
   "it restarts the box, or changes its address or certificate": [
     "PUT /certificate",
     "DELETE /certificate",
+    "PUT /certificate/acme",
+    "POST /certificate/acme/order",
     "PUT /network",
     "POST /network/confirmation",
     "PUT /place",
@@ -20,16 +22,21 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "DELETE /restore",
     "POST /restore/start",
     "POST /first-run/terminal",
+  ],
+  "the university's terminals stand in its settings file, and the box refuses to change those": [
+    "POST /terminals/{terminal}/devices",
     "PATCH /terminals/{terminal}/devices/{device}",
     "DELETE /terminals/{terminal}/devices/{device}",
   ],
-  "it needs a copier, a coin acceptor, or somebody who shows a card meanwhile": [
-    "POST /copiers/{copier}/trial",
-  ],
-  "it uses up a lock, a shortage, a stray scan or a request, and no recipe makes one yet": [
-    "DELETE /overruns/{job}",
+  "it needs a port for SNMP or for scanners that the university's settings do not name": [
+    "POST /copiers/proposal",
     "PUT /scans/{scan}/owner",
     "POST /me/scans/{scan}/claim",
+  ],
+  "it watches one copier's counters for as long as somebody copies": ["POST /copiers/{copier}/trial"],
+  "it needs a printer that counts wrongly, and the university's printers count right": [
+    "PUT /jobs/{job}/approval",
+    "DELETE /overruns/{job}",
   ],
   "it works once in the life of a box": ["POST /setup", "DELETE /box/disk/recovery-key"],
   "it founds or changes a cluster, and the university has one box": [
@@ -50,13 +57,10 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "POST /cluster/invitations",
     "DELETE /cluster/invitations/{name}",
   ],
-  "it needs a server of the site or of a provider, which the university does not have": [
-    "PUT /certificate/acme",
-    "POST /certificate/acme/order",
+  "it points the box at the public servers of Microsoft, Google or a browser's maker": [
     "PUT /mail/oauth",
     "DELETE /mail/oauth",
     "POST /mail/oauth/trial",
-    "POST /session/link",
     "PUT /me/push",
     "DELETE /me/push",
   ],

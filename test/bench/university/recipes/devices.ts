@@ -1,30 +1,48 @@
 // Recipes for the routes of copiers, coin acceptors and card readers.
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { until } from "../../../e2e/box-process.ts";
-import { Caller } from "../caller.ts";
+import { Caller, type ShortName } from "../caller.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
-import { busiest, cardOf, password, printerOf, terminalOf } from "../size.ts";
-import { addCopier, copier, newCard, newName, onceFor } from "./props.ts";
+import { busiest, cardOf, password, terminalOf } from "../size.ts";
+import { addCopier, newCard, onceFor, signInNewPerson } from "./props.ts";
 
 /** The terminal with the coin acceptor. */
 const coinTerminal = { terminal: terminalOf(1) };
 
-/** Signs the busiest person in at a new touch screen of a terminal, and returns that screen. */
-async function signInAt({ box, owner }: Campus, params: { terminal: string }): Promise<Caller> {
+/** Signs a person in at a new touch screen of a terminal, and returns that screen. */
+async function signInAt(
+  { box, owner }: Campus,
+  params: { terminal: string },
+  login = busiest,
+): Promise<Caller> {
   const kiosk = new Caller(box, "browser");
-  await kiosk.call("POST /kiosk", { body: await owner.call("POST /terminals/{terminal}/screens", { params }).then(({ token }) => ({ token })) });
+  const { token } = await owner.call("POST /terminals/{terminal}/screens", { params });
+  await kiosk.call("POST /kiosk", { body: { token } });
   const press = (keys: string) => owner.call("POST /terminals/{terminal}/keys", { params, body: { keys } });
   await until("the idle screen", async () => (await press("*")).state === "idle" || undefined, 8_000);
-  await kiosk.call("POST /kiosk/sign-in", { body: { login: busiest, secret: password } });
+  await kiosk.call("POST /kiosk/sign-in", { body: { login, secret: password } });
   return kiosk;
 }
 
+const sendUntilTaken = (caller: Caller, name: ShortName, body: object): Promise<true> =>
+  until(name, async () => (await caller.send(name, { body })).status < 400 || undefined, 8_000);
+
+/** The time that the slot is given to open again after a coin has been booked. */
+const reopenMs = 300;
 const coin = { amount: 10_000 };
-const atCoinAcceptor = async (campus: Campus): Promise<RecipeInput & { caller: Caller }> => ({
-  caller: await signInAt(campus, coinTerminal),
-  params: coinTerminal,
-  body: coin,
-});
+
+/** Signs a new person in at the coin acceptor, and drops a first coin as soon as its slot is open. */
+async function atCoinAcceptor(campus: Campus): Promise<RecipeInput> {
+  const { login } = await signInNewPerson(campus);
+  const caller = await signInAt(campus, coinTerminal, login);
+  await sendUntilTaken(caller, "POST /kiosk/coins", coin);
+  const isCredited = async (): Promise<true | undefined> =>
+    (await campus.owner.call("GET /users/{login}", { params: { login } })).balance > 0 || undefined;
+  await until("the coin's credit", isCredited, 8_000);
+  await systemClock.sleep(reopenMs);
+  return { caller, params: coinTerminal, body: coin };
+}
 
 const addCopierAtTerminal = onceFor(async ({ owner }) => {
   const terminal = terminalOf(0);
@@ -36,12 +54,11 @@ const addCopierAtTerminal = onceFor(async ({ owner }) => {
 const copy: Recipe = async (campus) => {
   const caller = await signInAt(campus, await addCopierAtTerminal(campus));
   const body = { function: "copy", pages: 1 };
-  const isOpen = async () => (await caller.send("POST /kiosk/copies", { body })).status < 400 || undefined;
-  await until("the copier to open", isOpen, 8_000);
+  await sendUntilTaken(caller, "POST /kiosk/copies", body);
   return { caller, body };
 };
 
-/** Uploads the counters of every person who has a code, each a page higher than in the last file. */
+/** Uploads the counters of one person, higher than in the last file. */
 const counterFile: Recipe = async (campus) => {
   const { params } = await addCopier(campus);
   const { code } = await campus.person.call("GET /me/copier-code");
@@ -53,15 +70,10 @@ const whileShowingCard =
   (chooseCard: (campus: Campus) => string): Recipe =>
   (campus) => {
     const body = { number: chooseCard(campus) };
-    const meanwhile = () => campus.owner.call("POST /terminals/{terminal}/card", { params: coinTerminal, body });
+    const meanwhile = () =>
+      campus.owner.call("POST /terminals/{terminal}/card", { params: coinTerminal, body });
     return { params: coinTerminal, meanwhile };
   };
-
-async function addTerminal(campus: Campus): Promise<{ params: { terminal: string }; body: object }> {
-  const params = { terminal: newName(campus) };
-  await campus.owner.call("PUT /terminals/{terminal}", { params, body: { printers: [printerOf(0)] } });
-  return { params, body: { driver: "simulated-reader" } };
-}
 
 export const deviceRecipes: Recipes = {
   "POST /terminals/{terminal}/coins": async (campus) => ({
@@ -69,15 +81,9 @@ export const deviceRecipes: Recipes = {
     caller: campus.owner,
   }),
   "POST /kiosk/coins": atCoinAcceptor,
-  "POST /kiosk/coins/return": async (campus) => {
-    const { caller } = await atCoinAcceptor(campus);
-    await caller.call("POST /kiosk/coins", { body: coin });
-    return { caller };
-  },
-  "POST /copiers/proposal": () => ({ body: { address: copier.address } }),
+  "POST /kiosk/coins/return": atCoinAcceptor,
   "POST /copiers/{copier}/codes": counterFile,
   "POST /kiosk/copies": copy,
   "POST /terminals/{terminal}/forms": whileShowingCard(() => cardOf(0)),
   "POST /terminals/{terminal}/card-readings": whileShowingCard(newCard),
-  "POST /terminals/{terminal}/devices": addTerminal,
 };

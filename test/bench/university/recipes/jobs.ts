@@ -147,7 +147,6 @@ export const jobRecipes: Recipes = {
     params: { job: await sendLockedJob(campus) },
     body: { secret: jobPin },
   }),
-  "PUT /jobs/{job}/approval": async (campus) => ({ params: { job: await printJob(campus) } }),
   "POST /jobs/{job}/stop": stuckJob,
   "POST /me/jobs/{job}/stop": stuckJob,
   "POST /jobs/{job}/queue": async (campus, trial) => ({

@@ -5,7 +5,15 @@ import { until } from "../../../e2e/box-process.ts";
 import { type Campus, signIn } from "../campus.ts";
 import { dayOf, listRules } from "../furnish.ts";
 import type { Recipe, Recipes } from "../recipe.ts";
-import { activityOf, administrator, countTo, groupOf, loginOf, printerOf } from "../size.ts";
+import {
+  activityOf,
+  administrator,
+  countTo,
+  groupOf,
+  loginOf,
+  printerOf,
+  siteAdministrator,
+} from "../size.ts";
 import { after, putAndDelete } from "./paired.ts";
 import {
   addContract,
@@ -74,13 +82,14 @@ const reportUnknownPayment: Recipe = async (campus) => {
 /** Has an administrator ask for a top-up that needs approval, and switches approvals off again. */
 const requestLargeTopUp: Recipe = async ({ box, owner }) => {
   await owner.call("PUT /approvals", { body: { amount: 200_000, people: 20 } });
-  const author = await signIn(box, administrator);
+  const author = await signIn(box, siteAdministrator);
   await author.send("POST /users/{login}/top-ups", {
     params: { login: loginOf(2) },
     body: { amount: 300_000, reason },
   });
   const { acts } = await owner.call("GET /approvals");
   return {
+    caller: await signIn(box, administrator),
     params: { act: acts.find(({ state }: { state: string }) => state === "waiting").id },
     finish: () => owner.call("PUT /approvals", { body: { amount: 0, people: 0 } }),
   };
@@ -163,9 +172,9 @@ export const moneyRecipes: Recipes = {
   "POST /tills/{till}/count": async (campus) => ({ ...(await openTill(campus)), body: { cash: 10_000 } }),
   "POST /tills/{till}/explanations": async (campus) => {
     const { params } = await openTill(campus);
-    await campus.owner.call("POST /tills/{till}/count", { params, body: { cash: 9_000, reason } });
+    await campus.owner.call("POST /tills/{till}/count", { params, body: { cash: 9_000 } });
     const { lines } = await campus.owner.call("GET /tills/{till}/lines", { params });
-    const { line } = lines.find(({ kind }: { kind: string }) => kind === "difference");
+    const { line } = lines.find(({ act }: { act: string }) => act === "difference");
     return { params, body: { line } };
   },
   "POST /payment-findings/{finding}/settlement": reportUnknownPayment,

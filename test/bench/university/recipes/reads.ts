@@ -21,9 +21,9 @@ import {
 
 export const waitingJob: Recipe = async (campus) => ({ params: { job: (await listWaitingJobs(campus))[0] } });
 
-/** Closes an early month of the history, so that many months remain for the case that closes one. */
+/** Closes a month of ten months ago, so that several remain for the case that closes one. */
 export const closeMonth = onceFor(async ({ owner }) => {
-  const { month = dayOf(historyDays - 60).slice(0, 7) } = await owner.call("GET /budget-statements");
+  const { month = dayOf(300).slice(0, 7) } = await owner.call("GET /budget-statements");
   return owner.call("PUT /closed-months/{month}", { params: { month } });
 });
 

@@ -17,7 +17,7 @@ import { Caller } from "../caller.ts";
 import { type Campus, signIn } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { administrator, busiest, countTo, loginOf, password } from "../size.ts";
-import { newName, onceFor } from "./props.ts";
+import { addPerson, newName, onceFor } from "./props.ts";
 
 const changeSettings = ({ owner }: Campus, values: Readonly<Record<string, string>>): Promise<unknown> =>
   owner.call("PATCH /settings", { body: { values } });
@@ -33,6 +33,22 @@ const addMailServer = onceFor(async (campus) => {
   });
   return server;
 });
+
+/** Waits for a mail to an address, and returns its text. */
+async function readMail(campus: Campus, address: string): Promise<string> {
+  const { text } = await (await addMailServer(campus)).mail(({ to }) => to.includes(address));
+  const body = text.slice(text.indexOf("\n\n"));
+  if (/encoding: base64/i.test(text)) return Buffer.from(body, "base64").toString();
+  return body.replaceAll("=\n", "").replaceAll(/=[0-9A-F]{2}/g, " ");
+}
+
+const mailLink: Recipe = async (campus) => {
+  await addMailServer(campus);
+  const { login } = await addPerson(campus);
+  await campus.owner.call("POST /slips", { body: { logins: [login], by: "mail" } });
+  const [, link] = /welcome#(\S+)/.exec(await readMail(campus, `${login}@university.example`)) ?? [];
+  return { body: { link } };
+};
 
 const withMail =
   (input: RecipeInput): Recipe =>
@@ -65,8 +81,7 @@ async function register(campus: Campus): Promise<RecipeInput> {
   const { body } = await describeNewcomer(campus);
   const caller = new Caller(campus.box, "browser");
   const { token } = await caller.call("POST /registration", { body: { ...body, name: "Newcomer" } });
-  const { text } = await (await addMailServer(campus)).mail(({ to }) => to.includes(body.email));
-  const [, code] = /\s(\d{6})\b/.exec(text.slice(text.indexOf("\r\n\r\n"))) ?? [];
+  const [code] = /\b\d{6}\b/.exec(await readMail(campus, body.email)) ?? [];
   return { caller, body: { token, code } };
 }
 
@@ -76,20 +91,35 @@ const startReceiver = onceFor(async ({ servers }) => {
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, topics: ["jobs", "money"] };
 });
 
+/** Removes the earlier webhooks, so that they do not pile up. */
+async function prepareWebhook(campus: Campus): Promise<RecipeInput> {
+  const { webhooks } = await campus.owner.call("GET /webhooks");
+  for (const { id } of webhooks) await campus.owner.call("DELETE /webhooks/{hook}", { params: { hook: id } });
+  return { body: await startReceiver(campus) };
+}
+
 async function addWebhook(campus: Campus): Promise<{ params: { hook: string } }> {
-  const { id } = await campus.owner.call("POST /webhooks", { body: await startReceiver(campus) });
+  const { id } = await campus.owner.call("POST /webhooks", await prepareWebhook(campus));
   return { params: { hook: id } };
 }
 
 const addCas = onceFor(async ({ owner, servers }) => {
   const { address } = servers.adopt(await startCasServer({}), (server) => server.close());
   const params = { service: "school" };
-  await owner.call("PUT /sign-in-services/{service}", { params, body: { kind: "cas", address, offered: true } });
+  await owner.call("PUT /sign-in-services/{service}", {
+    params,
+    body: { kind: "cas", address, offered: true },
+  });
   return params;
 });
 
 /** Sends a browser to the CAS server and back. */
-async function visitCas(campus: Campus, caller: Caller, purpose: string, login: string): Promise<RecipeInput> {
+async function visitCas(
+  campus: Campus,
+  caller: Caller,
+  purpose: string,
+  login: string,
+): Promise<RecipeInput> {
   const params = await addCas(campus);
   const page = await caller.follow(`/sign-in/${params.service}?for=${purpose}`);
   const { pathname, search } = await logIn(page, "username", login);
@@ -105,14 +135,18 @@ async function enterByCas(campus: Campus): Promise<RecipeInput & { caller: Calle
 const addSaml = onceFor(async ({ owner, servers }) => {
   const { address } = servers.adopt(await startSamlProvider({}), (server) => server.close());
   const params = { service: "federation" };
-  const body = { kind: "saml", address: `${address}/metadata` };
+  const body = { kind: "saml", metadataAddress: `${address}/metadata` };
   await owner.call("PUT /sign-in-services/{service}", { params, body });
   return { params };
 });
 
 const addDirectory = onceFor(async ({ servers }) => {
   const base = "dc=university,dc=example";
-  const people = countTo(10).map((n) => ({ dn: `uid=${loginOf(n)},${base}`, uid: loginOf(n), entryUUID: `id-${n}` }));
+  const people = countTo(10).map((n) => ({
+    dn: `uid=${loginOf(n)},${base}`,
+    uid: loginOf(n),
+    entryUUID: `id-${n}`,
+  }));
   const { address } = servers.use(await startScriptedLdap({ pages: [people] }));
   return { body: { directory: { address, base, preset: "openldap", startTls: false } } };
 });
@@ -147,10 +181,10 @@ const withPermission =
 
 export const serverRecipes: Recipes = {
   "POST /mail/trial": withMail({ body: { to: "it@university.example" } }),
-  "POST /services/{name}/test": async (campus) => ({
-    ...(await addMailServer(campus).then(() => ({ params: { name: "mail" } }))),
-    caller: await signIn(campus.box, administrator),
-  }),
+  "POST /services/{name}/test": async (campus) => {
+    await addMailServer(campus);
+    return { params: { name: "mail" }, caller: await signIn(campus.box, administrator) };
+  },
   "POST /mail/mailbox/trial": addMailbox,
   "POST /report-mails/{mail}/send": onceFor(async (campus) => {
     await addMailServer(campus);
@@ -163,13 +197,10 @@ export const serverRecipes: Recipes = {
     await register(campus);
     return { params: { kind: "registrations-of-address", name: "127.0.0.1" } };
   },
-  "POST /webhooks": async (campus) => {
-    const { webhooks } = await campus.owner.call("GET /webhooks");
-    for (const { id } of webhooks) await campus.owner.call("DELETE /webhooks/{hook}", { params: { hook: id } });
-    return { body: await startReceiver(campus) };
-  },
+  "POST /webhooks": prepareWebhook,
   "DELETE /webhooks/{hook}": addWebhook,
   "POST /webhooks/{hook}/send": addWebhook,
+  "POST /session/link": mailLink,
   "POST /session/entry": enterByCas,
   "POST /session/proof/entry": async (campus) => {
     const { caller, ...input } = await enterByCas(campus);
