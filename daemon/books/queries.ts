@@ -332,13 +332,15 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
   if (words.length > 0) addCondition(...buildSearchCondition(words.join(" "), line, query.titlesOf));
   const select = (columns: string, ...extraConditions: string[]): string =>
     `SELECT ${columns} FROM row WHERE ${[...where, ...extraConditions].join(" AND ")}`;
-  return books.guard(() => ({
-    jobs: books.database
+  return books.guard(() => {
+    const jobs = books.database
       .prepare(`${select("json", `seq < ${seqOfRowId}`)} ORDER BY seq DESC LIMIT ?`)
       .all(...values, before ?? "", limit)
-      .map(({ json }) => books.row(json) as JobRow),
-    total: Number(books.database.prepare(select("count(*) AS total")).get(...values)?.total),
-  }));
+      .map(({ json }) => books.row(json) as JobRow);
+    // A first page that is not full holds all matches, so the rows need not be scanned again.
+    if (before === undefined && jobs.length < limit) return { jobs, total: jobs.length };
+    return { jobs, total: Number(books.database.prepare(select("count(*) AS total")).get(...values)?.total) };
+  });
 }
 
 export interface UserUsage {

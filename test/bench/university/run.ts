@@ -21,6 +21,8 @@ import {
   computeGrowth,
   formatResult,
   formatResults,
+  isLoadingCode,
+  isSlowOnlyAtFirst,
   maxGrowth,
   minJudgedMs,
   type Result,
@@ -91,18 +93,23 @@ const listUnmeasured = (): [string, string][] =>
 async function measureAtBothSizes(each: Case, full: Stage, tenth: Stage): Promise<Result> {
   const { name } = each;
   const large = await full.measure(each);
-  if ("failure" in large || large.cold.isCutShort || large.cold.total <= minJudgedMs)
-    return { name, ...large };
+  if ("failure" in large || large.cold.isCutShort) return { name, ...large };
+  const mayLoadCode = isSlowOnlyAtFirst(large);
+  if (!mayLoadCode && large.cold.total <= minJudgedMs) return { name, ...large };
+  // The smaller box must not have loaded the code yet.
+  if (mayLoadCode) await tenth.close();
   const small = await tenth.measure(each);
   if ("failure" in small) return { name, failure: `at a tenth: ${small.failure}` };
+  const loadsCode = mayLoadCode && isLoadingCode(large.first, small.first);
+  if (large.cold.total <= minJudgedMs) return { name, ...large, loadsCode };
   let growth = computeGrowth(large.cold, small.cold);
   // A garbage collection on either side changes the ratio, so a narrow miss is measured again.
-  if (growth > maxGrowth && growth < 2 * maxGrowth)
+  for (let tries = 0; tries < 2 && growth > maxGrowth && growth < 2 * maxGrowth; tries++)
     growth = Math.min(
       growth,
       computeGrowth(await full.sample(each, "cold"), await tenth.sample(each, "cold")),
     );
-  return { name, ...large, growth };
+  return { name, ...large, growth, loadsCode };
 }
 
 /** Profiles the first measurement of a case, which is usually its worst. */

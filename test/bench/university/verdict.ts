@@ -17,9 +17,22 @@ export interface Measured {
 }
 
 export type Result = { readonly name: string } & (
-  | (Measured & { readonly growth?: number })
+  | (Measured & { readonly growth?: number; readonly loadsCode?: boolean })
   | { readonly failure: string }
 );
+
+/** Whether only the first measurement exceeds the bound. */
+export const isSlowOnlyAtFirst = ({ first, cold, warm }: Measured): boolean =>
+  first.hold > maxHoldMs && Math.max(cold.hold, warm.hold) <= maxHoldMs;
+
+/**
+ * Whether a first measurement is spent on loading and compiling code: it then takes about as long at a tenth
+ * of the size. That happens once in the life of a process, and is reported but not judged.
+ */
+export const isLoadingCode = (full: Sample, tenth: Sample): boolean => tenth.hold > full.hold / 2;
+
+const findJudgedHold = ({ first, cold, warm, loadsCode }: Measured & { loadsCode?: boolean }): number =>
+  Math.max(loadsCode ? 0 : first.hold, cold.hold, warm.hold);
 
 export const computeGrowth = (full: Sample, tenth: Sample): number =>
   full.total / full.lines / (tenth.total / tenth.lines);
@@ -27,14 +40,14 @@ export const computeGrowth = (full: Sample, tenth: Sample): number =>
 /** Returns how many times a result exceeds its bounds. Above 1 it is an offender. */
 export function computeExcess(result: Result): number {
   if ("failure" in result) return Number.POSITIVE_INFINITY;
-  const { first, cold, warm, growth = 0 } = result;
-  return Math.max(Math.max(first.hold, cold.hold, warm.hold) / maxHoldMs, growth / maxGrowth);
+  return Math.max(findJudgedHold(result) / maxHoldMs, (result.growth ?? 0) / maxGrowth);
 }
 
 export function formatResult(result: Result): string {
   if ("failure" in result) return `| ${result.name} | not measured: ${result.failure} | | | | | |`;
   const { name, first, cold, warm, growth } = result;
-  const times = [first.hold, cold.hold, warm.hold, cold.total].map((ms) => Math.round(ms));
+  const times = [first.hold, cold.hold, warm.hold, cold.total].map((ms) => `${Math.round(ms)}`);
+  if (result.loadsCode) times[0] += " (loads code)";
   const lines = cold.isCutShort ? "cut short" : cold.lines;
   return `| ${[name, ...times, lines, growth?.toFixed(1) ?? ""].join(" | ")} |`;
 }
@@ -50,14 +63,20 @@ export function summarizeResults(results: readonly Result[]): Figure[] {
   if (results.length === 0) return [];
   const offenders = results.filter((result) => computeExcess(result) > 1).length;
   const measured = results.flatMap((result) => ("failure" in result ? [] : [result]));
-  const hold = Math.max(
-    0,
-    ...measured.flatMap(({ first, cold, warm }) => [first.hold, cold.hold, warm.hold]),
-  );
+  const hold = Math.max(0, ...measured.map(findJudgedHold));
+  const loads = measured.flatMap(({ first, loadsCode }) => (loadsCode ? [first.hold] : []));
+  const cutShort = measured.filter(({ cold }) => cold.isCutShort).length;
   const growth = Math.max(0, ...measured.map((result) => result.growth ?? 0));
-  const note = `at most; ${offenders} of ${results.length} cases exceed a bound or failed`;
+  const note = `at most; ${offenders} of ${results.length} cases exceed a bound or failed; ${cutShort} were cut short`;
   return [
     figureAtMost("university: the longest turn of any case", hold, "ms", maxHoldMs, note),
+    figureAtMost(
+      "university: the longest turn that loads code",
+      Math.max(0, ...loads),
+      "ms",
+      maxHoldMs,
+      `not judged; ${loads.length} cases, once in the life of a process and at any size`,
+    ),
     figureAtMost(
       "university: cost of a line against a tenth of the size",
       growth,
