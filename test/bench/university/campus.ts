@@ -5,10 +5,10 @@ import {
   administrator,
   busiest,
   groupOf,
-  loginOf,
   password,
   type Size,
   siteAdministrator,
+  sites,
   terminalOf,
 } from "./size.ts";
 
@@ -37,6 +37,8 @@ export async function signIn(box: TestBox, login: string): Promise<Caller> {
 }
 
 let lastNumber = 0;
+/** This person is in no list, so no source forbids changing their name. */
+const changingPerson = "newcomer";
 
 export async function openCampus(box: TestBox, size: Size): Promise<Campus> {
   const owner = new Caller(box, "owner");
@@ -45,6 +47,7 @@ export async function openCampus(box: TestBox, size: Size): Promise<Campus> {
     params: { terminal: terminalOf(0) },
   });
   await kiosk.call("POST /kiosk", { body: { token } });
+  await owner.call("POST /users", { body: { login: changingPerson, site: sites[0] } });
   const servers = new AsyncDisposableStack();
   return {
     box,
@@ -63,7 +66,7 @@ export async function openCampus(box: TestBox, size: Size): Promise<Campus> {
 /** Changes a person, an account and a group, so that what the box has kept about them is out of date. */
 export async function changeSomething({ owner, nextNumber }: Campus): Promise<void> {
   const n = nextNumber();
-  const params = { login: loginOf(1), name: groupOf(1) };
+  const params = { login: changingPerson, name: groupOf(1) };
   await owner.call("PATCH /users/{login}", { params, body: { name: `Name ${n}`, groups: [groupOf(n % 2)] } });
   await owner.call("POST /users/{login}/top-ups", { params, body: { amount: 100, reason: "Change" } });
   await owner.call("PUT /groups/{name}", { params, body: { title: `Title ${n}` } });

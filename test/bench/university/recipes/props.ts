@@ -35,7 +35,7 @@ export function onceFor<Result>(
 
 export const newName = ({ nextNumber }: Campus): string => `new-${nextNumber()}`;
 export const newCard = ({ nextNumber }: Campus): string => `FEED${String(nextNumber()).padStart(6, "0")}`;
-export const newDigits = ({ nextNumber }: Campus): string => String(83_920_617 + 1_009 * nextNumber());
+export const newDigits = ({ nextNumber }: Campus): string => String(8_392_061_754 + 1_009 * nextNumber());
 
 export async function addPerson(campus: Campus): Promise<{ login: string; id: string }> {
   const login = newName(campus);

@@ -37,6 +37,8 @@ const afterClosing: Recipe = (campus) => closeMonth(campus).then(() => ({}));
 /** Some filters belong to one report only. */
 const report: Recipe = (_, { choice }) => {
   if ("cause" in choice) return { params: { report: "alerts" } };
+  // A PDF has too few lines for all people.
+  if (choice["as"] === "pdf") return { params: { report: "printers" } };
   if ("by" in choice) return { params: { report: "savings" } };
   return choice["report"] === "statement" ? { query: { user: busiest } } : {};
 };
