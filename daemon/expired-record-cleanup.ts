@@ -5,7 +5,14 @@ import type { Books } from "./books/index.ts";
 import type { Account } from "./domain/account.ts";
 import { readBookedPayment } from "./domain/booked-payment.ts";
 import { dateAt, firstDayOfNextSpan } from "./domain/calendar.ts";
-import { type AccountId, type CommandId, ownerOf, type UserId, isUserAccount } from "./domain/ids.ts";
+import {
+  type AccountId,
+  type CommandId,
+  executedCommandId,
+  ownerOf,
+  type UserId,
+  isUserAccount,
+} from "./domain/ids.ts";
 import {
   isMailOrderOld,
   type MailOrder,
@@ -33,6 +40,13 @@ import type { IdempotencyRecord } from "./state/keys.ts";
  */
 export const idempotencyRetentionMs = 24 * hourMs;
 /**
+ * How long the result of a command that wrote no ledger row is stored. The ledger cannot rebuild that result,
+ * so a later repeat is refused.
+ */
+const resultWithoutRowRetentionMs = 60 * 24 * hourMs;
+/** Commands recorded per transaction. A stored result can be 64 KiB long, and a transaction 1 MB. */
+const recordingBatchSize = 12;
+/**
  * How long quota counters are kept after their period ends, so that setting the clock forward a few days and
  * back does not reset them.
  */
@@ -57,7 +71,7 @@ const paidRetentionMs = 60 * 24 * hourMs;
 const unpaidRetentionMs = 30 * 24 * hourMs;
 
 export interface TrimmingParts {
-  readonly accounting: Pick<BoxAccounting, "trim" | "query">;
+  readonly accounting: Pick<BoxAccounting, "trim" | "query" | "execute">;
   readonly books: Pick<Books, "findCommand">;
   readonly clock: Pick<Clock, "now" | "sleep">;
   /** The store revision up to which every box of the cluster has copied rows into its ledger. */
@@ -69,13 +83,7 @@ export interface TrimmingParts {
   readonly isClockRight?: boolean;
 }
 
-/**
- * Deletes obsolete records from the store and returns how many were deleted. A command's stored result (its
- * idempotency record) prevents the command from running twice. It is deleted only once a repeat can be
- * detected in another way: the ledger has the command's row or, for a command that releases a job, the job is
- * gone. So a wrong clock cannot make a command run twice. The stored results of other commands that wrote no
- * ledger row are kept.
- */
+/** Deletes obsolete records from the store and returns how many were deleted. */
 export async function trimStore({
   accounting,
   books,
@@ -86,18 +94,7 @@ export async function trimStore({
   const now = clock.now();
   const breathe = (): Promise<void> => clock.sleep(0);
   const isOld = isOldAt(now);
-  const isRedundant = ({ fingerprint, outcome }: IdempotencyRecord, id: string): boolean => {
-    if (isRefusal(outcome)) return true; // any retry of a refused command has long since arrived
-    const command = JSON.parse(fingerprint) as Command;
-    if (command.name === "reserve") return accounting.query({ name: "job", id: command.job }) === undefined;
-    return books.findCommand(id as CommandId).length > 0;
-  };
-  const receipts = await accounting.trim(
-    "/k/receipt/",
-    (record, id, revision) =>
-      revision <= allHave && isOld(record.at, idempotencyRetentionMs) && isRedundant(record, id),
-    breathe,
-  );
+  const receipts = await trimIdempotencyRecords({ accounting, books, clock, allHave, isClockRight });
   const locks = await accounting.trim(
     "/q/lock/",
     ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
@@ -123,6 +120,39 @@ const isOldAt =
     Math.abs(now - at) >= retentionMs;
 
 type TrimmingAccess = Pick<TrimmingParts, "accounting" | "clock">;
+
+/**
+ * Deletes the stored results of commands (idempotency records), which prevent a command from running twice.
+ * One is deleted only once a repeat can be detected in another way: every ledger has a row for the command
+ * or, for a command that releases a job, the job is gone. So a wrong clock cannot make a command run twice. A
+ * command that wrote no row under its id is given one, and a later call deletes its result.
+ */
+async function trimIdempotencyRecords(parts: Required<TrimmingParts>): Promise<number> {
+  const { accounting, books, clock, allHave, isClockRight } = parts;
+  const isOld = isOldAt(clock.now());
+  const withoutRow: CommandId[] = [];
+  const isRedundant = ({ fingerprint, outcome, at, recorded }: IdempotencyRecord, id: CommandId): boolean => {
+    if (isRefusal(outcome)) return true; // any retry of a refused command has long since arrived
+    const command = JSON.parse(fingerprint) as Command;
+    if (command.name === "reserve") return accounting.query({ name: "job", id: command.job }) === undefined;
+    if (books.findCommand(recorded ? executedCommandId(id) : id).length > 0) return true;
+    if (!recorded && isClockRight && isOld(at, resultWithoutRowRetentionMs)) withoutRow.push(id);
+    return false;
+  };
+  const deleted = await accounting.trim(
+    "/k/receipt/",
+    (record, id, revision) =>
+      revision <= allHave && isOld(record.at, idempotencyRetentionMs) && isRedundant(record, id as CommandId),
+    () => clock.sleep(0),
+  );
+  const by = { kind: "box", name: "cleanup" } as const;
+  for (let i = 0; i < withoutRow.length; i += recordingBatchSize) {
+    const commands = withoutRow.slice(i, i + recordingBatchSize);
+    // A cluster refuses this until all its boxes are upgraded. The results then stay for a later call.
+    if (isRefusal(await accounting.execute({ name: "record-executed", by, commands }))) break;
+  }
+  return deleted;
+}
 
 /** Deletes the queued mails that no box has sent in time, and forgets old incoming mails. */
 async function trimMails({ accounting, clock }: TrimmingAccess): Promise<void> {

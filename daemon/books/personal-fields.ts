@@ -2,6 +2,7 @@
 // hash that proves it unchanged. That hash is computed from a salted hash of each personal value, not from
 // the value itself. A value can therefore be erased later, and the ledger still verifies.
 import { hash } from "node:crypto";
+import { type CommandId, executedCommandId } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
 
 /**
@@ -160,7 +161,7 @@ export const hasReservedFields = (row: object): boolean => "words" in row || "se
 /**
  * Replaces the login in an API action id (`http.LOGIN.KEY`) with its hash. KEY, the idempotency key, stays
  * readable so that callers can find the ledger row. If KEY contains a name that occurs in the row, it is
- * hashed too.
+ * hashed too. The id of a command that is only recorded as executed is always hashed whole.
  */
 export function anonymizeActionId(actionId: string, row: object): string {
   const at = actionId.lastIndexOf(".");
@@ -186,10 +187,14 @@ export const listStoredActionIds = (actionId: string): readonly string[] => [
   ]),
 ];
 
-const hashActionIdPrefix = (actionId: string, end: number): string =>
-  actionId.startsWith("http.")
+const executedPrefix = executedCommandId("" as CommandId);
+
+function hashActionIdPrefix(actionId: string, end: number): string {
+  if (actionId.startsWith(executedPrefix)) return executedPrefix + hash("sha256", actionId, "base64url");
+  return actionId.startsWith("http.")
     ? `http.${hash("sha256", actionId.slice(0, end), "base64url")}${actionId.slice(end)}`
     : actionId;
+}
 
 /** Returns the row as originally submitted (without salts), minus the `deleted` fields. */
 function toOriginalRow(row: KeptRow, deleted: readonly string[]): Fields {

@@ -162,6 +162,7 @@ export const auditActs = {
   "report mail removed": { thing: "data" },
   "webhook set": { thing: "data", detail: "text" },
   "webhook removed": { thing: "data" },
+  "request remembered": { thing: "data" },
   "diagnostics downloaded": { thing: "data" },
   "backup asked": { thing: "data" },
   "backup restored": { thing: "data" },

@@ -21,7 +21,8 @@ export function findJobAct(
 
 /** Says whether a row is a change: an audit row, or an operator's act on money, a till or a job. */
 export function isChangeRow(row: Row): row is ChangeRow {
-  if (row.kind === "audit") return true;
+  // A request that is only remembered against repeats changed nothing at that time.
+  if (row.kind === "audit") return row.act !== "request remembered";
   if (row.kind === "job") return findJobAct(row) !== undefined;
   if (row.kind === "charge" && row.movedFrom === undefined) return false;
   return row.by.kind === "operator" && row.kind !== "attempt" && row.kind !== "alert";

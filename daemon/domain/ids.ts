@@ -172,3 +172,9 @@ export const undoIdOf = (id: string): CommandId => `${id}.back` as CommandId;
 /** The id of the command of an API request, from its caller's name and its idempotency key. */
 export const requestCommandId = (caller: string, key: string): CommandId =>
   `http.${caller}.${key}` as CommandId;
+
+/**
+ * The id under which the ledger records that a command was executed, if it wrote no row under its own id. The
+ * ledger holds only a hash of the command's id.
+ */
+export const executedCommandId = (id: CommandId): CommandId => `executed.${id}` as CommandId;

@@ -379,7 +379,7 @@ export class Offline {
       const uncovered = this.#overlay.clear();
       await this.#overlayJournal(drained, uncovered);
     }
-    await journal.discardUpTo(Math.min(safe, drained));
+    await this.#discardUpTo(Math.min(safe, drained));
     this.#updateStatus();
   }
 
@@ -396,7 +396,19 @@ export class Offline {
     for await (const entries of journal.entries(sequence - 1)) lastAt = entries.at(-1)?.at;
     if (lastAt === undefined || lastAt >= before) return;
     await journal.rotate();
-    await journal.discardUpTo(sequence);
+    await this.#discardUpTo(sequence);
+  }
+
+  /**
+   * Deletes booked entries of the journal, and with them the sums of quota periods that are over. This box's
+   * clock does not decide that: a period is over once the cluster has deleted the allowance that those entries
+   * were booked to.
+   */
+  #discardUpTo(sequence: number): Promise<void> {
+    const { copy, box, journal } = this.#parts;
+    const isOver = (account: AccountId): boolean =>
+      copy.get(keys.allowance(box, account)) === undefined && readEpoch(copy, box).drained >= sequence;
+    return journal.discardUpTo(sequence, (discarded) => journal.sum.forgetPeriods(discarded, isOver));
   }
 
   #updateStatus(): void {

@@ -2,8 +2,9 @@
 // given back is never read from the replica of the state, which may lag.
 
 import { type AccountId, type ReservationId, userAccount } from "../domain/ids.ts";
-import { type Money, money } from "../domain/money.ts";
+import { type Money, money, zero } from "../domain/money.ts";
 import { type Allowance, type AllowanceUse, noAllowanceUse } from "../domain/offline-allowance.ts";
+import { isQuotaAccount } from "../domain/quota.ts";
 import type { Hold } from "../domain/reservation.ts";
 import type { JournalEntry } from "../state/journal.ts";
 
@@ -98,8 +99,12 @@ export class Holdings {
    */
   available(account: AccountId, record: Allowance | undefined, epoch: number): Money {
     const isNew = epoch !== this.#epoch;
-    const { paidIn, spent, returned } = (isNew ? undefined : this.#moved.get(account)) ?? noAllowanceUse;
-    const granted = record?.epoch === epoch ? record.granted : 0;
+    const moved = isNew ? undefined : this.#moved.get(account);
+    const current = record?.epoch === epoch ? record : undefined;
+    // A restored backup can bring back the record of a period whose sums were forgotten. Nothing is left of it.
+    if (!moved && current && isQuotaAccount(account) && current.spent + current.returned > 0) return zero;
+    const { paidIn, spent, returned } = moved ?? noAllowanceUse;
+    const granted = current?.granted ?? 0;
     return money(Math.max(0, granted + paidIn - spent - returned - (isNew ? 0 : this.held(account))));
   }
 
@@ -112,6 +117,21 @@ export class Holdings {
     for (const holds of this.#open.values())
       for (const hold of holds) if (hold.account === account) held += hold.amount - (hold.owed ?? 0);
     return money(held);
+  }
+
+  /**
+   * Forgets the sums of quota periods that are over, here and in `discarded`, the totals of the entries that
+   * are being deleted from the journal. Sums that a later entry or an unfinished print concerns are kept.
+   */
+  forgetPeriods(discarded: Holdings, isOver: (account: AccountId) => boolean): void {
+    if (discarded.#epoch !== this.#epoch) return;
+    for (const [account, { spent, returned }] of discarded.#moved) {
+      const now = this.#moved.get(account);
+      if (!isQuotaAccount(account) || now?.spent !== spent || now.returned !== returned) continue;
+      if (this.held(account) > 0 || !isOver(account)) continue;
+      discarded.#moved.delete(account);
+      this.#moved.delete(account);
+    }
   }
 
   #raise(account: AccountId, counter: keyof AllowanceUse, by: number): void {

@@ -218,9 +218,9 @@ export class Journal<Fact, S extends Sum<Fact>> {
   /**
    * Deletes the journal files that hold only entries up to sequence number `upTo`. Those entries are covered
    * by a backup. Their running totals are kept in the checkpoint file, which records where the journal now
-   * starts.
+   * starts. `prune` may remove from the totals of the deleted entries what is no longer needed.
    */
-  discardUpTo(upTo: number): Promise<void> {
+  discardUpTo(upTo: number, prune?: (discarded: S) => void): Promise<void> {
     return this.#exclusive(async () => {
       const old = this.#parts.filter(
         (_, i) => (this.#parts[i + 1]?.first ?? Number.POSITIVE_INFINITY) <= upTo + 1,
@@ -237,6 +237,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
         for (const entry of read.entries) before.add(entry);
       }
       const base = { sequence: next.first - 1, hash: this.#hashAt(next.first - 1) };
+      prune?.(before);
       this.#saved = before.save();
       await files.replace(checkpointName, encodeCheckpoint({ ...base, sum: this.#saved }));
       this.#hashes = this.#hashes.slice(base.sequence - this.#base.sequence);

@@ -156,6 +156,8 @@ export interface IdempotencyRecord {
   readonly fingerprint: string;
   readonly outcome: unknown;
   readonly at: number;
+  /** Set once a row says that the command was executed (`daemon/state/decide/executed-commands.ts`). */
+  readonly recorded?: true;
 }
 
 /**

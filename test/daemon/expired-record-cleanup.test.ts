@@ -361,3 +361,56 @@ test("a clock that is known to be years ahead resets no quota", async () => {
   };
   assert.deepEqual([await isDeleted(true), await isDeleted(false)], [true, false]);
 });
+
+describe("the result of a command without a row of its own", () => {
+  const day = 24 * hour;
+  const id = "http.ann.a-key" as CommandId;
+  const command = { name: "record-acts", by, id, acts: [{ act: "network set", subject: "" }] } as const;
+  const listActs = ({ books }: BooksFixture): string[] =>
+    [...books.rowsAfter(0)].flatMap((row) =>
+      row.kind === "audit" && row.act !== "user added" ? [row.act] : [],
+    );
+  const trimAfter = async (place: BooksFixture, days: number, more = {}): Promise<number> => {
+    const clock = { now: () => start + days * day, sleep: async () => {} };
+    return (await trimStore({ ...place, clock, ...more })).receipts;
+  };
+
+  test("answers repeats for two months; then one row of the ledger refuses them", async () => {
+    const place = await openBooksFixture(join(root, "rowless"));
+    const { accounting, books } = place;
+    await accounting.execute(command);
+    await runKeeper(place);
+    assert.equal(await trimAfter(place, 59), 0);
+    assert.equal(await trimAfter(place, 61, { isClockRight: false }), 0);
+    assert.equal(accounting.rowsWaiting, 0);
+
+    const allHave = accounting.revision;
+    for (const _ of [1, 2]) assert.equal(await trimAfter(place, 61), 0, "the row is on its way");
+    await accounting.execute({ name: "record-executed", by, commands: [id, id] });
+    await runKeeper(place);
+    assert.equal(await trimAfter(place, 61, { allHave }), 0, "another box lacks the row");
+    assert.deepEqual(await accounting.execute(command), { done: true });
+
+    assert.equal(await trimAfter(place, 61), 1);
+    assert.deepEqual(await accounting.execute(command), { refused: "command-conflict" });
+    await runKeeper(place);
+    assert.deepEqual(listActs(place), ["network set", "request remembered"]);
+    assert.equal(await countIdempotencyRecords(place), 0);
+    assert.match([...books.rowsAfter(0)].at(-1)?.id ?? "", /^executed\.[\w-]{43}\/0$/, "it names nobody");
+    await place.close();
+  });
+
+  test("stays until every box of the cluster is upgraded", async () => {
+    const place = await openBooksFixture(join(root, "rowless-level"));
+    await place.accounting.execute(command);
+    const meta = JSON.parse((await place.store.get("/q/meta"))?.value ?? "{}") as object;
+    const writes = [{ key: "/q/meta", value: JSON.stringify({ ...meta, level: 2 }) }];
+    await place.store.commit({ compares: [], writes });
+    for (const _ of [1, 2]) {
+      assert.equal(await trimAfter(place, 61), 0);
+      await runKeeper(place);
+    }
+    assert.deepEqual(listActs(place), ["network set"]);
+    await place.close();
+  });
+});

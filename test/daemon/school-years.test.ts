@@ -19,7 +19,7 @@ import { type Census, findGrownKinds, takeCensus } from "../rig/years/store-cens
 const plan = { days: 4, people: 2 };
 const firstYear = 2030;
 
-test("only the results of commands without a ledger row grow from the second school year to the third", async (t) => {
+test("nothing in the store grows from the second school year to the third", async (t) => {
   let aheadMs = startOfDay(firstYear, 1, 0, plan) - systemClock.now();
   const clock: Clock = {
     ...systemClock,
@@ -77,11 +77,5 @@ test("only the results of commands without a ledger row grow from the second sch
   }
   const [, second = new Map(), third = new Map()] = censuses;
   assert.ok(second.size > 20, "the school has left records of many kinds");
-  // A command that wrote no ledger row keeps its stored result, because nothing else would stop a repeat.
-  const kept = "/k/receipt";
-  assert.deepEqual(
-    [...findGrownKinds(second, third)].filter((line) => !line.startsWith(kept)),
-    [],
-  );
-  assert.ok((third.get(kept)?.keys ?? 0) - (second.get(kept)?.keys ?? 0) <= 1, "one such command a year");
+  assert.deepEqual([...findGrownKinds(second, third)], []);
 });

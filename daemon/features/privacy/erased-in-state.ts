@@ -201,7 +201,7 @@ function withoutErasedRequest(record: IdempotencyRecord, erased: ErasedPeople): 
   const isAboutThem = listTexts([JSON.parse(fingerprint), outcome]).some(
     (text) => erased.has(text as UserId, at) || erased.isMentionedIn(text, at),
   );
-  return isAboutThem ? { fingerprint: "{}", outcome: null, at } : record;
+  return isAboutThem ? { ...record, fingerprint: "{}", outcome: null } : record;
 }
 
 /** Lists the strings in a JSON value, at any depth. */

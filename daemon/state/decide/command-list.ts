@@ -25,6 +25,7 @@ import { type DelegationCommands, delegationCommands } from "./delegations.ts";
 import { type DirectoryCommands, directoryCommands } from "./directories.ts";
 import { type OriginalCommands, originalCommands } from "./driver-passthrough.ts";
 import { type EstablishmentCommands, establishmentCommands } from "./establishment.ts";
+import { type ExecutedCommands, executedCommands } from "./executed-commands.ts";
 import { type GrantPlanCommands, grantPlanCommands } from "./grant-plans.ts";
 import { type JobFieldCommands, jobFieldCommands } from "./job-fields.ts";
 import { type JobCommands, jobCommands } from "./jobs.ts";
@@ -141,6 +142,7 @@ export interface AllCommands
     DeadBoxCommands,
     EstablishmentCommands,
     AuditCommands,
+    ExecutedCommands,
     SystemCommands {}
 
 const commands: CommandTable<AllCommands> = {
@@ -236,6 +238,7 @@ const commands: CommandTable<AllCommands> = {
   ...systemCommands,
   ...establishmentCommands,
   ...auditCommands,
+  ...executedCommands,
 };
 
 /**

@@ -15,7 +15,12 @@ import { checkNoEscalation } from "./escalation.ts";
 import { checkObserverAuthority } from "./observer-permissions.ts";
 import { checkOperatorPermission } from "./operator-permissions.ts";
 import { checkNamedInReach, checkRowsInReach, findLimitedReach } from "./operator-reach.ts";
-import { type EarlierRows, fingerprintOf, rebuildOutcome } from "./repeated-commands.ts";
+import {
+  type EarlierRows,
+  fingerprintOf,
+  isRecordedAsExecuted,
+  rebuildOutcome,
+} from "./repeated-commands.ts";
 import { recordCredentialSetters } from "./credential-setters.ts";
 import { endUnfitSlips } from "./slips.ts";
 
@@ -89,6 +94,7 @@ function decideOnce(command: Command, id: CommandId, context: DecisionContext): 
     (row) => typeof entry.repeat === "function" && entry.repeat(command, row),
   );
   if (pastOutcome) return pastOutcome;
+  if (isRecordedAsExecuted(id, past)) return refuse("command-conflict");
   const outcome = decideWithinSafeguards(command, context);
   if (isRefusal(outcome) && isSafeguardRefusal(outcome)) return outcome;
   // If a retried command is refused, store the refusal too. The first attempt might still be pending at

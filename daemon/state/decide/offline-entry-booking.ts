@@ -32,7 +32,7 @@ import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { confirmMessage, tellRefusal } from "./notifications.ts";
 import { countObserverTakings, isObserverBox } from "./observers.ts";
 import { requestPrintApproval } from "./print-approvals.ts";
-import { type EarlierRows, fingerprintOf } from "./repeated-commands.ts";
+import { type EarlierRows, fingerprintOf, isInLedger } from "./repeated-commands.ts";
 import { recordRefusal } from "./reserve.ts";
 import { countWrongTry, endSession, forgiveTries, openSession, seeSession } from "./sessions-and-lockout.ts";
 import { bookSettlement, cancelReservation } from "./settle.ts";
@@ -147,7 +147,7 @@ function replayTillCommand(command: DrawerCommand, view: View, _stamp: Stamp, pa
  */
 function isDone(view: View, id: CommandId, past: EarlierRows): boolean {
   const record = view.get(keys.receipt(id));
-  return (record !== undefined && !isRefusal(record.outcome)) || past(id).length > 0;
+  return (record !== undefined && !isRefusal(record.outcome)) || isInLedger(id, past);
 }
 
 const commandHandlers: {

@@ -12,7 +12,7 @@ import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
 import { notifyUserAlways } from "./notifications.ts";
 import { type RefundCommands, refundCharge } from "./refund.ts";
-import { type EarlierRows, fingerprintOf } from "./repeated-commands.ts";
+import { type EarlierRows, fingerprintOf, isInLedger } from "./repeated-commands.ts";
 import { findMoneyRow } from "./rows.ts";
 
 export interface RefundRequestCommands {
@@ -142,7 +142,7 @@ function refundOnce(
   past: EarlierRows,
 ): Refusal | undefined {
   const id = refundCommandId(command.reservation);
-  if (view.get(keys.receipt(id)) || past(id).length > 0) return refuse("refunded-before");
+  if (view.get(keys.receipt(id)) || isInLedger(id, past)) return refuse("refunded-before");
   const outcome = refundCharge(command, view, stamp, past);
   if (isRefusal(outcome)) return outcome;
   view.put(keys.receipt(id), { fingerprint: fingerprintOf(command), outcome, at: stamp.at });

@@ -1,7 +1,7 @@
 // Answers a repeated command whose stored result (its idempotency record) has already been deleted. The
 // answer is rebuilt from the command's ledger rows, without executing the command again.
 import { defined } from "../../domain/defined.ts";
-import type { CommandId, UserId } from "../../domain/ids.ts";
+import { type CommandId, executedCommandId, type UserId } from "../../domain/ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -29,8 +29,7 @@ export const fingerprintOf = (command: object): string =>
 
 /**
  * Rebuilds a repeated command's outcome from its ledger rows. Returns undefined if there are no rows, which
- * means that the command is new. A command that writes no row is recognised only by its stored result, which
- * is kept for two months.
+ * means that the command is new or wrote none; `isRecordedAsExecuted` tells which.
  */
 export function rebuildOutcome(
   rows: readonly Row[],
@@ -45,6 +44,14 @@ export function rebuildOutcome(
     ...(row.voucher === undefined ? {} : { amount: money(row.legs[0]?.amount ?? 0) }),
   };
 }
+
+/** Says whether the ledger remembers a command that wrote no row of its own. Its outcome is no longer known. */
+export const isRecordedAsExecuted = (id: CommandId, past: EarlierRows): boolean =>
+  past(executedCommandId(id)).length > 0;
+
+/** Says whether the ledger shows in either way that a command was executed. */
+export const isInLedger = (id: CommandId, past: EarlierRows): boolean =>
+  past(id).length > 0 || isRecordedAsExecuted(id, past);
 
 interface MovementAnswer {
   readonly balance: Money;

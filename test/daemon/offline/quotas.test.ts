@@ -1,12 +1,15 @@
 // Tests page quotas while boxes are cut off. A cut-off box spends only the pages that were lent to it, the
 // connected boxes spend the rest, and the total never exceeds the quota.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { type JobId, refundCommandId, type UserId } from "../../../daemon/domain/ids.ts";
 import { zero } from "../../../daemon/domain/money.ts";
 import { type QuotaAccount, quotaAccount } from "../../../daemon/domain/quota.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { User } from "../../../daemon/domain/user.ts";
+import { checkpointName } from "../../../daemon/offline/journal-records.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { hall } from "../state/school.ts";
 import { amelie, asAmelie, Cluster, OfflineBox, operator } from "./offline-box.ts";
@@ -213,4 +216,34 @@ test("a box that is cut off holds a pupil to the quota of the group that their c
   await south.showPresence();
   await south.cut();
   assert.equal(await printAll(south, "s", 10), 3);
+});
+
+test("a box forgets the sums of a period only once the cluster has deleted it, and a restore lends nothing anew", async (t) => {
+  const cluster = await setUpDepartment(40);
+  const south = await OfflineBox.open(t, cluster, "south");
+  const lendAndReturn = async (): Promise<void> => {
+    await south.until(() => true, 120_000);
+    await south.showPresence();
+    await south.until(() => quotaAccountOf(cluster)?.allowances === 0, 60_000);
+    await south.until(() => south.offline.status.undrained === 0, 300);
+  };
+  const listSavedAccounts = async (): Promise<string[]> => {
+    await south.offline.forget(Number.POSITIVE_INFINITY);
+    const { checkpoint } = JSON.parse(await readFile(join(south.directory, checkpointName), "utf8"));
+    return checkpoint.sum.moved.map(([account]: [string]) => account);
+  };
+  await lendAndReturn();
+  const account = (quotaAccountOf(cluster) as QuotaAccount).id;
+  assert.deepEqual(await listSavedAccounts(), [account]);
+
+  await lendAndReturn();
+  const backup = cluster.backup();
+  const trimmed = cluster.backup();
+  for (const key of [keys.account(account), keys.allowance(south.box, account)]) trimmed.keys.delete(key);
+  cluster.restore(trimmed);
+  assert.deepEqual(await listSavedAccounts(), []);
+
+  cluster.restore(backup);
+  await south.cut();
+  assert.equal(await printAll(south, "s", 60), 0);
 });

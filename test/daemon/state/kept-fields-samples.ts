@@ -62,6 +62,7 @@ export const pushedGroup = { source: "okta" as SourceName, type: "Group", id: "g
 export const samples: Samples<CommandName> = {
   ...moneySamples,
   "init-box": (_, n) => ({ by, box, boxName: "box", incarnation: "i", currency: n % 2 ? "EUR" : "CHF" }),
+  "record-executed": () => ({ by, commands: [] }),
   "record-acts": () => ({ by, acts: [{ act: "network set", subject: "" }] }),
   "add-join-token": (world) => ({ by, hash: `h${world.revision}` }),
   "end-join-token": (world) => ({ by, hash: last(world, "/q/join/") }),

@@ -69,6 +69,7 @@ export async function soakYears(
     for (let year = 1; year <= plan.years; year++) {
       await liveYear(moved, school, { firstYear, year, program, say, report });
       years.push(await measureYear(moved, school, year));
+      for (const growth of findGrowth(years)) say(`  so far: ${growth}`);
     }
     found = await waitForFinalState(site);
     violations.push(...auditYears(school, found, startOfDay(firstYear, plan.years, 0, plan) - dayMs));

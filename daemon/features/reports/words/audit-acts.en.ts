@@ -131,6 +131,7 @@ export const auditActs = {
   "audit.act.report mail removed": "{by} stopped a report by mail.",
   "audit.act.webhook set": "{by} saved the webhook {subject}.",
   "audit.act.webhook removed": "{by} removed the webhook {subject}.",
+  "audit.act.request remembered": "{by} noted an earlier request, so that it is never carried out twice.",
   "audit.act.diagnostics downloaded": "{by} downloaded the diagnostics.",
   "audit.act.backup asked": "{by} asked for a backup.",
   "audit.act.backup restored": "{by} restored the backup of {subject}.",

@@ -132,6 +132,7 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.report mail removed": "{by} a arrêté un rapport par e-mail.",
   "audit.act.webhook set": "{by} a enregistré le webhook {subject}.",
   "audit.act.webhook removed": "{by} a supprimé le webhook {subject}.",
+  "audit.act.request remembered": "{by} a noté une ancienne demande, pour ne jamais l'exécuter deux fois.",
   "audit.act.diagnostics downloaded": "{by} a téléchargé le diagnostic.",
   "audit.act.backup asked": "{by} a demandé une sauvegarde.",
   "audit.act.backup restored": "{by} a restauré la sauvegarde du {subject}.",

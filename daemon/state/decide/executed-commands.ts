@@ -1,0 +1,41 @@
+// Gives a place in the ledger to commands that wrote no row under their id. The ledger then stops their
+// repeats, so the store can forget their results (idempotency records).
+import { type CommandId, executedCommandId } from "../../domain/ids.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import { keys } from "../keys.ts";
+import type { Stamp, View } from "../transaction-view.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { type EarlierRows, isRecordedAsExecuted } from "./repeated-commands.ts";
+
+export interface ExecutedCommands {
+  /** Writes one row for each of these commands that succeeded and has no such row yet. */
+  "record-executed": { input: { commands: readonly CommandId[] }; answer: { done: true } };
+}
+
+export const executedCommands: CommandTable<ExecutedCommands> = {
+  "record-executed": {
+    decide: recordExecuted,
+    level: 3,
+    observer: "voter",
+    permission: "administrator",
+    offline: "never",
+    repeat: "idempotent",
+  },
+};
+
+function recordExecuted(
+  { commands, by }: CommandOf<ExecutedCommands>,
+  view: View,
+  _stamp: Stamp,
+  past: EarlierRows,
+): { done: true } {
+  for (const id of commands) {
+    const record = view.get(keys.receipt(id));
+    if (!record || record.recorded || isRefusal(record.outcome)) continue;
+    // The record takes the revision of the row, so it stays until every box has that row in its ledger.
+    view.put(keys.receipt(id), { ...record, recorded: true });
+    if (!isRecordedAsExecuted(id, past))
+      view.append(executedCommandId(id), { kind: "audit", act: "request remembered", subject: "", by });
+  }
+  return { done: true };
+}
