@@ -18,6 +18,7 @@ const kinds = Object.keys(samples) as CommandName[];
 const rareLives: readonly (readonly CommandName[])[] = [
   ["add-join-token", "join-box"],
   ["accept-job", "cancel-job"],
+  ["close-till", "top-up", "take-back-top-up"],
   ["add-api-key", "end-api-key"],
   ["give-slip", "spend-slip-link"],
   ["add-vouchers", "end-vouchers"],
