@@ -36,7 +36,10 @@ export interface Core {
   readonly data: string;
   /** The current settings. A setting that needs no restart is updated in this object when it changes. */
   readonly config: Config;
-  readonly settings: Pick<BoxSettings, "config" | "list" | "revision" | "waits" | "undone" | "change">;
+  readonly settings: Pick<
+    BoxSettings,
+    "config" | "list" | "writtenValue" | "revision" | "waits" | "undone" | "change"
+  >;
   readonly currency: string;
   /** The site's time zone, by its IANA name. */
   readonly zone: string;

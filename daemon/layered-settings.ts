@@ -32,6 +32,7 @@ import {
   writeOwnSettings,
 } from "./settings-file.ts";
 import { findStrayPasswords, isTrustStray, trustSetting } from "./server-passwords.ts";
+import { yieldToEventLoop } from "./runtime/event-loop.ts";
 
 /** The listen addresses that can be given as command-line flags. */
 export type ListenFlags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
@@ -143,6 +144,7 @@ export class BoxSettings {
   #latest: LayeredConfig;
   /** The content of the box's own settings file, without the changes that wait for the next start. */
   #inForce: { readonly text: string | undefined; readonly settings: OwnSettings };
+  #listed: { readonly of: LayeredConfig; readonly states: readonly SettingState[] } | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   readonly #followers: ((changed: readonly string[]) => Promise<unknown>)[] = [];
 
@@ -180,7 +182,18 @@ export class BoxSettings {
     return settings.some((setting) => this.#waits(setting));
   }
 
+  /** Returns a setting's value as its file has it, without defaults. */
+  writtenValue(name: string): unknown {
+    return this.#latest.written.get(name)?.value;
+  }
+
+  /** The list is kept until the next change, because writing a hundred terminals as text takes long. */
   list(): readonly SettingState[] {
+    if (this.#listed?.of !== this.#latest) this.#listed = { of: this.#latest, states: this.#listStates() };
+    return this.#listed.states;
+  }
+
+  #listStates(): readonly SettingState[] {
     const { changed } = readChangeHistory(this.#latest.notes);
     return settings.map((setting) => {
       const { name } = setting;
@@ -257,6 +270,8 @@ export class BoxSettings {
       return refuse("settings-changed", { setting: conflicting, by: before.changed[conflicting]?.by ?? "" });
     const changed = { ...before.changed, ...changesBy(names, { revision, at, by }) };
     const text = formatOwnSettings({ revision, changed, values: withValues(before.values, values) });
+    // With a hundred terminals, writing the settings takes a whole turn, and so does reading them.
+    await yieldToEventLoop();
     const loaded = loadLayers(layers(this.#sources, text, this.#configText));
     const problems = "config" in loaded ? this.#sources.judge(loaded.config, this.config) : loaded;
     if (problems.length > 0 || !("config" in loaded)) return refuseFields(problems);

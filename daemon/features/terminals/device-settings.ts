@@ -1,6 +1,5 @@
 // Adds, changes and removes the devices of a terminal, which are entries in the settings of this box.
 
-import { parseTypedValue } from "../../../config/index.ts";
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/actor.ts";
 import { defined } from "../../domain/defined.ts";
@@ -26,8 +25,7 @@ interface DeviceSetting {
 }
 
 export function readTerminalSettings({ settings }: Core): readonly TerminalSetting[] {
-  const { text = "[]" } = settings.list().find(({ name }) => name === "terminals") ?? {};
-  const written = parseTypedValue("terminals", text);
+  const written = settings.writtenValue("terminals");
   return Array.isArray(written) ? written : [];
 }
 

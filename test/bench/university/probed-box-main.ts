@@ -10,6 +10,8 @@ import type { PlannedRun } from "../../../daemon/runtime/periodic-tasks.ts";
 export interface Cost {
   /** The longest turn of the main thread, in ms of processor. */
   readonly hold: number;
+  /** The second longest turn. */
+  readonly nextHold?: number;
   /** The processor time of all threads, in ms. */
   readonly total: number;
 }
@@ -32,6 +34,7 @@ let sampler: NodeJS.Timeout | undefined;
 let startedAt = 0;
 let sampledAt = 0;
 let hold = 0;
+let nextHold = 0;
 let turnStart = 0;
 let longestTurn: Span = [0, 0];
 
@@ -41,11 +44,12 @@ const readMicroseconds = (): number => Number(process.hrtime.bigint() / 1000n);
 function sample(): void {
   const now = toMs(process.threadCpuUsage());
   const turnEnd = readMicroseconds();
+  nextHold = Math.max(nextHold, Math.min(hold, now - sampledAt));
   if (now - sampledAt > hold) [hold, longestTurn] = [now - sampledAt, [turnStart, turnEnd]];
   [sampledAt, turnStart] = [now, turnEnd];
 }
 
-const readCost = (): Cost => ({ hold, total: toMs(process.cpuUsage()) - startedAt });
+const readCost = (): Cost => ({ hold, nextHold, total: toMs(process.cpuUsage()) - startedAt });
 
 /** Waits until the box has done what it goes on to do after an answer. */
 async function waitUntilQuiet(): Promise<void> {
@@ -63,7 +67,7 @@ const commands: Readonly<Record<string, (argument: string) => unknown>> = {
     startedAt = toMs(process.cpuUsage());
     sampledAt = toMs(process.threadCpuUsage());
     turnStart = readMicroseconds();
-    hold = 0;
+    [hold, nextHold] = [0, 0];
     clearInterval(sampler);
     // biome-ignore lint/style/noRestrictedGlobals: the probe has to run in every turn of the event loop
     sampler = setInterval(sample, 2);

@@ -93,15 +93,16 @@ const listUnmeasured = (): [string, string][] =>
 async function measureAtBothSizes(each: Case, full: Stage, tenth: Stage): Promise<Result> {
   const { name } = each;
   const large = await full.measure(each);
-  if ("failure" in large || large.cold.isCutShort) return { name, ...large };
+  if ("failure" in large) return { name, ...large };
   const mayLoadCode = isSlowOnlyAtFirst(large);
-  if (!mayLoadCode && large.cold.total <= minJudgedMs) return { name, ...large };
+  const hasGrowth = !large.cold.isCutShort && large.cold.total > minJudgedMs;
+  if (!mayLoadCode && !hasGrowth) return { name, ...large };
   // The smaller box must not have loaded the code yet.
   if (mayLoadCode) await tenth.close();
   const small = await tenth.measure(each);
   if ("failure" in small) return { name, failure: `at a tenth: ${small.failure}` };
   const loadsCode = mayLoadCode && isLoadingCode(large.first, small.first);
-  if (large.cold.total <= minJudgedMs) return { name, ...large, loadsCode };
+  if (!hasGrowth) return { name, ...large, loadsCode };
   let growth = computeGrowth(large.cold, small.cold);
   // A garbage collection on either side changes the ratio, so a narrow miss is measured again.
   for (let tries = 0; tries < 2 && growth > maxGrowth && growth < 2 * maxGrowth; tries++)

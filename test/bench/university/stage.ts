@@ -75,8 +75,11 @@ export class Stage {
     try {
       const first = await this.sample(each, "cold");
       if (first.isCutShort || first.total > longMs) {
+        // A case that is measured once has only its other turns to compare with the longest.
         const isOnce = first.isCutShort || first.total > 4 * longMs;
-        const cold = isOnce ? first : await this.sample(each, "cold");
+        const cold = isOnce
+          ? { ...first, hold: first.nextHold ?? first.hold }
+          : await this.sample(each, "cold");
         return { first, cold, warm: cold };
       }
       const repeat = async (state: "cold" | "warm"): Promise<Sample> => {

@@ -11,6 +11,7 @@ import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { type IppResponse, okResponse, statusResponse, unsupportedAttributeResponse } from "../responses.ts";
 import { findAddressedJob, isAddressedJob } from "./target-job.ts";
+import { inTurns } from "../../../runtime/event-loop.ts";
 
 /** Get-Job-Attributes: describes one job, as far as the caller may see it. */
 export function getJobAttributes(call: Call, context: IppContext): IppResponse {
@@ -35,7 +36,7 @@ const stateFilters: Readonly<Record<string, (state: JobState) => boolean>> = {
 };
 
 /** Get-Jobs: lists the jobs of a queue by `which-jobs`, up to a limit. */
-export function getJobs(call: Call, context: IppContext): IppResponse {
+export async function getJobs(call: Call, context: IppContext): Promise<IppResponse> {
   const { queue, operation } = call;
   if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
   const whichJobs = textOf(operation, "which-jobs") ?? "not-completed";
@@ -53,7 +54,7 @@ export function getJobs(call: Call, context: IppContext): IppResponse {
   // `first-index` is the 1-based position of the first matching job to return (PWG 5100.13 §5.4).
   let toSkip = (numberOf(operation, "first-index") ?? 1) - 1;
   const listed: Group[] = [];
-  for (const view of listCandidateJobs(call, context, queue, whichJobs)) {
+  for await (const view of inTurns(listCandidateJobs(call, context, queue, whichJobs))) {
     const state = jobStateForCall(call, view, call.box ? findJobQueue(view, context) : queue);
     if (!matchesState(state.state) || toSkip-- > 0) continue;
     listed.push(buildJobGroup(call, context, view, state, ["job-id", "job-uri"]));
