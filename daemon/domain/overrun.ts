@@ -19,11 +19,9 @@ export interface Overrun {
   readonly at: number;
 }
 
-/**
- * Maximum number of overruns kept, since they are all stored in one record. Each user has at most one entry,
- * so only a miscounting printer can reach the limit.
- */
-export const maxOverruns = 200;
+/** Names an overrun in its table. There is one for each user, and one for each printer's jobs of nobody. */
+export const nameOverrun = ({ user, printer }: Pick<Overrun, "user" | "printer">): string =>
+  user ?? `printer ${printer}`;
 
 /**
  * Job-state reason for a job that the box stopped because the printer counted more pages than had been

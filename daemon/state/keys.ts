@@ -47,7 +47,6 @@ import type { BackupSecrets, NightlyBackup } from "../domain/nightly-backup.ts";
 import type { DayTakings } from "../domain/observer-takings-limit.ts";
 import type { Allowance } from "../domain/offline-allowance.ts";
 import type { Unit, UnitKind } from "../domain/organisational-unit.ts";
-import type { Overrun } from "../domain/overrun.ts";
 import type { Payment, PaymentContract } from "../domain/payment.ts";
 import type { PaymentFinding } from "../domain/payment-finding.ts";
 import type { Retention } from "../domain/personal-data-retention.ts";
@@ -274,7 +273,6 @@ export const keys = {
   copier: (name: CopierName) => `/q/copier/${name}` as const,
   /** A user's copier code, by its hash. A code is never reassigned, because copiers keep counters for it. */
   copierCode: (index: string) => `/q/copier-code/${index}` as const,
-  overruns: "/q/overruns",
   readerProfiles: "/q/reader-profiles",
   till: (name: TillName) => `/q/till/${name}` as const,
   tillState: (name: TillName) => `/q/till-state/${name}` as const,
@@ -432,7 +430,6 @@ export interface Records extends TableRecords {
   "/q/copier/": Copier;
   "/q/copier-code/": { readonly user: UserId };
   /** Jobs that printed more pages than were reserved for them, oldest first. */
-  "/q/overruns": readonly Overrun[];
   "/q/reader-profiles": ReaderProfiles;
   "/q/till/": Till;
   /** Kept when its till is removed, so that receipt numbering continues. */

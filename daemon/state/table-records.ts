@@ -3,6 +3,7 @@ import type { Ticks } from "../domain/access-right.ts";
 import type { GrantPlan } from "../domain/grant-plan.ts";
 import type { NestedGroup } from "../domain/group-nesting.ts";
 import type { Incident } from "../domain/mail-queue.ts";
+import type { Overrun } from "../domain/overrun.ts";
 import type { OwnedPayerSetting } from "../domain/purse.ts";
 import type { Quota } from "../domain/quota.ts";
 
@@ -21,6 +22,7 @@ export interface Tables {
   "department-groups": readonly string[];
   /** Problems that boxes report, by their ids. */
   incidents: Incident;
+  overruns: Overrun;
   /** A group has one row for each way in which its name was spelled. */
   rights: readonly RightsRow[];
 }

@@ -21,7 +21,7 @@ import {
 import { trustedCapabilities } from "../../domain/format-support.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
-import { maxOverruns } from "../../domain/overrun.ts";
+import { nameOverrun } from "../../domain/overrun.ts";
 import type { Quote } from "../../domain/price.ts";
 import type { Printer, Queue } from "../../domain/printing.ts";
 import type { QueueDriver } from "../../domain/queue-driver.ts";
@@ -29,6 +29,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import { featureLevelOf, originalsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
+import { readTable, setTableEntry } from "../tables.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
@@ -105,7 +106,7 @@ export function createPrintPlanner(
   const isBarred =
     facts.original?.driver !== undefined &&
     user !== undefined &&
-    view.get(keys.overruns)?.some((overrun) => overrun.user === user);
+    readTable(view, "overruns").get(user) !== undefined;
   const canConvert = !passThroughFormats.includes(format) && engines.includes("ghostscript");
   const convert = (ticket: Ticket, printer: Printer): ReturnType<typeof planPrint> => {
     const way = planPrint(ticket, facts, toPrintFormat(format), trustedCapabilities(printer), engines);
@@ -193,11 +194,8 @@ export function recordOverrun(
   user: Job["sender"]["user"],
   counted: number,
 ): void {
-  const others = (view.get(keys.overruns) ?? []).filter(
-    (each) => each.user !== user || (user === undefined && each.printer !== printer),
-  );
   const overrun = { job, printer, counted, reserved: quote.impressions, at: view.at, ...defined({ user }) };
-  view.put(keys.overruns, [...others, overrun].slice(-maxOverruns));
+  setTableEntry(view, "overruns", nameOverrun(overrun), overrun);
 }
 
 /**
@@ -205,13 +203,11 @@ export function recordOverrun(
  * that user's driver files are sent to the printer unconverted again.
  */
 function clearOverrun(command: Command<"clear-overrun">, view: View): { done: true } | Refusal {
-  const overruns = view.get(keys.overruns) ?? [];
-  const overrun = overruns.find(({ job }) => job === command.job);
+  const overrun = readTable(view, "overruns")
+    .values()
+    .find(({ job }) => job === command.job);
   if (!overrun) return refuse("job-not-found");
-  view.put(
-    keys.overruns,
-    overruns.filter((each) => each !== overrun),
-  );
+  setTableEntry(view, "overruns", nameOverrun(overrun), undefined);
   const login = overrun.user && view.get(keys.user(overrun.user))?.login;
   appendAuditRow(view, command, "overrun cleared", login ?? overrun.printer);
   return { done: true };

@@ -129,7 +129,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/terminal/": "none",
   "/q/copier/": "none",
   "/q/copier-code/": "none",
-  "/q/overruns": "none",
+  "/q/page/overruns/": "none",
   "/q/reader-profiles": "none",
   "/q/till/": "none",
   "/q/till-state/": "none",

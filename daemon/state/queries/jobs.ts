@@ -17,6 +17,7 @@ import { priceRelease } from "../decide/payer-and-print-checks.ts";
 import type { EndedJob } from "../job-index.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
+import { readTable } from "../tables.ts";
 import { findActiveUser } from "./people-lookup.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 import { isTrustedToRelease } from "../trusted-credentials.ts";
@@ -54,6 +55,7 @@ export interface JobQueries {
   delegations: { input: { user: UserId }; answer: readonly Delegation[] };
   /** Custom job fields, in their configured order. */
   "job-fields": { input: object; answer: readonly JobField[] };
+  /** Newest first. */
   overruns: { input: object; answer: readonly Overrun[] };
   /** Converters of this box, for printers that do not take a document's format. */
   engines: { input: object; answer: readonly ConversionEngine[] };
@@ -106,7 +108,13 @@ export const jobQueries: QueryTable<JobQueries> = {
   resolution: { answer: (state, query) => state.get(keys.resolve(query.id)), scope: "unscoped" },
   delegations: { answer: (state, query) => listDelegations(state, query.user), scope: ifUserInScope([]) },
   "job-fields": { answer: (state) => state.get(keys.jobFields) ?? [], scope: "unscoped" },
-  overruns: { answer: (state) => state.get(keys.overruns) ?? [], scope: recordsInScope },
+  overruns: {
+    answer: (state) =>
+      readTable(state, "overruns")
+        .values()
+        .sort((a, b) => b.at - a.at),
+    scope: recordsInScope,
+  },
   engines: { answer: (state) => state.engines ?? [], scope: "unscoped" },
 };
 

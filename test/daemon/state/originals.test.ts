@@ -3,6 +3,10 @@
 // print options are lost if it is converted, and files that print more pages than the box counted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { recordOverrun } from "../../../daemon/state/decide/driver-passthrough.ts";
+import { answerQuery } from "../../../daemon/state/queries.ts";
+import { View } from "../../../daemon/state/transaction-view.ts";
+import { readerOf } from "./stored-world.ts";
 import {
   type DocumentFacts,
   type DocumentFormat,
@@ -140,6 +144,8 @@ function print(world: World, job: Job, evidence: Partial<Evidence>, release?: Re
 
 const allLost = ["user-code", "tray", "finishing"];
 
+const listOverruns = (world: World) => answerQuery({ name: "overruns" }, readerOf(world));
+
 test("the original passes to its driver's printer as it was sent; any other print is converted, and says what is lost", () => {
   const world = createWithQueue({ driver });
   const way = (release?: Release) => wayOf(world, send(world, copierJob), release);
@@ -179,7 +185,7 @@ test("blank backs between copies are free, whether the printer counts them or no
   } as const;
   for (const impressions of [6, 8]) {
     const { charged, review } = print(world, send(world, copies), { impressions });
-    assert.deepEqual([charged, review, world.get("/q/overruns")], [3_000, undefined, undefined]);
+    assert.deepEqual([charged, review, listOverruns(world)], [3_000, undefined, []]);
   }
   assert.deepEqual(wayOf(world, send(world, copies), { change: { sides: "one-sided" } }), [undefined, 4_000]);
 });
@@ -188,13 +194,27 @@ test("a printer that counts more than was reserved: the user's files are convert
   const world = createWithQueue({ driver });
   const job = send(world, copierJob);
   assert.equal(print(world, job, { impressions: 500 }).charged, 4_500);
-  assert.deepEqual(world.get("/q/overruns"), [
+  assert.deepEqual(listOverruns(world), [
     { job: job.id, user: amelie, printer: hall, counted: 500, reserved: 3, at: world.now },
   ]);
   assert.deepEqual(wayOf(world, send(world, copierJob)), [allLost, 4_500]);
   assert.ok(isRefusal(world.execute({ name: "clear-overrun", by: operator, job: "another" as JobId })));
   world.must({ name: "clear-overrun", by: operator, job: job.id });
   assert.deepEqual(wayOf(world, send(world, copierJob)), [{ times: 1 }, 4_500]);
+});
+
+test("a user's files stay converted however many other people print more than was reserved", () => {
+  const world = createWithQueue({ driver });
+  print(world, send(world, copierJob), { impressions: 500 });
+  const stamp = { at: world.now + 1, box, order: 0 };
+  const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
+  for (let n = 0; n < 1_000; n++) {
+    const reservation = { job: `job-${n}`, printer: hall, quote: { impressions: 1 } };
+    recordOverrun(view, reservation as never, `user-${n}` as never, 9);
+  }
+  world.apply(view.writes);
+  assert.deepEqual([listOverruns(world).length, listOverruns(world).at(-1)?.user], [1_001, amelie]);
+  assert.deepEqual(wayOf(world, send(world, copierJob)), [allLost, 4_500]);
 });
 
 const lockedJob: DocumentFacts = {

@@ -81,8 +81,12 @@ export function createSampleWorld(empty = new World()): World {
   world.must({ name: "set-rules", ...samples["set-rules"](world, 0) });
   for (const id of ["poster5", "poster6"]) acceptTestJob(world, jobOf(id, buildDocumentFacts(1)));
   world.must({ name: "request-print-approval", by, job: "poster6" as JobId, printer: hall, candidates: [] });
+  const overrun = { job: j1, printer: hall, counted: 9, reserved: 2, at: world.now };
   world.apply(
-    new Map([["/q/overruns", [{ job: j1, printer: hall, counted: 9, reserved: 2, at: world.now }]]]),
+    new Map<string, unknown>([
+      ["/q/table/overruns", { pages: 1, entries: 1, changes: 1 }],
+      ["/q/page/overruns/0", { [`printer ${hall}`]: overrun }],
+    ]),
   );
   return world;
 }

@@ -25,10 +25,13 @@ const reviewWindowMs = 7 * 24 * 60 * 60_000;
 
 /**
  * Reports jobs that were sent as the printer driver's original file, and for which the printer counted more
- * pages than the box had reserved credit for.
+ * pages than the box had reserved credit for. It names the newest; the page of queues lists them all.
  */
 export function* checkOverruns(core: Core): Iterable<FindingFacts> {
-  for (const { job, login, userName = login, printer, counted, reserved } of listOverruns(core)) {
+  for (const { job, login, userName = login, printer, counted, reserved } of listOverruns(
+    core,
+    maxNamesShown,
+  )) {
     const facts = {
       job,
       counted,
