@@ -10,10 +10,10 @@ import { keys } from "./keys.ts";
 import { readRuleBook } from "./rule-books.ts";
 import type { View } from "./transaction-view.ts";
 
-type Reads = Pick<View, "get" | "at">;
+type Reads = Pick<View, "get" | "at"> & Partial<Pick<View, "peek">>;
 
-/** A person can have a thousand groups, more than one decision may read. */
-const maxGroupsSearched = 30;
+/** The most approvers of one request who get a mail. All of them see the request in the portal. */
+export const maxNotifiedApprovers = 20;
 
 /** Lists those of these people who are active and are not the job's owner. */
 const listOthers = (view: Reads, owner: User, ids: readonly (UserId | undefined)[]): User[] =>
@@ -34,11 +34,13 @@ function listDepartmentHeads(view: Reads, owner: User): User[] {
  */
 function listClassHeads(view: Reads, owner: User): User[] {
   const { groups = [], department } = owner;
+  // A person can have a thousand groups, more than a transaction can have as conditions.
+  const records: Reads = { at: view.at, get: (key) => (view.peek ? view.peek(key) : view.get(key)) };
   const headsOf = (names: readonly string[]): User[] =>
     listOthers(
-      view,
+      records,
       owner,
-      names.slice(0, maxGroupsSearched).map((name) => view.get(keys.unit("group", name))?.manager),
+      names.map((name) => records.get(keys.unit("group", name))?.manager),
     );
   const ofDepartment = department === undefined ? [] : readNesting(view).groupsOfDepartment(department);
   const nearest = headsOf([...ofDepartment, ...groups]);

@@ -12,9 +12,12 @@ import { isTablePage } from "./table-records.ts";
 
 /**
  * Reads a key from the underlying state: the parsed record and the revision of its last change, or revision 0
- * if the key is absent.
+ * if the key is absent. `isPeek` says that the key becomes no condition.
  */
-export type ReadRecord = (key: string) => { readonly value: unknown; readonly revision: number };
+export type ReadRecord = (
+  key: string,
+  isPeek?: true,
+) => { readonly value: unknown; readonly revision: number };
 
 /** A ledger row as a decision writes it; the view adds its id, time and box. */
 export type NewRow = Row extends infer R
@@ -80,6 +83,15 @@ export class View {
     return found.value as RecordOf<K> | undefined;
   }
 
+  /**
+   * Reads a key without making it a condition, for a search through more records than a transaction takes. A
+   * change of the record at the same moment may go unseen.
+   */
+  peek<K extends Key>(key: K): RecordOf<K> | undefined {
+    if (this.writes.has(key) || this.#stored.has(key)) return this.get(key);
+    return this.#readBase(key, true).value as RecordOf<K> | undefined;
+  }
+
   put<K extends Key>(key: K, value: RecordOf<K>): void {
     this.writes.set(key, value);
   }
@@ -96,7 +108,7 @@ export class View {
   part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (result: T) => boolean = () => true): T {
     const stamp = { ...this.#stamp, at };
     const view = new View(
-      (key) => ({ value: this.get(key as Key), revision: 0 }),
+      (key, isPeek) => ({ value: isPeek ? this.peek(key as Key) : this.get(key as Key), revision: 0 }),
       stamp,
       this.#rowsBefore + this.#rowCount,
     );

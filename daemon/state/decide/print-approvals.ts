@@ -17,7 +17,7 @@ import {
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { keys } from "../keys.ts";
-import { listApprovers, mayApprove, nameApprover } from "../print-approvers.ts";
+import { listApprovers, maxNotifiedApprovers, mayApprove, nameApprover } from "../print-approvers.ts";
 import type { View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
 import type { CommandOf, CommandTable } from "./command-table.ts";
@@ -171,7 +171,8 @@ export function requestPrintApproval(
     if (people.length === 0) return refuse("rule-approver-missing");
     const number = countRequests(job) + added.length + 1;
     const approval = { approver, number, terms, printer, state: "asked", at: view.at } as const;
-    for (const person of people) notifyApprover(view, person, owner, job.id, approval);
+    for (const person of people.slice(0, maxNotifiedApprovers))
+      notifyApprover(view, person, owner, job.id, approval);
     added.push(approval);
   }
   const kept = (job.approvals ?? []).filter(

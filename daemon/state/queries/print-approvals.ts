@@ -11,7 +11,7 @@ import { priceRelease } from "../decide/payer-and-print-checks.ts";
 import { checkApproved, isRequestOpen } from "../decide/print-approvals.ts";
 import { readNesting } from "../groups.ts";
 import { keys } from "../keys.ts";
-import { listApprovers, mayApprove } from "../print-approvers.ts";
+import { listApprovers, maxNotifiedApprovers, mayApprove } from "../print-approvers.ts";
 import type { StateReader } from "../reader.ts";
 import type { QueryOf, QueryTable } from "./query-table.ts";
 
@@ -60,9 +60,6 @@ function listOpenRequests(state: StateReader, { user }: Query<"prints-to-approve
   return found.sort((a, b) => a.request.at - b.request.at);
 }
 
-/** The most members of a group who get a mail. All members see the request in the portal. */
-const maxNotified = 20;
-
 function findApprovalNeed(state: StateReader, query: Query<"approval-need">): ApprovalNeed | undefined {
   const job = state.jobs.job(query.job);
   if (!job) return undefined;
@@ -74,9 +71,9 @@ function findApprovalNeed(state: StateReader, query: Query<"approval-need">): Ap
   if (!refusal || !owner) return undefined;
   const candidates = (quote.ruled?.approvers ?? []).flatMap((approver) => {
     if (approver.kind !== "group" || refusal.refused !== "rule-approval-needed") return [];
-    const found = state.people.listSomeMembers(approver.name, readNesting(state), 2 * maxNotified);
+    const found = state.people.listSomeMembers(approver.name, readNesting(state), 2 * maxNotifiedApprovers);
     const members = listApprovers(state, approver, owner, found);
-    return members.slice(0, maxNotified).map(({ id }) => id);
+    return members.slice(0, maxNotifiedApprovers).map(({ id }) => id);
   });
   const blackTicket = withMonochrome(ticket);
   const black =

@@ -1,6 +1,7 @@
 // Tests the rule that asks somebody else: who may answer, what a yes holds for, and who is told.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { mustStore } from "./stored-world.ts";
 import { plainTicket } from "../../../daemon/domain/document.ts";
 import type { JobId, OrderId, PriceName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
@@ -224,6 +225,16 @@ test("the head of the class is asked, else that of the department, and never the
   assert.equal(whoIsAsked(), "MARTIN");
   setApprovers(world, { kind: "department-head" });
   assert.equal(whoIsAsked(), "ROSE");
+});
+
+test("the head of a person's thousandth group is asked, and approves", () => {
+  const world = setUp({ kind: "class-head" });
+  const groups = Array.from({ length: 1_000 }, (_, n) => `group-${n}`);
+  world.must({ name: "change-user", by, user: amelie, change: { groups } });
+  world.must({ name: "set-unit", by, unit: { kind: "group", name: "group-999", manager: idOf("martin") } });
+  mustStore(world, { name: "request-print-approval", by: asAmelie, job, printer: hall, candidates: [] });
+  assert.equal(answer(world, "martin"), "done");
+  mustStore(world, { name: "reserve", by, job, printer: hall, settler: box });
 });
 
 test("the print room is no way around the approval", () => {
