@@ -94,7 +94,10 @@ export interface Core {
   readonly recordSecurityEvent: RecordSecurityEvent;
   /** The client for all requests to web servers. */
   readonly http: HttpClient;
-  readonly mailer: Pick<Mailer, "isSetUp" | "servers" | "pending" | "attempt" | "retry" | "send">;
+  readonly mailer: Pick<
+    Mailer,
+    "isSetUp" | "isFull" | "turnedAway" | "servers" | "pending" | "attempt" | "retry" | "send"
+  >;
   /** The mailbox from which documents are fetched. */
   readonly mailbox: Pick<WatchedMailbox, "state" | "read">;
 }

@@ -42,7 +42,8 @@ export async function sendDueReports(context: ReportSources): Promise<void> {
   if (!mailer.isSetUp || (!trust.trusted && trust.byMs !== undefined)) return;
   for (const mail of accounting.query({ name: "report-mails" })) {
     const first = firstDayOfLastEndedSpan(mail.span, clock.now(), mail.zone);
-    if (!isReportMailDue(mail, first, clock.now())) continue;
+    // The report stays due while the queue is full.
+    if (!isReportMailDue(mail, first, clock.now()) || mailer.isFull) continue;
     await context.catchUp();
     try {
       // Build the mails before claiming the report (reserving it for this box to send). If this box crashes
@@ -78,6 +79,7 @@ export async function sendReportNow(
   mail: ReportMail,
 ): Promise<{ readonly mails: number } | Refusal> {
   if (!context.mailer.isSetUp) return refuse("mail-failed", { detail: "mail-not-set-up" });
+  if (context.mailer.isFull) return refuse("mail-failed", { detail: "mail-full" });
   const { mails } = await buildMails(context, mail, {
     first: firstDayOfLastEndedSpan(mail.span, context.clock.now(), context.zone),
   });

@@ -32,6 +32,7 @@ export async function handOutReceipt(
   if (!paid || !user) return refuse("no-such-thing", { kind: "receipt", name: payment });
   if (mail && user.email === undefined) return refuse("bad-input", { field: "email", detail: "missing" });
   if (mail && !mailer.isSetUp) return refuse("mail-failed", { detail: "mail-not-set-up" });
+  if (mail && mailer.isFull) return refuse("mail-failed", { detail: "mail-full" });
   const handed = await accounting.execute({ name: "hand-out-receipt", by, till: name, payment });
   if (isRefusal(handed)) return handed;
   const { receipt, amount, form, at, balance, vat, moreVat } = paid;

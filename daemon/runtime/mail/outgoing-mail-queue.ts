@@ -46,7 +46,7 @@ const retryDelaysMs = [1, 5, 15, 60, 240, 480, 960, 1200].map((minutes) => minut
 const pollIntervalMs = 30_000;
 const keepFailedMs = 7 * 24 * 60 * minuteMs;
 /** The queue's size limit, which stops a runaway sender from filling the disk. */
-const maxQueuedMails = 5_000;
+export const maxQueuedMails = 5_000;
 
 export class Mailer {
   readonly #parts: MailerParts;
@@ -55,6 +55,7 @@ export class Mailer {
   readonly #ready: Promise<void>;
   readonly #servers: MailServers;
   #lastChange: Promise<unknown> = Promise.resolve();
+  #turnedAway = { count: 0, lastAt: 0 };
 
   constructor(parts: MailerParts) {
     this.#parts = parts;
@@ -69,6 +70,17 @@ export class Mailer {
     return this.#servers.list().length > 0;
   }
 
+  /** Says whether the queue takes no more mail. What can wait elsewhere should wait there. */
+  get isFull(): boolean {
+    return this.#mails.size >= maxQueuedMails;
+  }
+
+  /** How many mails the full queue has turned away. The count ends a week after the last, or with a restart. */
+  get turnedAway(): number {
+    const { count, lastAt } = this.#turnedAway;
+    return this.#parts.clock.now() - lastAt < keepFailedMs ? count : 0;
+  }
+
   /** Mail servers of the settings, with the last failure of each. */
   servers(): ReturnType<MailServers["list"]> {
     return this.#servers.list();
@@ -80,9 +92,12 @@ export class Mailer {
    */
   async send(mail: Mail, id?: string): Promise<boolean> {
     await this.#ready;
-    if (this.#mails.size >= maxQueuedMails) return false;
     const { clock, random } = this.#parts;
     const at = clock.now();
+    if (this.isFull) {
+      this.#turnedAway = { count: this.turnedAway + 1, lastAt: at };
+      return false;
+    }
     await this.#save({ id: id ?? uuidv7(at, random), mail, at, tries: 0, nextAt: at });
     void this.#task.runNow();
     return true;

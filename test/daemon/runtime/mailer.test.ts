@@ -2,6 +2,7 @@
 // across a restart.
 import assert from "node:assert/strict";
 import { createSecretKey, randomBytes } from "node:crypto";
+import { writeFileSync } from "node:fs";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,9 +10,10 @@ import { type TestContext, test } from "node:test";
 import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { type Config, defaultConfig } from "../../../config/index.ts";
 import { issueCertificate, makeAuthority } from "../../../daemon/features/network/certificates/authority.ts";
+import { checkMail } from "../../../daemon/features/system/findings/mail.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
-import { Mailer } from "../../../daemon/runtime/mail/outgoing-mail-queue.ts";
+import { Mailer, maxQueuedMails } from "../../../daemon/runtime/mail/outgoing-mail-queue.ts";
 import type { Mail } from "../../../daemon/runtime/mail/smtp.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { createSealing } from "../../../daemon/runtime/text-encryption.ts";
@@ -95,6 +97,27 @@ test("an address that the mail server refuses for good is listed, and tried agai
   assert.equal((await server.mail()).to[0], letter.to);
   await until(() => mailer.pending().length === 0);
   await mailer.close();
+});
+
+test("a full queue turns a mail away, and findings say so until there is room and a week has passed", async (t) => {
+  const { directory, clock, open } = await setUpMailer(t, defaultConfig.mail);
+  for (let n = 0; n < maxQueuedMails; n++) {
+    const waiting = { id: `${n}`, mail: letter, at: 0, tries: 0, nextAt: Number.MAX_SAFE_INTEGER };
+    writeFileSync(join(directory, `${n}.json`), JSON.stringify(waiting));
+  }
+  const mailer = open();
+  const core = { mailer, mailbox: { state: () => undefined }, config: defaultConfig, clock };
+  const listFindings = () => Array.from(checkMail(core as never, "en"), ({ code, facts }) => [code, facts]);
+  assert.equal(await mailer.send(letter), false);
+  assert.deepEqual(listFindings(), [
+    ["mail-full", { n: maxQueuedMails }],
+    ["mail-lost", { n: 1 }],
+  ]);
+  await mailer.amend(({ id, mail }) => (id === "0" ? undefined : mail));
+  assert.deepEqual(listFindings(), [["mail-lost", { n: 1 }]]);
+  await mailer.close();
+  clock.advance(7 * 24 * 60 * 60_000);
+  assert.deepEqual(listFindings(), []);
 });
 
 test("each trouble of the settings has its name: server, account, encryption, certificate", async (t) => {

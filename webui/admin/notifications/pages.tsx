@@ -18,6 +18,8 @@ export const mailPages: readonly ConsolePage[] = [
           "mail-server",
           "mail-stuck",
           "mail-waits",
+          "mail-full",
+          "mail-lost",
           "mailbox-unread",
           "mail-secret-ends",
         ],

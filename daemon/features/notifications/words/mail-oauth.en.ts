@@ -98,6 +98,13 @@ export const mailOAuth = {
 
   "doctor.mail-stuck": "Mail cannot leave: {reason}.",
   "doctor.mail-stuck.remedy": "{remedy}",
+  "doctor.mail-full": "{n} mails have not left, so this box takes no more.",
+  "doctor.mail-full.remedy": "Test the mail server on the Mail page, then send the mails again.",
+  "doctor.mail-lost": {
+    one: "{n} mail was not sent, because too many were waiting.",
+    other: "{n} mails were not sent, because too many were waiting.",
+  },
+  "doctor.mail-lost.remedy": "People still find their messages in the portal. This notice ends after a week.",
   "doctor.mail-waits": { one: "{n} mail is delayed: {reason}.", other: "{n} mails are delayed: {reason}." },
   "doctor.mail-waits.remedy": "{remedy}",
   "doctor.mailbox-unread": "The mailbox {name} cannot be read: {reason}.",

@@ -104,6 +104,14 @@ export const mailOAuth: Translation<typeof english> = {
 
   "doctor.mail-stuck": "Les e-mails ne partent pas : {reason}.",
   "doctor.mail-stuck.remedy": "{remedy}",
+  "doctor.mail-full": "{n} e-mails ne sont pas partis : ce boîtier n'en accepte plus.",
+  "doctor.mail-full.remedy": "Testez le serveur de messagerie sur la page E-mail, puis renvoyez les e-mails.",
+  "doctor.mail-lost": {
+    one: "{n} e-mail n'a pas été envoyé, car trop d'e-mails attendaient.",
+    other: "{n} e-mails n'ont pas été envoyés, car trop d'e-mails attendaient.",
+  },
+  "doctor.mail-lost.remedy":
+    "Chacun retrouve ses messages dans le portail. Cet avis disparaît après une semaine.",
   "doctor.mail-waits": {
     one: "{n} e-mail est retardé : {reason}.",
     other: "{n} e-mails sont retardés : {reason}.",

@@ -13,6 +13,7 @@ export const mail = {
   "refused.mail-failed.detail": "The mail wasn't sent: {detail}.",
   "refused.mail-failed.told": "The mail wasn't sent: {detail}. The server said: {told}",
   "detail.mail-not-set-up": "enter a mail server and a sender address first",
+  "detail.mail-full": "too many mails are waiting for the mail server",
   "detail.mail-unreachable": "the mail server doesn't answer",
   "detail.mail-certificate": "the mail server's certificate isn't trusted",
   "detail.mail-no-tls": "the mail server doesn't offer this encryption",

@@ -16,6 +16,7 @@ export const mail: Translation<typeof english> = {
   "refused.mail-failed.detail": "L'e-mail n'est pas parti : {detail}.",
   "refused.mail-failed.told": "L'e-mail n'est pas parti : {detail}. Réponse du serveur : {told}",
   "detail.mail-not-set-up": "indiquez d'abord un serveur de messagerie et une adresse d'expéditeur",
+  "detail.mail-full": "trop d'e-mails attendent le serveur de messagerie",
   "detail.mail-unreachable": "le serveur de messagerie ne répond pas",
   "detail.mail-certificate": "le certificat du serveur de messagerie n'est pas fiable",
   "detail.mail-no-tls": "le serveur de messagerie ne propose pas ce chiffrement",

@@ -5,6 +5,7 @@ import { judgeSecretEnd } from "../../../domain/secret-expiry.ts";
 import { parseTimestamp } from "../../../runtime/clock.ts";
 import type { AccountState } from "../../../runtime/mail/account-health.ts";
 import { isAboutOneMail, type MailFailure } from "../../../runtime/mail/mail-failure.ts";
+import { maxQueuedMails } from "../../../runtime/mail/outgoing-mail-queue.ts";
 import { listOAuthAccounts } from "../../../server-passwords.ts";
 import { formatDay } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/say.ts";
@@ -23,6 +24,8 @@ export function* checkMail(core: Core, language: Language): Iterable<FindingFact
 
 function* checkOutgoingMail({ mailer }: Core, language: Language): Iterable<FindingFacts> {
   const pending = mailer.pending();
+  if (mailer.isFull) yield { level: "needs", code: "mail-full", facts: { n: maxQueuedMails } };
+  if (mailer.turnedAway > 0) yield { level: "advice", code: "mail-lost", facts: { n: mailer.turnedAway } };
   const givenUp = pending.filter(({ failedAt }) => failedAt !== undefined).length;
   if (givenUp > 0) yield { level: "advice", code: "mail-failed", facts: { n: givenUp } };
   const servers = mailer.servers();
