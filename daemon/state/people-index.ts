@@ -158,11 +158,14 @@ export class PeopleIndex {
   );
   /** The answers of `within`, until somebody comes, goes or changes their units. */
   readonly #idsByReach = new Map<string, readonly UserId[]>();
+  readonly #leaversWithCredit = new Set<UserId>();
   #searchSerial = 0;
 
   /** Adds or updates a user, with their account. */
   put(user: User, account: Account | undefined): void {
     this.debtors.put(user, account);
+    if (user.closed && account && ownBalance(account) > 0) this.#leaversWithCredit.add(user.id);
+    else this.#leaversWithCredit.delete(user.id);
     // A visitor (a guest without a regular account) is listed only if their temporary account is closed with
     // a balance left.
     if (user.visit !== undefined && !(user.closed && account && ownBalance(account) !== 0)) {
@@ -200,6 +203,7 @@ export class PeopleIndex {
   /** Removes a closed user or a visitor whose record was deleted from the state. */
   forget(id: UserId): void {
     this.debtors.forget(id);
+    this.#leaversWithCredit.delete(id);
     this.#unlist(id);
   }
 
@@ -345,6 +349,11 @@ export class PeopleIndex {
     for (const { id, closed, belonging } of this.#people.values())
       if (!closed && labels.has(belonging) && ids.push(id) === limit) break;
     return ids;
+  }
+
+  /** Lists the closed users who still have money of their own. */
+  listLeaversWithCredit(): readonly UserId[] {
+    return [...this.#leaversWithCredit];
   }
 
   /** Returns the people that an operator may see, closed users included. */

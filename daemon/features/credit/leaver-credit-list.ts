@@ -3,28 +3,22 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { LeaverView } from "./routes/pay-outs.ts";
 
-/** Maximum number of people in the pay-out list. */
-const maxLeavers = 1_000;
-
-function listLeavers({ accounting }: Core): LeaverView[] {
-  const { users } = accounting.query({
-    name: "people",
-    sort: "login",
-    down: false,
-    words: [],
-    closed: true,
-    limit: maxLeavers,
-  });
-  return users.flatMap(({ id, login, name, department }): LeaverView[] => {
-    const { own = 0 } = accounting.query({ name: "user-credit", user: id as UserId }) ?? {};
-    return own > 0 ? [{ id, login, name, ...defined({ department }), amount: own }] : [];
-  });
+function describeLeaver({ accounting }: Core, id: UserId): LeaverView[] {
+  const user = accounting.query({ name: "user", id });
+  const { own = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};
+  if (!user || own === 0) return [];
+  const { login, name, department } = user;
+  return [{ id, login, name, ...defined({ department }), amount: own }];
 }
 
 /** Lists the people who left and whose own credit is still to be paid back, with the total. */
-export function listPayOuts(core: Core): { people: LeaverView[]; total: number } {
-  const people = listLeavers(core);
+export async function listPayOuts(core: Core): Promise<{ people: LeaverView[]; total: number }> {
+  const ids = core.accounting.query({ name: "leavers-with-credit" });
+  const people = (await mapInTurns(ids, (id) => describeLeaver(core, id)))
+    .flat()
+    .sort((a, b) => (a.login < b.login ? -1 : 1));
   return { people, total: people.reduce((sum, { amount }) => sum + amount, 0) };
 }

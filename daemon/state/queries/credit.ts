@@ -19,6 +19,7 @@ import type { QueryOf, QueryTable } from "./query-table.ts";
 export interface CreditQueries {
   "user-credit": { input: { user: UserId }; answer: PersonCredit | undefined };
   debtors: { input: DebtorQuery; answer: DebtorList };
+  "leavers-with-credit": { input: object; answer: readonly UserId[] };
   "grant-plans": { input: object; answer: GrantPlans };
   /** Scans one page of users for those with a regular grant or a grant expiry that is not booked yet. */
   "due-grants": {
@@ -59,6 +60,10 @@ export const creditQueries: QueryTable<CreditQueries> = {
   debtors: {
     answer: (state, query) => state.people.debtors.list(query),
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "leavers-with-credit": {
+    answer: (state) => state.people.listLeaversWithCredit(),
+    scope: { filter: (ids, scope) => ids.filter((id) => scope.includesUser(id)) },
   },
   "grant-plans": {
     answer: (state) => Object.fromEntries(readTable(state, "grant-plans").entries()),
