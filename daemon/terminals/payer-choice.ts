@@ -5,6 +5,8 @@ import type { Purse, PurseStanding } from "../domain/purse.ts";
 /** The purses of a user for whom a budget or the establishment can pay. */
 export interface Payers {
   readonly choices: readonly PurseStanding[];
+  /** Whether the user may charge more budgets than `choices` has. The portal searches them all. */
+  readonly hasMore?: boolean;
   /** The purse that pays for copies now; absent if the terminal opens no copier. */
   readonly copies?: Purse;
 }

@@ -28,9 +28,13 @@ export const payerQuestionLines = (screen: ScreenOf<"payer">, viewer: Viewer): s
     (choice, i) =>
       `[${choice.purse === screen.chosen ? "x" : " "}] ${i + 1}  ${alignLeft(nameAndRestOf(viewer, choice), textColumns - 7)}`,
   ),
+  ...(screen.hasMore ? [say(viewer.language, screen.copies ? "payer.more.copies" : "payer.more")] : []),
 ];
 
-export const payerQuestionPages = ({ choices, pages }: ScreenOf<"payer">, viewer: Viewer): Page[] => [
+export const payerQuestionPages = (
+  { choices, pages, hasMore }: ScreenOf<"payer">,
+  viewer: Viewer,
+): Page[] => [
   [say(viewer.language, "payer.ask"), say(viewer.language, pages > 1 ? "pad.payer.more" : "pad.payer")],
   ...choices.flatMap((choice, i) =>
     wrapToCells(nameOf(viewer, choice), padColumns - 2).map(
@@ -40,6 +44,9 @@ export const payerQuestionPages = ({ choices, pages }: ScreenOf<"payer">, viewer
       ],
     ),
   ),
+  ...(hasMore
+    ? [[say(viewer.language, "pad.payer.others"), say(viewer.language, "pad.payer.unlisted")] as const]
+    : []),
 ];
 
 /** The line that says who pays, after the keys that change it. */

@@ -118,5 +118,6 @@ export function payerQuestionView(state: PayerState): Omit<ScreenOf<"payer">, ke
     pages: pagesOf(visit),
     ...defined({ chosen }),
     ...(jobs.length === 0 ? { copies: true } : {}),
+    ...(visit.payers?.hasMore ? { hasMore: true } : {}),
   };
 }

@@ -221,6 +221,8 @@ export type Screen =
       readonly state: "payer";
       readonly choices: readonly PurseStanding[];
       readonly chosen?: Purse;
+      /** Set if the pages do not have all the budgets that the user may charge. */
+      readonly hasMore?: true;
       readonly copies?: true;
       readonly page: number;
       readonly pages: number;

@@ -10,7 +10,7 @@ import type { ScreenOf } from "./screens.ts";
 
 export function PayerScreen({ screen }: { readonly screen: ScreenOf<"payer"> }) {
   const { say, money, language } = useWords();
-  const { choices, chosen, copies, page, pages } = screen;
+  const { choices, chosen, copies, hasMore, page, pages } = screen;
   return (
     <>
       <ScreenBody>
@@ -27,6 +27,7 @@ export function PayerScreen({ screen }: { readonly screen: ScreenOf<"payer"> }) 
             />
           ))}
         </div>
+        {hasMore && <p className={css.text}>{say(copies ? "payer.more.copies" : "payer.more")}</p>}
       </ScreenBody>
       <ButtonBar>
         <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.back")} />

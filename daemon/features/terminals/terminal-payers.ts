@@ -10,7 +10,7 @@ export const createPayerService = (
   copiers: Pick<Copiers, "purseOf">,
 ): Pick<TerminalService, "payers" | "choosePayer"> => ({
   payers: (user, place) => {
-    const choices = accounting.query({ name: "purses", user })?.choices ?? [];
+    const { choices = [], hasMore = false } = accounting.query({ name: "purses", user }) ?? {};
     const isShared = choices.some(({ purse }) => purse !== "credit");
     // A job can name a budget that its owner may not charge. "Myself" is then the way to print it.
     const isNamed = () => {
@@ -24,7 +24,7 @@ export const createPayerService = (
       });
     };
     return isShared || isNamed()
-      ? { choices, ...defined({ copies: isShared ? copiers.purseOf(place, user) : undefined }) }
+      ? { choices, hasMore, ...defined({ copies: isShared ? copiers.purseOf(place, user) : undefined }) }
       : undefined;
   },
   choosePayer: async (jobs, purse, by) => {

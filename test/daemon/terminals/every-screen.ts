@@ -275,6 +275,7 @@ export const screens: readonly Screen[] = [
       { purse: "credit", spendable: money(0) },
     ],
     chosen: "credit",
+    hasMore: true,
     page: 1,
     pages: 2,
     ...sampleHeader,

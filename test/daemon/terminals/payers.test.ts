@@ -43,6 +43,17 @@ test("the list says who pays for copies, and 9 leads to another payer, also on t
   assert.equal(simulation.session.state.name, "list");
 });
 
+test("a person who may charge more budgets than a terminal lists reads how to reach the others", () => {
+  const ask = (choice: Payers, documents: number, ...keys: ("enter" | "9")[]): string => {
+    const simulation = signIn(documents, choice);
+    press(simulation, ...keys);
+    return screenText(simulation);
+  };
+  assert.match(ask({ ...payers, hasMore: true }, 1, "enter", "9"), /Choose others in the portal/);
+  assert.match(ask({ ...payers, hasMore: true }, 0, "9"), /Ask to be added/);
+  assert.doesNotMatch(ask(payers, 0, "9"), /Not every budget/);
+});
+
 test("a payer that is refused for a job is said, and a person without a choice is asked nothing", () => {
   const simulation = signIn(1, payers);
   press(simulation, "enter", "9", "2");
