@@ -1,16 +1,14 @@
 // Checks the passwords of users who come from an LDAP directory. A hash of each user's last correct password
 // is cached for use while the directory is down. The cache stays on this box: it is never in the replicated
 // store or a backup. Passwords of users with a role are never cached.
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
-import { replaceFile } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
+import { RememberedPasswords } from "./remembered-passwords.ts";
 
 /** The refusals for the states of an account that a directory names. */
 const refusalsByState = {
@@ -36,20 +34,12 @@ interface DirectoryPasswordsParts {
   readonly data: string;
 }
 
-interface RememberedPassword {
-  readonly hash: string;
-  /** When the directory last confirmed the password. */
-  readonly at: number;
-}
-
 export const passwordCacheMs = 7 * 24 * 60 * 60_000;
 /**
  * If the directory confirms the same password again within this time, it is not hashed again for the cache.
  * Some computers send the password with every print job.
  */
 const freshMs = 60 * 60_000;
-/** The cache's size limit: enough for a site's users who sign in at one box within a week. */
-const maxCachedPasswords = 5_000;
 
 /**
  * Checks a password against the user's LDAP directory. While the directory does not answer, checks it against
@@ -57,25 +47,21 @@ const maxCachedPasswords = 5_000;
  */
 export class DirectoryPasswords {
   readonly #parts: DirectoryPasswordsParts;
-  readonly #remembered: Map<UserId, RememberedPassword>;
+  readonly #remembered: RememberedPasswords;
   /**
    * The passwords confirmed within the last hour, hashed with a secret key that exists only in this process.
    */
   readonly #fresh = new Map<UserId, string>();
   readonly #key: string;
-  #written = Promise.resolve();
 
-  private constructor(parts: DirectoryPasswordsParts, remembered: Map<UserId, RememberedPassword>) {
+  private constructor(parts: DirectoryPasswordsParts, remembered: RememberedPasswords) {
     this.#parts = parts;
     this.#remembered = remembered;
     this.#key = Buffer.from(parts.random.bytes(32)).toString("hex");
   }
 
   static async open(parts: DirectoryPasswordsParts): Promise<DirectoryPasswords> {
-    return new DirectoryPasswords(
-      parts,
-      readRemembered(await readFile(cacheFileIn(parts.data), "utf8").catch(() => "")),
-    );
+    return new DirectoryPasswords(parts, await RememberedPasswords.open(parts.data));
   }
 
   /**
@@ -117,47 +103,24 @@ export class DirectoryPasswords {
       // If the hasher is overloaded, skip caching; the next sign-in will do it.
       if (!isFault(error, "overloaded")) throw error;
     }
-    for (const [id, { at }] of this.#remembered)
-      if (Math.abs(now - at) >= passwordCacheMs || this.#remembered.size > maxCachedPasswords)
-        this.#remembered.delete(id);
-    this.#write();
+    for (const [id, { at }] of this.#remembered.entries())
+      if (Math.abs(now - at) >= passwordCacheMs) this.#forget(id);
   }
 
   /** Forgets the passwords of erased people. */
   forgetErased(isErased: (user: UserId) => boolean): void {
-    for (const user of this.#remembered.keys()) if (isErased(user)) this.#forget(user);
+    for (const [user] of this.#remembered.entries()) if (isErased(user)) this.#forget(user);
   }
 
   #forget(user: UserId): void {
     this.#fresh.delete(user);
-    if (this.#remembered.delete(user)) this.#write();
-  }
-
-  /** Saves the cache, one write at a time. If the write fails, the cache just does not survive a restart. */
-  #write(): void {
-    const text = (): string => JSON.stringify(Object.fromEntries(this.#remembered));
-    this.#written = this.#written
-      .then(() => replaceFile(cacheFileIn(this.#parts.data), text()))
-      .catch(() => undefined);
+    this.#remembered.delete(user);
   }
 
   /** Resolves when all pending writes have finished. */
   get written(): Promise<void> {
-    return this.#written;
+    return this.#remembered.written;
   }
 }
-
-const cacheFileIn = (data: string): string => join(data, "remembered-passwords.json");
 
 const hasRole = ({ roles = [] }: User): boolean => roles.length > 0;
-
-function readRemembered(text: string): Map<UserId, RememberedPassword> {
-  try {
-    return new Map(Object.entries(JSON.parse(text) as Record<string, RememberedPassword>)) as Map<
-      UserId,
-      RememberedPassword
-    >;
-  } catch {
-    return new Map();
-  }
-}

@@ -2,7 +2,7 @@
 // caches it for a week. The passwords of users who have a role, such as administrators, are not cached.
 import type { TryOrigin } from "../../../../daemon/features/sign-in/known-browsers.ts";
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, writeFile, rm } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -111,7 +111,8 @@ test("while the directory is away the last right password counts for a week, als
   const first = await start();
   await first.signIn.byPassword("amelie", "right horse", from("10.0.0.2"));
   await first.passwords.written;
-  assert.ok(!(await readFile(join(data, "remembered-passwords.json"), "utf8")).includes("right horse"));
+  const [file = ""] = await readdir(join(data, "remembered-passwords"));
+  assert.ok(!(await readFile(join(data, "remembered-passwords", file), "utf8")).includes("right horse"));
   directory.isAway = true;
   const { signIn } = await start();
   assert.equal(describeOutcome(await signIn.byPassword("amelie", "right horse", from("10.0.0.2"))), "amelie");
@@ -125,6 +126,27 @@ test("while the directory is away the last right password counts for a week, als
     describeOutcome(await signIn.byPassword("amelie", "right horse", from("10.0.0.2"))),
     "directory-away",
   );
+});
+
+test("the single file of an earlier release is taken over, and no number of others ends a remembered password", async (t) => {
+  const { clock, state, directory, start, data } = await setUp(t);
+  for (const login of ["amelie", "bruno"]) state.add({ login });
+  const first = await start();
+  await first.signIn.byPassword("amelie", "right horse", from("10.0.0.2"));
+  await first.passwords.written;
+  const folder = join(data, "remembered-passwords");
+  const own = JSON.parse(await readFile(join(folder, (await readdir(folder))[0] ?? ""), "utf8"));
+  const others = Array.from({ length: 6_000 }, (_, n) => [`user-${n}0`, { hash: "", at: clock.now() }]);
+  await rm(folder, { recursive: true });
+  await writeFile(`${folder}.json`, JSON.stringify({ ...own, ...Object.fromEntries(others) }));
+  const second = await start();
+  await second.signIn.byPassword("bruno", "right horse", from("10.0.0.2"));
+  await second.passwords.written;
+  await assert.rejects(readFile(`${folder}.json`), { code: "ENOENT" });
+  directory.isAway = true;
+  const { signIn } = await start();
+  for (const login of ["amelie", "bruno"])
+    assert.equal(describeOutcome(await signIn.byPassword(login, "right horse", from("10.0.0.2"))), login);
 });
 
 test("a locked account and a password that must change are told, and end the cached password", async (t) => {
