@@ -1,4 +1,5 @@
-// Reads a list of the API to its end.
+// Reads a list of the API to its end, or says that it goes on.
+import { type Language, say } from "../words/index.ts";
 
 /** Asks for one page after the other, and returns them all. */
 export async function readAllPages<Page extends { readonly next?: string }>(
@@ -10,3 +11,7 @@ export async function readAllPages<Page extends { readonly next?: string }>(
     pages.push(await readPage({ limit, after }));
   return pages;
 }
+
+/** Returns the last line for the newest page of a history, which is too long to be read whole. */
+export const mentionOlder = (language: Language, { next }: { readonly next?: string | number }): string[] =>
+  next === undefined ? [] : [say(language, "cli.older-rows")];

@@ -1,5 +1,6 @@
 // The `till` commands: set up tills, open and close them, and take payments.
 import type { Argv } from "yargs";
+import { mentionOlder } from "../../cli/all-pages.ts";
 import { parseAmountArgument } from "../../cli/amounts.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../cli/context.ts";
 import { formatTable } from "../../cli/text-columns.ts";
@@ -379,15 +380,10 @@ async function listTillLines(context: Context, name: string, closings: boolean):
   const head = heads.map((key) => (key === "" ? "#" : say(language, key)));
   return {
     value,
-    lines: formatTable(head, value.lines.map(row), [
-      "right",
-      "left",
-      "left",
-      "left",
-      "left",
-      "right",
-      "right",
-    ]),
+    lines: [
+      ...formatTable(head, value.lines.map(row), ["right", "left", "left", "left", "left", "right", "right"]),
+      ...mentionOlder(language, value),
+    ],
   };
 }
 

@@ -218,6 +218,7 @@ export const cli = {
   "cli.restored.awaited":
     "The other boxes ({names}) have to join the cluster again: quoin cluster token. Remove those that are gone: quoin cluster remove.",
   "cli.row-job": { one: "{n} page, {charged}", other: "{n} pages, {charged}" },
+  "cli.older-rows": "Older entries are not shown. The console has them all.",
   "cli.and-more": { one: "and {n} more", other: "and {n} more" },
   "cli.doctor-well": "Everything works.",
   "cli.doctor-advice": {

@@ -223,6 +223,7 @@ export const cli: Translation<typeof english> = {
   "cli.restored.awaited":
     "Les autres boîtiers ({names}) doivent rejoindre l'ensemble de nouveau : quoin cluster token. Retirez ceux qui ont disparu : quoin cluster remove.",
   "cli.row-job": { one: "{n} page, {charged}", other: "{n} pages, {charged}" },
+  "cli.older-rows": "Les lignes plus anciennes ne sont pas affichées. La console les a toutes.",
   "cli.and-more": { one: "et {n} autre", other: "et {n} autres" },
   "cli.doctor-well": "Tout fonctionne.",
   "cli.doctor-advice": {

@@ -69,9 +69,15 @@ async function listDebts(context: Context, all: boolean): Promise<Output> {
     rows,
     ["left", "left", "left", "right", "left"],
   );
+  const more =
+    value.count > rows.length ? [say(language, "cli.and-more", { n: value.count - rows.length })] : [];
   return {
     value,
-    lines: [...lines, say(language, "debts.total", { n: value.count, amount: context.money(value.total) })],
+    lines: [
+      ...lines,
+      ...more,
+      say(language, "debts.total", { n: value.count, amount: context.money(value.total) }),
+    ],
   };
 }
 

@@ -1,6 +1,7 @@
 // Commands `ledger`. They query the running box, or read the data directory of a stopped one.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { mentionOlder } from "../../../cli/all-pages.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
 import { translateKeyword } from "../../../cli/keywords.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
@@ -39,7 +40,10 @@ export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): C
             params: { login },
             query: limit === undefined ? {} : { limit },
           });
-          return { value: found, lines: formatStatement(context, found.rows) };
+          return {
+            value: found,
+            lines: [...formatStatement(context, found.rows), ...mentionOlder(context.language, found)],
+          };
         }),
       )
       .command(

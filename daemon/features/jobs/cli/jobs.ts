@@ -1,5 +1,6 @@
 // Commands `job`: waiting, printing and ended jobs.
 
+import { readAllPages } from "../../../cli/all-pages.ts";
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { BoxUnreachable, ProblemAnswer } from "../../../cli/client.ts";
 import type { Cli, Context, Output, RunCommand } from "../../../cli/context.ts";
@@ -52,25 +53,22 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
               describe: say(language, "cli.option.user"),
             }),
         run(async (context, { held, unclaimed, ended, review, user, state, printer, day }) => {
-          const found = await context.client.call("GET /api/v1/jobs", {
-            query: {
-              limit: 1000,
-              ...(held ? { held } : {}),
-              ...(unclaimed ? { unclaimed } : {}),
-              ...(ended ? { ended } : {}),
-              ...(review ? { review } : {}),
-              ...defined({ user, state }),
-              ...toPrinterAndDayQuery(context, { printer, day }),
-            },
-          });
+          const query = {
+            ...(held ? { held } : {}),
+            ...(unclaimed ? { unclaimed } : {}),
+            ...(ended ? { ended } : {}),
+            ...(review ? { review } : {}),
+            ...defined({ user, state }),
+            ...toPrinterAndDayQuery(context, { printer, day }),
+          };
+          const hasEnded = ended || review || state !== undefined;
+          // The jobs that have ended are those of years, so only the newest page of them is read.
+          const found = hasEnded
+            ? await context.client.call("GET /api/v1/jobs", { query: { ...query, limit: 1000 } })
+            : await readLiveJobs(context, query);
           return {
             value: found,
-            lines: formatJobList(
-              context,
-              found.jobs,
-              found.total,
-              ended || review || state ? endedColumns : liveColumns,
-            ),
+            lines: formatJobList(context, found.jobs, found.total, hasEnded ? endedColumns : liveColumns),
           };
         }),
       )
@@ -339,6 +337,14 @@ const endedColumns: readonly Column[] = [
     cell: (job, { language }) => (job.review === undefined ? "" : describeReview(language, job.review)),
   },
 ];
+
+async function readLiveJobs({ client }: Context, query: object): Promise<{ jobs: JobView[]; total: number }> {
+  const pages = await readAllPages((paging) =>
+    client.call("GET /api/v1/jobs", { query: { ...query, ...paging } }),
+  );
+  const jobs = pages.flatMap((page) => page.jobs);
+  return { jobs, total: jobs.length };
+}
 
 function formatJobList(
   context: Context,

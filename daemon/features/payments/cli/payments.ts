@@ -1,5 +1,6 @@
 // Command `payment`: payments on the web, and the contracts with their providers.
 import { readFile } from "node:fs/promises";
+import { mentionOlder } from "../../../cli/all-pages.ts";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { formatSkippedInput } from "../../../cli/list-files.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
@@ -53,7 +54,10 @@ const paymentVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =>
         ]);
         return {
           value,
-          lines: rows.length === 0 ? [say(context.language, "cli.no-payments")] : formatTable(head, rows),
+          lines:
+            rows.length === 0
+              ? [say(context.language, "cli.no-payments")]
+              : [...formatTable(head, rows), ...mentionOlder(context.language, value)],
         };
       }),
     )

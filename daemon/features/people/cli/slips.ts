@@ -1,5 +1,6 @@
 // Command `slips`, and the options by which `import` gives slips to the people of its list.
 import { open, rm } from "node:fs/promises";
+import { readAllPages } from "../../../cli/all-pages.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type Language, say } from "../../../words/index.ts";
@@ -55,16 +56,10 @@ async function listMembers(
   { client }: Context,
   unit: { department?: string; group?: string },
 ): Promise<string[]> {
-  const logins: string[] = [];
-  let after: string | undefined;
-  do {
-    const { users, next } = await client.call("GET /api/v1/users", {
-      query: { ...unit, ...defined({ after }) },
-    });
-    logins.push(...users.map(({ login }) => login));
-    after = next;
-  } while (after !== undefined);
-  return logins;
+  const pages = await readAllPages((paging) =>
+    client.call("GET /api/v1/users", { query: { ...unit, ...paging } }),
+  );
+  return pages.flatMap(({ users }) => users.map(({ login }) => login));
 }
 
 interface SlipDelivery extends AsyncDisposable {

@@ -13,9 +13,6 @@ import type { UserView } from "../routes/users.ts";
 
 const nouns = { group: "groups", department: "departments", activity: "activities", site: "sites" } as const;
 
-/** Maximum number of members that `show` lists. */
-const maxShownMembers = 1000;
-
 export const unitCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   (["group", "department", "activity", "site"] as const).reduce(
     (before, kind) =>
@@ -100,9 +97,10 @@ const unitVerbs = (
           `GET /api/v1/${nouns[kind]}/{name}` as "GET /api/v1/groups/{name}",
           { params: { name } },
         );
-        const { users } = await context.client.call("GET /api/v1/users", {
-          query: { limit: maxShownMembers, [kind]: name },
-        });
+        const pages = await readAllPages((paging) =>
+          context.client.call("GET /api/v1/users", { query: { ...paging, [kind]: name } }),
+        );
+        const users = pages.flatMap((page) => page.users);
         return {
           value: { ...found, users },
           lines: [...formatUnitDetails(context, found), ...formatMembers(users)],

@@ -1,6 +1,7 @@
 // Commands `user`.
 
 import type { Argv } from "yargs";
+import { mentionOlder, readAllPages } from "../../../cli/all-pages.ts";
 import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { withLogin } from "../../../cli/arguments.ts";
 import { type Cli, type Context, type Output, type RunCommand, UsageError } from "../../../cli/context.ts";
@@ -19,9 +20,6 @@ import { formatLastWholeDay } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { UserView } from "../routes/users.ts";
 import { addFieldOptions, readFieldOptions } from "./person-fields.ts";
-
-/** Page size of `user list`, the largest that the API allows. */
-const usersPerPage = 1000;
 
 /** Adds the commands `user` (also `users`) to the parser. */
 export const userCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -131,7 +129,10 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
           params: { login: userLogin },
           query: { ...toPrinterAndDayQuery(context, filter), ...defined({ state }) },
         });
-        return { value: found, lines: formatTimeline(context, found.entries) };
+        return {
+          value: found,
+          lines: [...formatTimeline(context, found.entries), ...mentionOlder(context.language, found)],
+        };
       }),
     )
     .command(
@@ -153,11 +154,10 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
           .option("activity", unitOption(language, "activity"))
           .option("site", unitOption(language, "site")),
       run(async (context, args) => {
-        const users: UserView[] = [];
-        for (let after: string | undefined; ; ) {
-          const page = await context.client.call("GET /api/v1/users", {
+        const pages = await readAllPages((paging) =>
+          context.client.call("GET /api/v1/users", {
             query: {
-              limit: usersPerPage,
+              ...paging,
               ...(args.closed ? { closed: true } : {}),
               ...defined({ cannotPrint: args["cannot-print"], quotaUsedUp: args["quota-used-up"] }),
               ...(args.guests ? { guests: true } : {}),
@@ -166,15 +166,12 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
                 department: args.department,
                 activity: args.activity,
                 site: args.site,
-                after,
                 search: args.search,
               }),
             },
-          });
-          users.push(...page.users);
-          after = page.next;
-          if (after === undefined) break;
-        }
+          }),
+        );
+        const users = pages.flatMap((page) => page.users);
         return {
           value: { users },
           lines: args.closed ? formatClosedUsers(context, users) : formatUserTable(context, users),
