@@ -57,7 +57,7 @@ async function assertOneRouteOpens(boxes: Boxes, expired: NodeIdentity): Promise
   assert.deepEqual(opened.sort(), ["join", "return"]);
 }
 
-/** Drops all history of the voter's etcd, as happens when a copy is more than an hour behind. */
+/** Drops all history that the voter has, as happens when a copy is more than an hour behind. */
 async function compactHistory(boxes: Boxes): Promise<void> {
   const { node, ca, key, certificate } = await identityAt(boxes.at(0));
   const credentials = new EtcdCredentials({
@@ -72,6 +72,10 @@ async function compactHistory(boxes: Boxes): Promise<void> {
   });
   await store.compact((await store.status()).revision);
   await store.close();
+  // The voter also keeps the latest changes in memory.
+  await stopBoxes(boxes, 0);
+  await startAgain(boxes, 0);
+  await waitUntilBack(boxes, 0, 51_000);
 }
 
 test(
