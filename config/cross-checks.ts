@@ -2,6 +2,7 @@
 // simulation is off.
 import { buildProblem, type ConfigProblem, type SettingsSource } from "./error-messages.ts";
 import type { Config } from "./schema.ts";
+import { defaultJobsPerPerson } from "./spool.ts";
 import { formatSize } from "./values.ts";
 import type { Path } from "./walk.ts";
 
@@ -39,7 +40,8 @@ function* checkSpoolLimits(
       "One person may have more waiting than the whole box.",
       formatSize(maxBytesPerPerson),
     );
-  if (maxJobsPerPerson > maxJobs)
+  // A site may lower the total alone. The total then also limits one person.
+  if (maxJobsPerPerson > maxJobs && maxJobsPerPerson !== defaultJobsPerPerson)
     yield atLeast(
       "maxJobs",
       "One person may have more jobs waiting than the whole box.",

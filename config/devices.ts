@@ -52,6 +52,9 @@ const device = z.strictObject({
   }),
 });
 
+/** So many, each with a reader and a keypad, fit into the limits of a settings file (`limited-yaml.ts`). */
+export const maxTerminalsOfBox = 500;
+
 export const terminal = z.strictObject({
   name: nameSetting("The place where people stand.", "hall"),
   printers: z.array(nameSetting("A printer.", "hall")).max(50).default([]).meta({

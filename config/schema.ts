@@ -3,7 +3,7 @@
 // sections. Drivers validate their own options.
 import { z } from "zod";
 import { parseCertificates } from "./certificates.ts";
-import { terminal } from "./devices.ts";
+import { maxTerminalsOfBox, terminal } from "./devices.ts";
 import {
   booleanSetting,
   choiceSetting,
@@ -467,7 +467,7 @@ export const configSchema = section({
   cutOff,
   terminals: z
     .array(terminal)
-    .max(100)
+    .max(maxTerminalsOfBox)
     .nullable()
     .default([])
     .transform((terminals) => terminals ?? [])

@@ -12,6 +12,9 @@ import {
   sizeSetting,
 } from "./entries.ts";
 
+/** A fifth of the box's jobs, as a person's bytes are a fifth of the box's. */
+export const defaultJobsPerPerson = 10_000;
+
 export const spool = section({
   maxDocumentBytes: sizeSetting(
     MiB,
@@ -24,7 +27,7 @@ export const spool = section({
   maxJobsPerPerson: integerSetting(
     1,
     100_000,
-    1000,
+    defaultJobsPerPerson,
     "Jobs that one person, or one address where nobody is proven, may have waiting on this box.",
   ),
   maxJobs: integerSetting(1, 100_000, 50_000, "Jobs that may wait on this box in all."),

@@ -137,7 +137,7 @@ test("settings that contradict each other are told, with the value that mends it
   assert.deepEqual(loadProblems("spool:\n  maxBytes: 3 GiB\n"), [
     "quoin.yaml:2: One person may have more waiting than the whole box. Write at least maxBytes: 4 GiB",
   ]);
-  assert.deepEqual(loadProblems("spool:\n  maxJobs: 10\n"), [
+  assert.deepEqual(loadProblems("spool:\n  maxJobs: 10\n  maxJobsPerPerson: 1000\n"), [
     "quoin.yaml:2: One person may have more jobs waiting than the whole box. Write at least maxJobs: 1000",
   ]);
   assert.deepEqual(loadProblems("terminals:\n  - name: a\n  - name: a\n"), [

@@ -2,10 +2,10 @@
 // data that scripts use.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { time, byName } from "../../../http/schemas/shapes.ts";
+import { byName, maxSettingsBodyBytes, time } from "../../../http/schemas/shapes.ts";
 
-/** Length limit of a value, enough for a list of a hundred terminals. */
-const maxValueLength = 60_000;
+/** Length limit of a value, enough for the longest list of terminals. */
+const maxValueLength = 500_000;
 
 export const settingView = z
   .object({
@@ -85,6 +85,7 @@ export const settingsRoutes = defineRoutes({
     freshProof: "conditional",
     approval: "never",
     repeat: "runs-again",
+    maxBodyBytes: maxSettingsBodyBytes,
     body: z.strictObject({
       /**
        * The revision of the settings that the client last read. The request is refused if it changes a
