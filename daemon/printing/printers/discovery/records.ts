@@ -36,7 +36,7 @@ const services = [
 export const browseQuestions: readonly Question[] = services.map(({ type }) => ({ name: type, type: "PTR" }));
 
 /** More announcements than any real network has, so that a host that floods them cannot exhaust memory. */
-const maxInstances = 500;
+const maxInstances = 10_000;
 const maxTextLength = 127;
 
 interface Instance {

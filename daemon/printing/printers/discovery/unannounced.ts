@@ -4,6 +4,9 @@ import type { AnsweringPrinter } from "../snmp/network-search.ts";
 import { listCandidateUris, type ProbeDeps, type ProbedAddress, probeAddress } from "./probe.ts";
 import type { AnnouncedPrinter } from "./records.ts";
 
+/** Each probe opens several connections. */
+const probedAtOnce = 64;
+
 /**
  * Finds a print URI for each SNMP responder that is not already `announced`. Printers that support none of
  * our protocols are left out.
@@ -14,9 +17,12 @@ export async function findUnannouncedPrinters(
   deps: ProbeDeps,
 ): Promise<AnnouncedPrinter[]> {
   const known = new Set(announced.map(({ uri }) => new URL(uri.replace(/^ipps?:/, "http:")).hostname));
-  const found = await Promise.all(
-    responders.filter(({ address }) => !known.has(address)).map((printer) => findPrintUri(printer, deps)),
-  );
+  const unknown = responders.filter(({ address }) => !known.has(address));
+  const found: (AnnouncedPrinter | undefined)[] = [];
+  for (let from = 0; from < unknown.length; from += probedAtOnce) {
+    const batch = unknown.slice(from, from + probedAtOnce);
+    found.push(...(await Promise.all(batch.map((printer) => findPrintUri(printer, deps)))));
+  }
   return found.filter((printer) => printer !== undefined);
 }
 

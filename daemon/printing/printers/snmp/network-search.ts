@@ -37,8 +37,8 @@ const gapMs = 20;
  * seconds, and about 250 queued packets block later ones.
  */
 const maxPacketsPerSocket = 128;
-/** Limit on printers found, because each is probed afterwards. No single network has more. */
-const maxPrinters = 64;
+/** Limit on printers found, because each is probed afterwards. Four full networks of 256 addresses fit. */
+const maxPrinters = 1_024;
 const v3TimeoutMs = 2_000;
 
 /**
