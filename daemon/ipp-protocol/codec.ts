@@ -322,28 +322,27 @@ const toPrintable = (name: string): string => name.slice(0, 40).replace(/[^\x21-
  * kept as bytes, so that nothing is lost.
  */
 function readPlain(tag: number, bytes: Uint8Array): Value | undefined {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   switch (tag) {
     case tags.integer:
     case tags.enum:
-      return bytes.length === 4 ? { tag, value: view.getInt32(0) } : undefined;
+      return bytes.length === 4 ? { tag, value: int32At(bytes, 0) } : undefined;
     case tags.boolean: {
       const [byte] = bytes;
       return bytes.length === 1 && (byte === 0 || byte === 1) ? { tag, value: byte === 1 } : undefined;
     }
     case tags.resolution:
       return bytes.length === 9
-        ? { tag, value: { x: view.getInt32(0), y: view.getInt32(4), units: view.getInt8(8) } }
+        ? { tag, value: { x: int32At(bytes, 0), y: int32At(bytes, 4), units: viewOf(bytes).getInt8(8) } }
         : undefined;
     case tags.rangeOfInteger:
       return bytes.length === 8
-        ? { tag, value: { from: view.getInt32(0), to: view.getInt32(4) } }
+        ? { tag, value: { from: int32At(bytes, 0), to: int32At(bytes, 4) } }
         : undefined;
     case tags.dateTime:
       return bytes.length === 11 ? { tag, value: new Uint8Array(bytes) } : undefined;
     case tags.textWithLanguage:
     case tags.nameWithLanguage: {
-      const local = readLocalText(bytes, view);
+      const local = readLocalText(bytes);
       return local === "not-utf8" ? { tag, value: new Uint8Array(bytes) } : local && { tag, value: local };
     }
     case tags.text:
@@ -362,8 +361,12 @@ function readPlain(tag: number, bytes: Uint8Array): Value | undefined {
   }
 }
 
-function readLocalText(bytes: Uint8Array, view: DataView): LocalText | "not-utf8" | undefined {
+const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+const int32At = (bytes: Uint8Array, at: number): number => viewOf(bytes).getInt32(at);
+
+function readLocalText(bytes: Uint8Array): LocalText | "not-utf8" | undefined {
   if (bytes.length < 4) return undefined;
+  const view = viewOf(bytes);
   const textAt = 4 + view.getUint16(0);
   if (bytes.length < textAt || bytes.length !== textAt + view.getUint16(textAt - 2)) return undefined;
   const language = readText(bytes.subarray(2, textAt - 2));

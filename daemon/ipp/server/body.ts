@@ -150,10 +150,12 @@ export class Body implements AsyncIterable<Uint8Array> {
    */
   async #read(): Promise<Uint8Array | undefined> {
     for (;;) {
-      const chunk = this.#request.read() as Uint8Array | null;
+      const request = this.#request;
+      const chunk = request.read() as Uint8Array | null;
       if (chunk !== null) return chunk;
-      if (this.#request.readableEnded && this.#request.complete) return undefined;
-      if (this.#request.readableEnded || this.#request.destroyed) throw new Error("cut short");
+      // Do not wait for the "end" event, so that the disk can work while Node closes the stream.
+      if (request.complete && (request.readableEnded || !request.destroyed)) return undefined;
+      if (request.readableEnded || request.destroyed) throw new Error("cut short");
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });

@@ -4,7 +4,7 @@
 import { constants, inflateSync } from "node:zlib";
 import type { DocumentFormat } from "../../domain/document.ts";
 import { type CoverMarking, coverMarkings, type Job } from "../../domain/job.ts";
-import { type DocumentStream, peek } from "./document-stream.ts";
+import { type DocumentStream, peek, readAhead } from "./document-stream.ts";
 import { isSeparable, JoinedDocuments } from "./joined-documents.ts";
 
 /**
@@ -43,9 +43,11 @@ export async function separateDocuments(
 ): Promise<SentDocuments> {
   if (!isSeparable(format)) return { first: stream };
   const joined = new JoinedDocuments(stream, format);
+  const { length, first, document } = await readAhead(joined.read(), maxBannerBytes);
+  const isWhole = length < maxBannerBytes;
+  if (isWhole && !joined.hasMore) return { first: document };
   const further = readFurtherDocuments(joined);
-  const { start, document } = await peek(joined.read(), maxBannerBytes);
-  const cover = start.length < maxBannerBytes && joined.hasMore ? readBanner(start) : undefined;
+  const cover = isWhole ? readBanner(await first(length)) : undefined;
   return cover ? { first: joined.read(), further, cover } : { first: document, further };
 }
 

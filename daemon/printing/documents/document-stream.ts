@@ -6,9 +6,9 @@ import type { SpoolFile } from "../spool/spool.ts";
 
 export type DocumentStream = AsyncIterable<Uint8Array>;
 
-export interface StreamStart {
-  /** The first bytes; fewer than requested only if the document is shorter. */
-  readonly start: Uint8Array;
+export interface ReadAhead {
+  /** The number of bytes read so far; fewer than requested only if the document is shorter. */
+  readonly length: number;
   /** Returns the first `bytes` bytes. Call it only before reading `document`. */
   readonly first: (bytes: number) => Promise<Uint8Array>;
   /** The whole document, including the peeked bytes. Can be read only once. */
@@ -17,23 +17,37 @@ export interface StreamStart {
   readonly close: () => void;
 }
 
+export interface StreamStart extends Omit<ReadAhead, "length"> {
+  /** The first bytes; fewer than requested only if the document is shorter. */
+  readonly start: Uint8Array;
+}
+
 /** Reads the first `bytes` bytes of a stream without consuming them, however it is split into chunks. */
-export async function peek(document: DocumentStream, bytes: number): Promise<StreamStart> {
+export async function peek(stream: DocumentStream, bytes: number): Promise<StreamStart> {
+  const { first, document, close } = await readAhead(stream, bytes);
+  return { start: await first(bytes), first, document, close };
+}
+
+/** Like {@link peek}, but copies the bytes into one piece only if `first` is called. */
+export async function readAhead(document: DocumentStream, bytes: number): Promise<ReadAhead> {
   const iterator = document[Symbol.asyncIterator]();
   const buffered: Uint8Array[] = [];
   let length = 0;
-  const first = async (count: number): Promise<Uint8Array> => {
+  const readUpTo = async (count: number): Promise<void> => {
     while (length < count) {
       const next = await iterator.next();
       if (next.done) break;
       buffered.push(next.value);
       length += next.value.length;
     }
-    return joinStart(buffered, count);
   };
+  await readUpTo(bytes);
   return {
-    start: await first(bytes),
-    first,
+    length,
+    first: async (count) => {
+      if (length < count) await readUpTo(count);
+      return joinStart(buffered, count);
+    },
     document: replayAndContinue(buffered, iterator),
     close: () => void iterator.return?.().catch(() => undefined),
   };
