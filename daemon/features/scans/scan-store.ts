@@ -149,7 +149,7 @@ export class ScanStore {
     const at = clock.now();
     const id = uuidv7(at, random) as ScanId;
     const path = this.#path(id, documentSuffix);
-    const sealing = new SpoolFileSealer(this.#keys, random, {
+    const sealing = new SpoolFileSealer(this.#keys, random).begin({
       id: asJob(id),
       person: "0".repeat(16),
       job: "{}",

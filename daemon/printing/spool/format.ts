@@ -19,6 +19,7 @@ import { assert } from "../../domain/bug.ts";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
+import type { Random } from "../../runtime/random.ts";
 
 export const slotBytes = 128;
 /**
@@ -71,22 +72,29 @@ export function deriveSpoolKeys(boxKey: Uint8Array): SpoolKeys {
 export const personTag = (keys: SpoolKeys, person: string): string =>
   createHmac("sha256", keys.person).update(person).digest().subarray(0, personPlace.length).toString("hex");
 
+/** A new file's key, with the nonce and the cipher that will encrypt it in the slot. */
+export interface NewFileKey {
+  readonly key: Uint8Array;
+  readonly nonce: Uint8Array;
+  readonly cipher: CipherGCM;
+}
+
+export function drawFileKey(keys: Pick<SpoolKeys, "wrap">, random: Random): NewFileKey {
+  const drawn = random.bytes(32 + 12);
+  const nonce = drawn.subarray(32);
+  return { key: drawn.subarray(0, 32), nonce, cipher: createCipheriv("aes-256-gcm", keys.wrap, nonce) };
+}
+
 /**
  * Builds the slot, the first 128 bytes of a spool file. It holds the sender's pseudonymous tag unencrypted,
  * and the file's key, which is encrypted and bound to the job's id.
  */
-export function buildSlot(
-  keys: Pick<SpoolKeys, "wrap">,
-  id: JobId,
-  person: string,
-  key: Uint8Array,
-  nonce: Uint8Array,
-): Buffer {
+export function buildSlot({ key, nonce, cipher }: NewFileKey, id: JobId, person: string): Buffer {
   const slot = Buffer.alloc(slotBytes);
   magic.copy(slot);
   slot.writeUInt16BE(version, magic.length);
   slot.write(person, personPlace.offset, personPlace.length, "hex");
-  const cipher = createCipheriv("aes-256-gcm", keys.wrap, nonce).setAAD(associatedData(slot, id));
+  cipher.setAAD(associatedData(slot, id));
   slot.set(nonce, keyPlace.offset);
   slot.set(cipher.update(key), keyPlace.offset + nonce.length);
   cipher.final();
@@ -120,12 +128,12 @@ export function unwrapSlotKey(keys: SpoolKeys, id: JobId, slot: Buffer): KeyObje
 }
 
 /** Seals the header of a file and prefixes its length; `job` is JSON. */
-export function sealHeader(key: KeyObject, job: string): Buffer {
+export function sealHeader(cipher: CipherGCM, job: string): Buffer {
   const text = Buffer.from(job);
   assert(text.length <= maxHeaderBytes, `a job's header of ${text.length} bytes`);
   const length = Buffer.alloc(4);
   length.writeUInt32BE(text.length + tagBytes);
-  return Buffer.concat([length, sealRecord(key, nonceOf("header", 0), text)]);
+  return Buffer.concat([length, sealWith(cipher, text)]);
 }
 
 /**
@@ -157,12 +165,14 @@ export class SealedBytes {
   #cipher: CipherGCM | undefined;
   #left = 0;
   #chunks = 0;
+  readonly #firstCipher: CipherGCM;
   #sealed: Buffer[] = [];
   /** Number of buffered bytes that have not been taken yet. */
   waiting = 0;
 
   constructor(key: KeyObject) {
     this.#key = key;
+    this.#firstCipher = cipherOf(key, "chunk", 0);
   }
 
   add(plain: Uint8Array): void {
@@ -178,7 +188,8 @@ export class SealedBytes {
 
   #begin(): CipherGCM {
     this.#left = chunkBytes;
-    this.#cipher = createCipheriv("aes-256-gcm", this.#key, nonceOf("chunk", this.#chunks++));
+    this.#cipher = this.#chunks === 0 ? this.#firstCipher : cipherOf(this.#key, "chunk", this.#chunks);
+    this.#chunks++;
     return this.#cipher;
   }
 
@@ -213,8 +224,8 @@ export const openChunk = (key: KeyObject, index: number, record: Buffer): Buffer
   unseal(key, nonceOf("chunk", index), record);
 
 /** Seals the end record of a file, padded to a fixed length. */
-export const sealEnd = (key: KeyObject, end: EndRecord): Buffer =>
-  sealRecord(key, nonceOf("end", 0), Buffer.from(JSON.stringify(end).padEnd(endText)));
+export const sealEnd = (cipher: CipherGCM, end: EndRecord): Buffer =>
+  sealWith(cipher, Buffer.from(JSON.stringify(end).padEnd(endText)));
 
 /** Decrypts the end record of a file. Returns undefined if it is damaged or not sealed with this key. */
 export function openEnd(key: KeyObject, record: Buffer): EndRecord | undefined {
@@ -235,6 +246,10 @@ export function nonceOf(kind: keyof typeof kinds, index: number): Buffer {
   return nonce;
 }
 
+/** The cipher for one record of a file. */
+export const cipherOf = (key: KeyObject, kind: keyof typeof kinds, index: number): CipherGCM =>
+  createCipheriv("aes-256-gcm", key, nonceOf(kind, index));
+
 /**
  * The nonce for a page's picture. It has 11 random bytes, because the picture may be rendered and sealed more
  * than once.
@@ -254,10 +269,11 @@ const associatedData = (slot: Buffer, id: JobId): Buffer =>
   ]);
 
 /** Encrypts with AES-256-GCM; the tag follows the cipher text. */
-export function sealRecord(key: KeyObject, nonce: Uint8Array, plain: Uint8Array): Buffer {
-  const cipher = createCipheriv("aes-256-gcm", key, nonce);
-  return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
-}
+export const sealRecord = (key: KeyObject, nonce: Uint8Array, plain: Uint8Array): Buffer =>
+  sealWith(createCipheriv("aes-256-gcm", key, nonce), plain);
+
+const sealWith = (cipher: CipherGCM, plain: Uint8Array): Buffer =>
+  Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
 
 /** Decrypts the output of {@link sealRecord}. Returns undefined if it was not sealed with this key. */
 export function unseal(key: KeyObject, nonce: Uint8Array, record: Buffer, aad?: Buffer): Buffer | undefined {

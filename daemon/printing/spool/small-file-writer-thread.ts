@@ -51,6 +51,8 @@ log.catch(() => {});
 const results: FileResult[] = [];
 const unsyncedFiles: JobFile[] = [];
 let syncing: Promise<void> | undefined;
+/** Set up while the thread has nothing to do, so that the next client does not wait for it. */
+let nextSealer: SpoolFileSealer | undefined;
 
 parentPort?.on("message", async (message: NewFile | "stop") => {
   if (message === "stop") {
@@ -75,6 +77,7 @@ async function syncWaitingFiles(isAlone: boolean): Promise<void> {
     for (const { pieces } of files) pieces.forEach(freeBuffer);
   }
   syncing = undefined;
+  nextSealer ??= new SpoolFileSealer(keys, systemRandom);
 }
 
 /**
@@ -96,8 +99,9 @@ async function appendToLog(createdFiles: readonly JobFile[], mayBlock: boolean):
 /** Encrypts one document and writes its file, without syncing. */
 function createFile(newFile: NewFile, createdFiles: JobFile[]): FileResult {
   try {
-    const sealing = new SpoolFileSealer(keys, systemRandom, newFile);
-    sealing.add(shared.subarray(newFile.at, newFile.at + newFile.length));
+    const sealing = nextSealer ?? new SpoolFileSealer(keys, systemRandom);
+    nextSealer = undefined;
+    sealing.begin(newFile).add(shared.subarray(newFile.at, newFile.at + newFile.length));
     const document = sealing.end(newFile.format);
     const pieces = sealing.take();
     const file = openSync(jobFile(directory, newFile.id), flags, 0o600);

@@ -1,11 +1,20 @@
 // Encrypts one spool file while its document arrives, from generating the file's encryption key to the record
 // that marks the file as complete. It does no disk I/O: the code that writes the file collects the encrypted
 // bytes from here.
-import { createHash, createSecretKey, type KeyObject } from "node:crypto";
+import { type CipherGCM, createHash, createSecretKey } from "node:crypto";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { JobId } from "../../domain/ids.ts";
 import type { Random } from "../../runtime/random.ts";
-import { buildSlot, SealedBytes, type SpoolKeys, sealEnd, sealHeader } from "./format.ts";
+import {
+  buildSlot,
+  cipherOf,
+  drawFileKey,
+  type NewFileKey,
+  SealedBytes,
+  type SpoolKeys,
+  sealEnd,
+  sealHeader,
+} from "./format.ts";
 
 /** What a spool file holds besides its document. */
 export interface SpoolFileHeader {
@@ -21,19 +30,28 @@ export interface SpoolFileHeader {
  * the writer.
  */
 export class SpoolFileSealer {
-  readonly #key: KeyObject;
+  readonly #fileKey: NewFileKey;
+  readonly #headerCipher: CipherGCM;
+  readonly #endCipher: CipherGCM;
   readonly #hash = createHash("sha256");
   readonly #out: SealedBytes;
   #bytes = 0;
 
-  constructor(keys: Pick<SpoolKeys, "wrap">, random: Random, { id, person, job }: SpoolFileHeader) {
-    const keyAndNonce = random.bytes(32 + 12);
-    const key = keyAndNonce.subarray(0, 32);
-    this.#key = createSecretKey(key);
-    this.#out = new SealedBytes(this.#key);
-    this.#out.push(buildSlot(keys, id, person, key, keyAndNonce.subarray(32)));
-    this.#out.push(sealHeader(this.#key, job));
-    keyAndNonce.fill(0);
+  /** Draws the file's key and sets up its ciphers. This can be done before the job is known. */
+  constructor(keys: Pick<SpoolKeys, "wrap">, random: Random) {
+    this.#fileKey = drawFileKey(keys, random);
+    const key = createSecretKey(this.#fileKey.key);
+    this.#headerCipher = cipherOf(key, "header", 0);
+    this.#endCipher = cipherOf(key, "end", 0);
+    this.#out = new SealedBytes(key);
+  }
+
+  /** Writes the slot and the header. Call it once, before the document is added. */
+  begin({ id, person, job }: SpoolFileHeader): this {
+    this.#out.push(buildSlot(this.#fileKey, id, person));
+    this.#fileKey.key.fill(0);
+    this.#out.push(sealHeader(this.#headerCipher, job));
+    return this;
   }
 
   /** Number of encrypted bytes that have not been taken yet. */
@@ -51,7 +69,7 @@ export class SpoolFileSealer {
   end(format: DocumentFormat): { bytes: number; hash: string } {
     this.#out.end();
     const document = { bytes: this.#bytes, hash: this.#hash.digest("hex") };
-    this.#out.push(sealEnd(this.#key, { format, ...document }));
+    this.#out.push(sealEnd(this.#endCipher, { format, ...document }));
     return document;
   }
 

@@ -149,12 +149,8 @@ export class WriteAheadLog {
     const record = sealRecord(half.key, nonceOf("batch", half.end), Buffer.from(JSON.stringify(list)));
     const length = Buffer.alloc(4);
     length.writeUInt32BE(record.length);
-    const written = writeAllSync(
-      this.#file,
-      [length, record, ...files.flatMap(({ pieces }) => pieces.slice(1))],
-      half.end,
-    );
-    half.end = nextPage(half.end + written);
+    const batch = [length, record, ...files.flatMap(({ pieces }) => pieces.slice(1))];
+    half.end += writeAllSync(this.#file, fillLastPage(batch), half.end);
     half.ids.push(...files.map(({ id }) => id));
     this.#lastAddedAt = this.#clock.monotonic();
     if (!this.#stopTimer) this.#awaitCalm(this.#lastAddedAt);
@@ -233,6 +229,14 @@ export class WriteAheadLog {
 }
 
 const nextPage = (at: number): number => Math.ceil(at / pageBytes) * pageBytes;
+
+const emptyPage = Buffer.alloc(pageBytes);
+
+/** Pads a batch with zeros. To write only a part of a page, the kernel may have to read it from the disk. */
+function fillLastPage(pieces: readonly Buffer[]): Buffer[] {
+  const bytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
+  return [...pieces, emptyPage.subarray(0, nextPage(bytes) - bytes)];
+}
 
 function toLoggedDocument({ id, pieces: [slot, ...rest] }: JobFile): LoggedDocument {
   assert(slot?.length === slotBytes, "a file begins with its slot");

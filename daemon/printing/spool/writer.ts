@@ -170,7 +170,7 @@ export class SpoolWriter implements SpoolFile {
   /** Switches to streaming: from now on the document is encrypted and written as it arrives. */
   private seal(): SpoolFileSealer {
     if (this.sealing) return this.sealing;
-    this.sealing = new SpoolFileSealer(this.parts.keys, this.parts.random, this.cover);
+    this.sealing = new SpoolFileSealer(this.parts.keys, this.parts.random).begin(this.cover);
     for (const chunk of this.plain) this.sealing.add(chunk);
     this.plain = [];
     return this.sealing;
