@@ -1,12 +1,12 @@
 // Tests the worker thread that encrypts and writes small documents.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { mkdir, rmdir, stat } from "node:fs/promises";
+import { mkdir, readFile, rmdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { JobId } from "../../../daemon/domain/ids.ts";
 import { jobFile } from "../../../daemon/printing/spool/disk.ts";
-import { deriveSpoolKeys } from "../../../daemon/printing/spool/format.ts";
+import { deriveSpoolKeys, unwrapSlotKey } from "../../../daemon/printing/spool/format.ts";
 import { readDocument, readHeader } from "../../../daemon/printing/spool/reader.ts";
 import {
   sharedBufferBytes,
@@ -52,6 +52,29 @@ test("documents handed over together each become a file of their own; one that c
     (await readAll(readDocument(jobFile(directory, job.id), job.id, keys))).equals(documents[0] as Buffer),
     "what stood there stands",
   );
+});
+
+test("documents that come one at a time each get their own hash and key, also after one has failed", async (t) => {
+  const directory = await createTempDirectory(t);
+  const keys = deriveSpoolKeys(randomBytes(32));
+  const scribe = new SmallFileWriter(directory, keys, systemClock);
+  t.after(() => scribe.close());
+  const fileKeys = new Set<string | undefined>();
+  for (const [i, bytes] of [250_000, 10, 250_000, 250_000, 10].entries()) {
+    const job = buildSpoolJob({ id: `job-${i}` as JobId });
+    const path = jobFile(directory, job.id);
+    const document = randomDocument(bytes);
+    const { hash } = await scribe.write(pageOf(job), [document.subarray(0, 5), document.subarray(5)]);
+    assert.equal(hash, sha256(document));
+    assert.equal((await readHeader(path, job.id, keys))?.document?.hash, hash);
+    fileKeys.add(
+      unwrapSlotKey(keys, job.id, await readFile(path))
+        ?.export()
+        .toString("hex"),
+    );
+    await assert.rejects(scribe.write(pageOf(job), [randomDocument(100)]), { code: "EEXIST" });
+  }
+  assert.equal(fileKeys.size, 5);
 });
 
 test("more than the buffer holds is written in turns, each document as it came", async (t) => {
