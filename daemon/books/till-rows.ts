@@ -3,13 +3,13 @@ import { type RowId, tillDifferencesAccount, type TillName, type UserId } from "
 import type { MoneyRow, TillRow } from "../domain/ledger.ts";
 import { tillAccount } from "../domain/till.ts";
 import type { BooksFile } from "./ledger-database.ts";
-import { seqOfRowId, userInListSql } from "./queries.ts";
+import { seqOfRowId } from "./queries.ts";
 
 export interface TillRowsQuery {
   /** If true, only cash counts and till closings. */
   readonly closings: boolean;
-  /** Leaves out the payments of all other users. Lines that concern only the drawer stay. */
-  readonly users?: readonly UserId[];
+  /** Leaves out the payments of users for whom this is false. Lines that concern only the drawer stay. */
+  readonly includesUser?: (user: UserId | undefined) => boolean;
   readonly before?: RowId;
   readonly limit: number;
 }
@@ -18,22 +18,22 @@ export interface TillRowsQuery {
 export function listTillRows(
   books: BooksFile,
   till: TillName,
-  { closings, users, before, limit }: TillRowsQuery,
+  { closings, includesUser, before, limit }: TillRowsQuery,
 ): (MoneyRow | TillRow)[] {
   const only = closings
     ? "AND kind = 'till' AND json_extract(json, '$.till.act') IN ('counted', 'closing')"
     : "";
-  const ofUsers = users ? `AND (kind = 'till' OR ${userInListSql})` : "";
-  const found = books.guard(() =>
+  const select = `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
+    WHERE account = ? AND currency = 'money' AND leg.seq < ${seqOfRowId} ${only} ORDER BY leg.seq DESC`;
+  return books.guard(() =>
     books.database
-      .prepare(
-        `SELECT row.json FROM leg JOIN row ON row.seq = leg.seq
-         WHERE account = ? AND currency = 'money' AND leg.seq < ${seqOfRowId} ${only} ${ofUsers}
-         ORDER BY leg.seq DESC LIMIT ?`,
-      )
-      .all(tillAccount(till), before ?? "", ...(users ? [JSON.stringify(users)] : []), limit),
+      .prepare(select)
+      .iterate(tillAccount(till), before ?? "")
+      .map(({ json }) => books.row(json) as MoneyRow | TillRow)
+      .filter((row) => row.kind === "till" || includesUser?.(row.user) !== false)
+      .take(limit)
+      .toArray(),
   );
-  return found.map(({ json }) => books.row(json) as MoneyRow | TillRow);
 }
 
 /** A difference between the counted and the expected money of a till, and the number of its line. */

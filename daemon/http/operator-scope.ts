@@ -205,7 +205,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
         printers.filter((name) => includesPrinter(name as PrinterName)),
         ...period,
       ),
-    tillRows: (till, query) => books.tillRows(till, { ...query, users: users() }),
+    tillRows: (till, query) => books.tillRows(till, { ...query, includesUser }),
     tillHeldBefore: (till, row) => books.tillHeldBefore(till, row),
     recentDifferenceRows: (since) =>
       books

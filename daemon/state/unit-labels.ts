@@ -114,12 +114,12 @@ export class UnitLabels {
     return counts;
   }
 
-  count(unit: UnitName, nesting?: Nesting): number {
+  count(unit: UnitName, nesting?: Nesting, within: Reach = "everywhere"): number {
     const serial = ++this.#countSerial;
     let members = 0;
     for (const labels of this.#listSources(unit, nesting))
       for (const label of labels) {
-        if (label.countedBy !== serial) members += label.members;
+        if (label.countedBy !== serial && isLabelWithin(label, within)) members += label.members;
         label.countedBy = serial;
       }
     return members;

@@ -103,13 +103,13 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
           ? [{ line: row.till.line, amount: sumAmounts({ ...noAmounts, ...row.till.forms }) }]
           : [],
       ),
-    tillRows: (till, { closings, users, limit }) =>
+    tillRows: (till, { closings, includesUser, limit }) =>
       world.rows
         .filter(isPosted)
         .filter(
           (row) =>
             row.till?.name === till &&
-            (users === undefined || row.kind === "till" || users.includes(row.user)) &&
+            (row.kind === "till" || includesUser?.(row.user) !== false) &&
             (!closings || row.till.act === "closing" || row.till.act === "counted"),
         )
         .toReversed()

@@ -15,15 +15,18 @@ function listRecipients({ accounting }: Core, { to }: Gift): readonly UserId[] {
   return accounting.query({ name: "member-ids", unit: to });
 }
 
+const countRecipients = ({ accounting }: Core, { to }: Gift): number =>
+  "users" in to ? new Set(to.users).size : accounting.query({ name: "member-count", unit: to });
+
 export const measureGift = (core: Core, gift: Gift): ActSize =>
-  creditSize(gift.amount, listRecipients(core, gift).length);
+  creditSize(gift.amount, countRecipients(core, gift));
 
 /** Says what a gift will cost if all of it is spent. Refuses a gift that reaches nobody. */
 export function priceGift(core: Core, gift: Gift): GiftCost | Refusal {
   const terms = chooseGiftTerms(core, gift.until);
   if (isRefusal(terms)) return terms;
   if (gift.amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
-  const people = listRecipients(core, gift).length;
+  const people = countRecipients(core, gift);
   if (people === 0) return refuse("bad-input", { field: "to", detail: "no-members" });
   return { people, total: gift.amount * people, until: terms.until };
 }

@@ -16,9 +16,9 @@ interface DueGrantsParts {
 
 const checkIntervalMs = 10 * 60_000;
 /** Users processed per batch. */
-const batchSize = 100;
+const batchSize = 40;
 /** The pause between batches, which lets other work run. */
-const pauseMs = 20;
+const pauseMs = 8;
 
 /** Starts the task that regularly gives users the recurring free credit that is due. */
 export const startBookingDueGrants = (parts: DueGrantsParts): ScheduledTask =>

@@ -61,6 +61,7 @@ export interface PeopleQueries {
   };
   /** Ids of a unit's active members, by login. */
   "member-ids": { input: { unit: UnitName; within?: Reach }; answer: readonly UserId[] };
+  "member-count": { input: { unit: UnitName; within?: Reach }; answer: number };
   /** Whether an operator may see what belongs to this user or, without `user`, to nobody. */
   "is-in-scope": { input: { user?: UserId }; answer: boolean };
   /** Ids of the people that an operator may see, closed users included. */
@@ -122,6 +123,10 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
   people: { answer: listPeople, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
   "member-ids": {
     answer: listMemberIds,
+    scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "member-count": {
+    answer: (state, { unit, within }) => state.people.labels.count(unit, readWholeNesting(state), within),
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
   },
   "is-in-scope": { answer: () => true, scope: { filter: (_, scope, { user }) => scope.includesUser(user) } },

@@ -18,7 +18,7 @@ import { confirmCredentials } from "../credential-confirmation.ts";
 import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 
 /** Users are described in batches of this size, so that prices and rights are read once for each batch. */
-const viewBatchSize = 50;
+const viewBatchSize = 10;
 
 export const userHandlers: Handlers<typeof userRoutes, PeopleContext> = {
   "POST /api/v1/users": async (context, { body, by, me }) =>
