@@ -60,6 +60,8 @@ interface LocalParts {
   /** The data directory. */
   readonly data: string;
   readonly box: BoxId;
+  /** Says whether a box was removed from the cluster. */
+  readonly isRemoved?: (box: BoxId) => boolean;
 }
 
 /**
@@ -76,6 +78,7 @@ export function createLocalBackupFolder({
   plan: { folder, otherDisk },
   data,
   box,
+  isRemoved = () => false,
 }: LocalParts): BackupFolder {
   return {
     async problem() {
@@ -109,9 +112,9 @@ export function createLocalBackupFolder({
     remove: ({ name, box: maker }) =>
       rm(join(folder, basename(name))).then(
         () => true,
-        // Treat a missing backup file as deleted only if this box made that backup. In a cluster, the same
-        // path can lead to a different disk on each box.
-        (error: NodeJS.ErrnoException) => error.code === "ENOENT" && maker === box,
+        // Treat a missing backup file as deleted only if this box made that backup, or a box that will
+        // never look for it again. In a cluster, the same path can lead to a different disk on each box.
+        (error: NodeJS.ErrnoException) => error.code === "ENOENT" && (maker === box || isRemoved(maker)),
       ),
     // Nothing to do: `daemon/features/privacy/backup-files.ts` maintains the list of erased users for all
     // local backups.

@@ -208,7 +208,9 @@ export class NightlyBackups {
 
   #folderOf(plan: NightlyBackup): BackupFolder {
     const { data, box, accounting, secrets, clock } = this.#parts;
-    if (!isShared(plan)) return createLocalBackupFolder({ plan, data, box });
+    const isRemoved = (maker: BoxId): boolean =>
+      accounting.query({ name: "boxes" }).some(({ id, removed }) => id === maker && removed !== undefined);
+    if (!isShared(plan)) return createLocalBackupFolder({ plan, data, box, isRemoved });
     const password = secrets.unseal(accounting.query({ name: "backup-secrets" })?.password ?? "") ?? "";
     return createSharedBackupFolder({ plan, password, box, clock });
   }

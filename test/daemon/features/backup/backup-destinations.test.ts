@@ -1,0 +1,15 @@
+// Tests the folders that nightly backups are written to.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxId } from "../../../../daemon/domain/ids.ts";
+import { createLocalBackupFolder } from "../../../../daemon/features/backup/backup-destinations.ts";
+import { newDirectory, removeDirectory } from "../../../e2e/box-process.ts";
+
+test("a missing backup counts as deleted unless a box of the cluster may have it on its own disk", async (t) => {
+  const data = await newDirectory();
+  t.after(() => removeDirectory(data));
+  const isRemoved = (box: BoxId): boolean => box === "replaced";
+  const folder = createLocalBackupFolder({ plan: { folder: data }, data, box: "here" as BoxId, isRemoved });
+  const remove = (box: string) => folder.remove({ name: "old.backup", at: 0, bytes: 1, box: box as BoxId });
+  assert.deepEqual(await Promise.all(["here", "other", "replaced"].map(remove)), [true, false, true]);
+});
