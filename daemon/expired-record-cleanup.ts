@@ -166,11 +166,15 @@ async function trimMails({ accounting, clock }: TrimmingAccess): Promise<void> {
   await accounting.trim("/q/received-mails", (mails) => Object.values(mails).every(isForgotten), breathe);
 }
 
+/** Says whether this is an allowance of a quota that is old enough to be deleted once its account is gone. */
+export const isOldQuotaAllowance = ({ account, at }: Allowance, now: number): boolean =>
+  isQuotaAccount(account) && isOldAt(now)(at, quotaRetentionMs);
+
 /** Deletes the counters of quota periods that are over, and what was set aside for boxes in them. */
 async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> {
-  const isOld = isOldAt(clock.now());
+  const now = clock.now();
   const breathe = (): Promise<void> => clock.sleep(0);
-  const cutoffDay = dateAt(clock.now() - quotaRetentionMs, "UTC");
+  const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
   const kept = new Set<AccountId>();
   // Keep the quota account of a past period while some of its pages are still reserved for a job or set aside
   // for a box. Those pages count against that past period.
@@ -187,8 +191,8 @@ async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> 
   await accounting.trim("/q/usage/", isFormerUsage, breathe);
   // Keep an allowance as long as its account exists, even when it is empty. The box subtracts everything it
   // has ever returned from the record's granted total, so it could not use a record that restarted at zero.
-  const isOrphan = ({ account, at }: Allowance): boolean =>
-    isQuotaAccount(account) && !kept.has(account) && isOld(at, quotaRetentionMs);
+  const isOrphan = (allowance: Allowance): boolean =>
+    isOldQuotaAllowance(allowance, now) && !kept.has(allowance.account);
   await accounting.trim("/q/allowance/", isOrphan, breathe);
 }
 

@@ -2,12 +2,14 @@
 // to the ledger. Maintenance also verifies the ledger, and deletes expired records from the state store.
 import type { BoxAccounting } from "./accounting.ts";
 import { type Books, Keeper, type Outbox, Verifier } from "./books/index.ts";
-import { trimStore } from "./expired-record-cleanup.ts";
+import type { Allowance } from "./domain/offline-allowance.ts";
+import { isOldQuotaAllowance, trimStore } from "./expired-record-cleanup.ts";
 import type { Clock } from "./runtime/clock.ts";
 import type { Log } from "./runtime/log.ts";
 import { runEvery } from "./runtime/periodic-tasks.ts";
 import type { Shutdown } from "./runtime/shutdown.ts";
 import { findViolations } from "./state/invariants.ts";
+import { keys } from "./state/keys.ts";
 import { createRecordReader } from "./state/records.ts";
 
 /** Hourly verification is enough: it is cheap even on an SD card, and nobody edits the ledger by hand. */
@@ -108,9 +110,26 @@ async function trim({ accounting, books, clock, together, isClockRight }: Mainte
  */
 export function findStateContradictions(
   replica: Parameters<typeof createRecordReader>[0],
+  now: number,
   log: Log,
 ): readonly string[] {
-  const found = [...findViolations(createRecordReader(replica))];
+  // An older release could delete the account of a past quota period while some of its pages were set aside
+  // for a box. The cleanup deletes such an allowance, so it is no reason to restore a backup.
+  const isLeftOver = (key: string, value: string): boolean => {
+    if (!key.startsWith("/q/allowance/")) return false;
+    const allowance = JSON.parse(value) as Allowance;
+    return isOldQuotaAllowance(allowance, now) && replica.get(keys.account(allowance.account)) === undefined;
+  };
+  const state = createRecordReader({
+    get: (key) => replica.get(key),
+    *scan(prefix, options) {
+      for (const found of replica.scan(prefix, options)) if (!isLeftOver(found.key, found.value)) yield found;
+    },
+    get revision() {
+      return replica.revision;
+    },
+  });
+  const found = [...findViolations(state)];
   for (const breach of found) log.error("the state contradicts itself", { breach });
   return found;
 }

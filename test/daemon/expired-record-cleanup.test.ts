@@ -9,6 +9,7 @@ import { after, describe, test } from "node:test";
 import { Keeper } from "../../daemon/books/index.ts";
 import { packFacts, plainTicket } from "../../daemon/domain/document.ts";
 import {
+  type AccountId,
   type BoxId,
   type CommandId,
   type JobId,
@@ -18,9 +19,11 @@ import {
 } from "../../daemon/domain/ids.ts";
 import type { Actor } from "../../daemon/domain/ledger.ts";
 import { money } from "../../daemon/domain/money.ts";
+import { openAllowance } from "../../daemon/domain/offline-allowance.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import { triesPerReader } from "../../daemon/domain/sign-in-lockout.ts";
 import { trimStore } from "../../daemon/expired-record-cleanup.ts";
+import { findStateContradictions } from "../../daemon/maintenance.ts";
 import { Releases } from "../../daemon/printing/jobs/release.ts";
 import type { Log } from "../../daemon/runtime/log.ts";
 import type { Command } from "../../daemon/state/commands.ts";
@@ -413,4 +416,18 @@ describe("the result of a command without a row of its own", () => {
     assert.deepEqual(listActs(place), ["network set"]);
     await place.close();
   });
+});
+
+test("pages set aside on a quota account that is gone contradict the state only until the cleanup is due", () => {
+  const findAfter = (hours: number, account: string): readonly string[] => {
+    const allowance = { ...openAllowance("box" as BoxId, account as AccountId, 1, start), granted: 100 };
+    const record = { key: `/q/allowance/box/${account}`, value: JSON.stringify(allowance) };
+    const scan = (prefix: string) => (record.key.startsWith(prefix) ? [record] : []);
+    return findStateContradictions({ get: () => undefined, scan, revision: 1 }, start + hours * hour, log);
+  };
+  const quota = "quota.user.ann.pages.2025-06-01";
+  assert.deepEqual(
+    [findAfter(1, quota).length, findAfter(400, quota).length, findAfter(400, "user.ann").length],
+    [1, 0, 1],
+  );
 });

@@ -113,7 +113,7 @@ function watchStatus(core: StartupCore, needs: SystemNeeds, updates: Updates): S
     terminals,
     signIn: { addresses },
   } = needs;
-  const breaches = findStateContradictions(engine.replica, log);
+  const breaches = findStateContradictions(engine.replica, clock.now(), log);
   // Started after the slow steps of startup, so that those are not reported as stalls.
   const loop = watchLoop(clock, releaseStartupMemory);
   shutdown.add("loop", loop.stop);
