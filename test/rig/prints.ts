@@ -20,7 +20,10 @@ export function* printViolations(
 ): Generator<string> {
   const ends = rows.filter((row): row is JobRow => row.kind === "job");
   const byTitle = Map.groupBy(ends, ({ title }) => title);
-  const byNumber = Map.groupBy(ends, toJobKey);
+  // A number belongs to the box that took the job. Another box ends the job if that one is replaced.
+  const byNumber = Map.groupBy(ends, ({ spoolBox, box, number }) =>
+    toJobKey({ box: spoolBox ?? box, number }),
+  );
   const paidFor = Map.groupBy(rows.filter(isMoneyRow), ({ job }) => job ?? "");
   const releasesById = Map.groupBy(
     history.releases.filter(({ fate }) => fate !== "refused"),

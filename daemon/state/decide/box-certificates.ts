@@ -6,7 +6,7 @@ import type { BoxRecord, BoxRole } from "../../domain/box.ts";
  * How many certificate serial numbers are kept per box. A certificate lasts a year and is normally renewed
  * once in that time. It is renewed more often if the response to a renewal gets lost.
  */
-const maxSerials = 32;
+export const maxSerials = 32;
 
 /** Returns what a box's list of revoked certificates becomes when all its present ones are revoked too. */
 export const listRevokedSerials = ({ serials = [], revoked = [] }: BoxRecord): readonly string[] =>

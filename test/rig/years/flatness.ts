@@ -1,5 +1,5 @@
 // Judges whether the boxes stay the same from the second year on.
-import { findGrownKinds } from "./store-census.ts";
+import { findGrownKinds, findHighest } from "./store-census.ts";
 import type { YearFigures } from "./year-figures.ts";
 
 /** How far a figure may lie above that of the second year: a share of it, and a margin for small figures. */
@@ -36,7 +36,10 @@ export function* findGrowth(years: readonly YearFigures[]): Generator<string> {
     if (values.every((value) => exceeds(value, was, limit)))
       yield `${what} grew from ${was.toFixed(1)} to ${values.map((value) => value.toFixed(1)).join(", ")}`;
   };
-  yield* findGrownKinds(second.store, ...last.map(({ store }) => store));
+  // After the second year the store still has people whom the last release wrote with fewer fields, and the
+  // new box has not yet met everybody. So the next two years count too, unless they are the ones judged.
+  const early = [second, ...later.slice(0, -last.length).slice(0, 2)].map(({ store }) => store);
+  yield* findGrownKinds(findHighest(early), ...last.map(({ store }) => store));
   for (const [i, box] of second.boxes.entries())
     for (const figure of ["heap", "etcdFile"] as const)
       yield* judge(

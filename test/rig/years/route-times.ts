@@ -11,8 +11,11 @@ export interface RouteTimes {
   readonly unmeasured: ReadonlyMap<ShortName, string>;
 }
 
-/** The box's timers can only add time to a measurement, so the fastest of these tries counts. */
-const tries = 3;
+/**
+ * The box's timers can only add time to a measurement, so the fastest try counts. A round tries each route
+ * once, so that one backup cannot disturb all tries of a route.
+ */
+const rounds = 3;
 /** A route that costs more than this is tried only twice. The first try may have to start a thread. */
 const enoughMs = 100;
 const isLeftOut = (name: ShortName): boolean => name.startsWith("GET /discovery/");
@@ -63,25 +66,24 @@ export async function timeReadingRoutes(
   const known = await findValues(school, person);
   const measured = new Map<ShortName, { ms: number; lines: number }>();
   const unmeasured = new Map<ShortName, string>();
-  for (const name of routeNames.filter((each) => each.startsWith("GET "))) {
+  const measure = async (name: ShortName): Promise<void> => {
     const { who, file, params, query } = routeOf(name);
     const caller =
       who === "owner" || (who === "operator" && file) ? owner : who === "operator" ? administrator : person;
     const values = name.startsWith("GET /groups/") ? { name: group } : known;
     const input = { params: fillRequired(params, values), query: fillRequired(query, values) };
-    if (isLeftOut(name)) unmeasured.set(name, "it searches the network or the machine");
-    const isDone = (n: number): boolean =>
-      unmeasured.has(name) || (n > 1 && (measured.get(name)?.ms ?? 0) > enoughMs);
-    for (let n = 0; n < tries && !isDone(n); n++) {
-      const before = await readProcessorMs();
-      const { status, json, lines } = await caller.send(name, input);
-      const ms = Math.min(
-        (await readProcessorMs()) - before,
-        measured.get(name)?.ms ?? Number.POSITIVE_INFINITY,
-      );
-      if (status < 400) measured.set(name, { ms, lines });
-      else unmeasured.set(name, `${status} ${json?.code}`);
+    const before = await readProcessorMs();
+    const { status, json, lines } = await caller.send(name, input);
+    const tookMs = (await readProcessorMs()) - before;
+    if (status < 400) measured.set(name, { ms: Math.min(tookMs, measured.get(name)?.ms ?? tookMs), lines });
+    else unmeasured.set(name, `${status} ${json?.code}`);
+  };
+  const names = routeNames.filter((each) => each.startsWith("GET "));
+  for (const name of names.filter(isLeftOut)) unmeasured.set(name, "it searches the network or the machine");
+  for (let round = 0; round < rounds; round++)
+    for (const name of names) {
+      const isDone = unmeasured.has(name) || (round > 1 && (measured.get(name)?.ms ?? 0) > enoughMs);
+      if (!isDone) await measure(name);
     }
-  }
   return { measured, unmeasured };
 }

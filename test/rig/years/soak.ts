@@ -69,11 +69,10 @@ export async function soakYears(
     for (let year = 1; year <= plan.years; year++) {
       await liveYear(moved, school, { firstYear, year, program, say, report });
       years.push(await measureYear(moved, school, year));
-      for (const growth of findGrowth(years)) say(`  so far: ${growth}`);
     }
     found = await waitForFinalState(site);
     violations.push(...auditYears(school, found, startOfDay(firstYear, plan.years, 0, plan) - dayMs));
-    violations.push(...findMissedRenewals(site, plan.years));
+    violations.push(...findMissedRenewals(site, plan.years), ...findContradictions(site));
     say(
       `audited: ${school.history.submissions.length} documents, ${found.paper.length} sides, ${school.history.movements.length} top-ups`,
     );
@@ -119,4 +118,11 @@ function* findMissedRenewals(site: Site, years: number): Generator<string> {
     if (renewals < years - 1)
       yield `${name} should have renewed its certificate each year; it did ${renewals} times`;
   }
+}
+
+/** A box checks its state when it starts, as it does after the upgrade. */
+function* findContradictions(site: Site): Generator<string> {
+  for (const { name, text } of site.logs())
+    for (const line of text.split("\n"))
+      if (line.includes("the state contradicts itself")) yield `${name} should find its state sound; ${line}`;
 }

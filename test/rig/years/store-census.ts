@@ -4,9 +4,17 @@ import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openLmdb } from "../../../cluster/lmdb-file.ts";
 import { decodeEntry, entryName } from "../../../cluster/records.ts";
+import type { BoxRecord } from "../../../daemon/domain/box.ts";
+import { maxSerials } from "../../../daemon/state/decide/box-certificates.ts";
 import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
 
 export type Census = ReadonlyMap<string, { readonly keys: number; readonly bytes: number }>;
+
+/** A box's list of certificates takes twenty years to reach its limit, so it counts as full from the start. */
+function countRoomForSerials(key: string, text: string): number {
+  const serials = key.startsWith("/q/box/") ? (JSON.parse(text) as BoxRecord).serials : undefined;
+  return serials?.[0] ? Math.max(0, maxSerials - serials.length) * `"${serials[0]}",`.length : 0;
+}
 
 /** Reads a copy of a box's store or projection. The box must not write while the file is copied. */
 export async function takeCensus(file: string): Promise<Census> {
@@ -19,7 +27,8 @@ export async function takeCensus(file: string): Promise<Census> {
     const kind = key.split("/").slice(0, 3).join("/");
     const { keys = 0, bytes = 0 } = census.get(kind) ?? {};
     const text = decodeEntry(value, value.length).value;
-    census.set(kind, { keys: keys + 1, bytes: bytes + Buffer.byteLength(key + text) });
+    const size = Buffer.byteLength(key + text) + countRoomForSerials(key, text);
+    census.set(kind, { keys: keys + 1, bytes: bytes + size });
   }
   await database.close();
   await removeDirectory(directory);
@@ -30,6 +39,16 @@ export async function takeCensus(file: string): Promise<Census> {
 const byteSlack = { share: 0.05, bytes: 32 };
 
 const nothing = { keys: 0, bytes: 0 };
+
+/** Returns the most keys and the most bytes that each kind has in any of the censuses. */
+export function findHighest(censuses: readonly Census[]): Census {
+  const highest = new Map<string, typeof nothing>();
+  for (const [kind, { keys, bytes }] of censuses.flatMap((census) => [...census])) {
+    const was = highest.get(kind) ?? nothing;
+    highest.set(kind, { keys: Math.max(keys, was.keys), bytes: Math.max(bytes, was.bytes) });
+  }
+  return highest;
+}
 
 /** Names each kind that has more keys, or clearly more bytes, in each of the later censuses. */
 export function* findGrownKinds(before: Census, ...later: readonly Census[]): Generator<string> {
