@@ -94,11 +94,13 @@ export function startPrivacyUpkeep(
   const { clock, log, shutdown } = parts;
   const upkeep = new PrivacyUpkeep(parts);
   const task = runEvery(runIntervalMs, "delete personal data", () => upkeep.run(), { clock, log });
-  const stopFirst = clock.after(firstRunDelayMs, () => void task.runNow());
   // Run at once when any box erases a user, so that each box deletes its own copies.
   const lastErasure = (): number =>
     Math.max(0, ...parts.accounting.query({ name: "erasures" }).map(({ at }) => at));
   let known = lastErasure();
+  // An erasure from just before the start, such as one that a restore made the box repeat, does not wait.
+  const isRecent = Math.abs(clock.now() - known) < firstRunDelayMs;
+  const stopFirst = clock.after(isRecent ? 0 : firstRunDelayMs, () => void task.runNow());
   let stopSecond = (): void => undefined;
   const unfollow = parts.accounting.follow(({ kind }) => {
     const last = kind === "rows" ? lastErasure() : known;
