@@ -37,26 +37,28 @@ test("quotas and rights that fill the last release's records are refused with a 
   const countAt = async (i: number, list: string): Promise<number> =>
     ((await site.sendWithRetries(i, "GET", list))[list] as unknown[]).length;
 
-  await upgrade(1);
+  // The voter comes first, because an observer takes such changes only from a browser.
+  await upgrade(0);
   const counts = new Map<string, number>();
   for (const { list, path, body } of changes) {
-    const send = (n: number) => site.sendRequest(1, "PUT", `${path}/${nameOf(n)}`, { body });
+    const send = (n: number) => site.sendRequest(0, "PUT", `${path}/${nameOf(n)}`, { body });
     let n = 0;
-    await site.sendWithRetries(1, "PUT", `${path}/${nameOf(n)}`, body);
+    await site.sendWithRetries(0, "PUT", `${path}/${nameOf(n)}`, body);
     while (n < 1_000 && (await send(n)).fate === "done") n++;
     assert.match(String((await send(n)).body?.["detail"]), /full until every box is updated/);
-    assert.equal(await countAt(0, list), n);
+    await until(async () => (await countAt(1, list)) === n, `the older box has ${n} ${list}`);
     counts.set(list, n);
   }
 
-  await upgrade(0);
+  await upgrade(1);
   await until(async () => {
     await clock.forward(site.running(0), 4 * 60);
     return (await site.view(1))?.level === 3;
   }, "what is new begins");
   for (const { list, path, body } of changes) {
     const n = counts.get(list) ?? 0;
-    for (const each of [0, n, n + 1]) await site.sendWithRetries(1, "PUT", `${path}/${nameOf(each)}`, body);
-    for (const i of [0, 1]) assert.equal(await countAt(i, list), n + 2);
+    for (const each of [0, n, n + 1]) await site.sendWithRetries(0, "PUT", `${path}/${nameOf(each)}`, body);
+    assert.equal(await countAt(0, list), n + 2);
+    await until(async () => (await countAt(1, list)) === n + 2, `the observer has all ${list}`);
   }
 });
