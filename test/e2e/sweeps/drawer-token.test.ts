@@ -2,6 +2,9 @@
 // an administrator decides about the money that it took.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeJoinToken, joinCluster } from "../../../cluster/index.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { ownFeatureLevel } from "../../../daemon/state/feature-levels.ts";
 import { runQuoinInProcess } from "../../daemon/cli/quoin.ts";
 import { needs } from "../../setup/tools.ts";
 import type { TestBox } from "../box-process.ts";
@@ -15,6 +18,7 @@ import {
   putAwayWithPayments,
   startAgain,
   startSchool,
+  stopBoxes,
   waitForFinding,
   waitUntilBack,
 } from "../drawer.ts";
@@ -130,3 +134,29 @@ test(
     }
   },
 );
+
+test("a token does not take the place of a voter that is only off", options, async (t) => {
+  const { boxes } = await startSchool(t, 3, 3);
+  const applicant = {
+    node: boxes.at(2).ready.box,
+    name: "box3",
+    version: "1",
+    level: ownFeatureLevel,
+    addresses: [],
+    returns: true,
+    journalEnd: 0,
+  };
+  await stopBoxes(boxes, 2);
+  await boxes.waitForView(0, (view) => view.boxes.some(({ state }) => state === "silent"), "it is silent");
+  const { token } = await until(
+    () => boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} }),
+    "there is a token",
+  );
+  assert.partialDeepStrictEqual(
+    await joinCluster(decodeJoinToken(token) ?? assert.fail(), applicant, { clock: systemClock }),
+    { refused: "already-exists" },
+  );
+  await startAgain(boxes, 2);
+  await waitUntilBack(boxes, 2, 50_000);
+  assert.equal((await boxes.view(2)).role, "voter");
+});
