@@ -1,8 +1,9 @@
 // Gives a real box the settings of a university through its API, and reads them back after a restart.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { maxTerminalsOfBox } from "../../../config/devices.ts";
 import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
-import { printJob, type TestBox } from "../box-process.ts";
+import { printJob, removeDirectory, startBoxProcess, type TestBox } from "../box-process.ts";
 import { restartBoxProcess, startHallInOwnProcess, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
 
 const listNames = (stem: string, length: number): string[] =>
@@ -75,4 +76,50 @@ test("a university's quotas, rights, rules, budgets and queue are kept, and a jo
   const [{ id = "" } = {}] = await waitForPricedJobs(box, 1);
   await box.quoin("job", "release", id, "--printer", printers.at(-1) ?? "");
   assert.partialDeepStrictEqual(await waitForEndedJobs(box), [{ printer: printers.at(-1) }]);
+});
+
+test("a box takes as many terminals as it allows, and refuses more, or longer ones, with a sentence", {
+  timeout: 600_000,
+}, async (t) => {
+  const first = await startBoxProcess({ config: "version: 1\n" });
+  t.after(() => first.kill());
+  const setTerminals = (count: number, beside: number) => {
+    const terminals = listNames("building-a-floor", count).map((name) => ({
+      name,
+      printers: printers.slice(0, beside),
+      devices: [{ driver: "serial-line", port: `/dev/serial/by-id/usb-reader-${name}` }],
+    }));
+    const values = { terminals: JSON.stringify(terminals) };
+    return first.client.call("PATCH /api/v1/settings", { body: { values } });
+  };
+  await setTerminals(maxTerminalsOfBox, 2);
+  await assert.rejects(setTerminals(maxTerminalsOfBox + 1, 2), /terminals/i);
+  await assert.rejects(setTerminals(maxTerminalsOfBox, 16), /isn't valid/);
+  await first.stop();
+  const box = await startBoxProcess({ config: "version: 1\n", data: first.data });
+  t.after(async () => {
+    await box.kill();
+    await removeDirectory(box.data);
+  });
+  const settings = JSON.stringify(await box.client.call("GET /api/v1/settings", {}));
+  assert.equal(new Set(settings.match(/usb-reader-building-a-floor-\d+/g)).size, maxTerminalsOfBox);
+});
+
+test("the command line lists all of 1,100 members, and the credit of one who left after all others", {
+  timeout: 600_000,
+}, async (t) => {
+  const { box } = await startHallInOwnProcess(t);
+  const logins = listNames("a-pupil", 1_100);
+  await callForEach(logins, (login) =>
+    box.client.call("POST /api/v1/users", { body: { login, name: login, groups: ["pupils"] } }),
+  );
+  const { users } = await box.quoin("group", "show", "pupils");
+  assert.equal((users as unknown[]).length, logins.length);
+  await callForEach([...logins, "amelie"], (login) =>
+    box.client.call("DELETE /api/v1/users/{login}", { params: { login } }),
+  );
+  assert.partialDeepStrictEqual(await box.client.call("GET /api/v1/pay-outs", {}), {
+    people: [{ login: "amelie", amount: 50_000 }],
+    total: 50_000,
+  });
 });
