@@ -58,9 +58,16 @@ const copy: Recipe = async (campus) => {
   return { caller, body };
 };
 
+/** People get their codes when the copier's list is exported. */
+const addCopierWithCodes = onceFor(async (campus) => {
+  const { params } = await addCopier(campus);
+  await campus.owner.call("GET /copiers/{copier}/codes", { params });
+  return { params };
+});
+
 /** Uploads the counters of one person, higher than in the last file. */
 const counterFile: Recipe = async (campus) => {
-  const { params } = await addCopier(campus);
+  const { params } = await addCopierWithCodes(campus);
   const { code } = await campus.person.call("GET /me/copier-code");
   return { params, document: `User,Copier Black & White\n${code},${campus.nextNumber()}\n` };
 };
