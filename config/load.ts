@@ -50,6 +50,9 @@ export function loadConfig(text: string, fileName: string): Config | readonly Co
   return "config" in loaded ? loaded.config : loaded;
 }
 
+/** A file that a caller passes again is not parsed again. */
+const parsedFiles = new WeakMap<SettingsFile, ReturnType<typeof parseSettingsFile>>();
+
 /** Loads settings files in layers: a setting in a later file wins. A list counts as one setting. */
 export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | readonly ConfigProblem[] {
   const each: Map<string, SettingOrigin>[] = [];
@@ -58,7 +61,8 @@ export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | read
   const problems: ConfigProblem[] = [];
   let last: SettingsSource = { file: files.at(-1)?.name ?? "", lineOf: () => 1 };
   for (const file of files) {
-    const parsedFile = parseSettingsFile(file);
+    const parsedFile = parsedFiles.get(file) ?? parseSettingsFile(file);
+    parsedFiles.set(file, parsedFile);
     if (!("given" in parsedFile)) {
       problems.push(...parsedFile);
       continue;

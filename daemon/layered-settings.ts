@@ -99,7 +99,8 @@ export async function readSettings(sources: SettingsSources): Promise<BoxSetting
   const configText = sources.file === undefined ? undefined : await readOptional(sources.file);
   if (sources.file !== undefined && configText === undefined)
     throw unreadableFault(sources.file, "there is no such file");
-  const files = layers(sources, own, configText);
+  const given = sources.file === undefined ? undefined : { name: sources.file, text: configText ?? "" };
+  const files = layers(sources, own, given);
   const loaded = loadLayers(files);
   const problems =
     "config" in loaded ? listProblems(loaded, sources) : loaded.map(({ sentence }) => sentence);
@@ -120,13 +121,13 @@ export async function readSettings(sources: SettingsSources): Promise<BoxSetting
       },
     );
   }
-  return new BoxSettings(sources, loaded, { ...defined({ own, given: configText }), unreadable });
+  return new BoxSettings(sources, loaded, { ...defined({ own, given }), unreadable });
 }
 
 /** The contents of the box's own file and the --config file at startup. */
 interface SettingsTexts {
   readonly own?: string;
-  readonly given?: string;
+  readonly given?: SettingsFile;
   readonly unreadable?: readonly string[];
 }
 
@@ -139,7 +140,7 @@ export class BoxSettings {
   readonly unreadable: readonly string[];
   readonly #sources: SettingsSources;
   /** The --config file as read at startup. Later edits take effect only after a restart. */
-  readonly #configText: string | undefined;
+  readonly #configFile: SettingsFile | undefined;
   #ownText: string | undefined;
   #latest: LayeredConfig;
   /** The content of the box's own settings file, without the changes that wait for the next start. */
@@ -151,11 +152,11 @@ export class BoxSettings {
   constructor(
     sources: SettingsSources,
     loaded: LayeredConfig,
-    { own, given: configText, unreadable = [] }: SettingsTexts,
+    { own, given, unreadable = [] }: SettingsTexts,
   ) {
     this.unreadable = unreadable;
     this.#sources = sources;
-    this.#configText = configText;
+    this.#configFile = given;
     this.#ownText = own;
     this.#latest = loaded;
     this.config = loaded.config;
@@ -239,7 +240,7 @@ export class BoxSettings {
       const before = this.#ownNow();
       if (!Object.values(before.changed).some(({ by, at }) => isErased(by, at))) return;
       const text = formatOwnSettings(forget(before));
-      const loaded = loadLayers(layers(this.#sources, text, this.#configText));
+      const loaded = loadLayers(layers(this.#sources, text, this.#configFile));
       assert("config" in loaded, "the settings are valid whoever changed them");
       await writeOwnSettings(this.#sources.data, text);
       this.#ownText = text;
@@ -272,7 +273,7 @@ export class BoxSettings {
     const text = formatOwnSettings({ revision, changed, values: withValues(before.values, values) });
     // With a hundred terminals, writing the settings takes a whole turn, and so does reading them.
     await yieldToEventLoop();
-    const loaded = loadLayers(layers(this.#sources, text, this.#configText));
+    const loaded = loadLayers(layers(this.#sources, text, this.#configFile));
     const problems = "config" in loaded ? this.#sources.judge(loaded.config, this.config) : loaded;
     if (problems.length > 0 || !("config" in loaded)) return refuseFields(problems);
     const [stray] = findStrayPasswords(this.#latest.config, loaded.config, names);
@@ -383,15 +384,15 @@ function withValues(before: OwnSettings["values"], typed: SettingsChange["values
 }
 
 function layers(
-  { data, file }: Pick<SettingsSources, "data" | "file">,
+  { data }: Pick<SettingsSources, "data">,
   own: string | undefined,
-  configText: string | undefined,
+  configFile: SettingsFile | undefined,
 ): SettingsFile[] {
   return [
     ...(own === undefined
       ? []
       : [{ text: own, name: join(data, ownSettingsFileName), notes: ownMetadataKeys }]),
-    ...(file === undefined || configText === undefined ? [] : [{ text: configText, name: file }]),
+    ...(configFile === undefined ? [] : [configFile]),
   ];
 }
 

@@ -128,7 +128,7 @@ async function buildIncidentMails(
 ): Promise<readonly Mail[]> {
   const site = context.config.box.name;
   const origin = publicOrigin(context);
-  return (await findIncidentRecipients(context, id)).flatMap(({ to, language }) => {
+  return findIncidentRecipients(context, id).flatMap(({ to, language }) => {
     const found = texts[language];
     if (!found) return [];
     const at = formatWhen(language, since, context.zone);
@@ -154,15 +154,15 @@ async function buildIncidentMails(
  * users who have it, except those whose sites do not include the printer that the incident is about. The id
  * of an incident's mail begins with the finding's code and its subject.
  */
-async function findIncidentRecipients(
+function findIncidentRecipients(
   context: NotificationsContext,
   id: string,
-): Promise<readonly { readonly to: string; readonly language: Language }[]> {
+): readonly { readonly to: string; readonly language: Language }[] {
   const configured = context.settings.config.mail.anomalies;
   const found = new Map(
     configured.filter((each) => each.includes("@")).map((to) => [to.toLowerCase(), context.config.language]),
   );
-  const people = await findRecipientsByRole(
+  const people = findRecipientsByRole(
     context,
     roles.filter((role) => configured.includes(role)),
   );

@@ -2,11 +2,8 @@
 // them in.
 
 import type { Core } from "../../core.ts";
-import { defined } from "../../domain/defined.ts";
 import type { Role, User } from "../../domain/user.ts";
 import { type Language, languageOf } from "../../words/index.ts";
-
-const usersPerBatch = 200;
 
 /** Language of a mail to a user: their own, else the box's. */
 export const mailLanguageOf = ({ config }: Pick<Core, "config">, user: User | undefined): Language =>
@@ -15,21 +12,12 @@ export const mailLanguageOf = ({ config }: Pick<Core, "config">, user: User | un
 type UserWithEmail = User & { readonly email: string };
 
 /** Everybody with one of these roles who has a mail address. */
-export async function findRecipientsByRole(
-  { accounting, clock }: Core,
+export const findRecipientsByRole = (
+  { accounting }: Core,
   roles: readonly Role[],
-): Promise<readonly UserWithEmail[]> {
-  const found: UserWithEmail[] = [];
-  for (let after: User["id"] | undefined; roles.length > 0; ) {
-    const people = accounting.query({ name: "users-after", limit: usersPerBatch, ...defined({ after }) });
-    found.push(
-      ...people.filter((user): user is UserWithEmail =>
-        Boolean(user.email && !user.closed && user.roles?.some((role) => roles.includes(role))),
-      ),
+): readonly UserWithEmail[] =>
+  accounting
+    .query({ name: "role-holders" })
+    .filter((user): user is UserWithEmail =>
+      Boolean(user.email && !user.closed && user.roles?.some((role) => roles.includes(role))),
     );
-    after = people.at(-1)?.id;
-    if (people.length < usersPerBatch) break;
-    await clock.sleep(0);
-  }
-  return found;
-}

@@ -135,7 +135,7 @@ async function buildMails(
   const site = await getReportSiteName(context);
   const contentCache = new Map<string, ReturnType<typeof buildMailContent>>();
   let upTo: number | undefined;
-  for (const { to, department, language } of await listRecipients(context, mail)) {
+  for (const { to, department, language } of listRecipients(context, mail)) {
     const content =
       contentCache.get(`${language} ${department}`) ??
       buildMailContent(context, mail, { ...period, department, language, site });
@@ -158,8 +158,8 @@ async function buildMails(
  * gets only those departments' reports. A user whose role is limited to some sites gets no report, because a
  * report covers all sites.
  */
-async function listRecipients(core: Core, mail: ReportMail): Promise<readonly Recipient[]> {
-  const people = (await findRecipientsByRole(core, mail.roles ?? [])).flatMap((user) => {
+function listRecipients(core: Core, mail: ReportMail): readonly Recipient[] {
+  const people = findRecipientsByRole(core, mail.roles ?? []).flatMap((user) => {
     const departments = user.scope === undefined ? [""] : (user.scope.departments ?? []);
     return departments.map((department) => ({
       to: user.email,

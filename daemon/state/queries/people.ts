@@ -62,6 +62,8 @@ export interface PeopleQueries {
   /** Ids of a unit's active members, by login. */
   "member-ids": { input: { unit: UnitName; within?: Reach }; answer: readonly UserId[] };
   "member-count": { input: { unit: UnitName; within?: Reach }; answer: number };
+  /** The users who have any role, in id order. */
+  "role-holders": { input: object; answer: readonly User[] };
   /** Whether an operator may see what belongs to this user or, without `user`, to nobody. */
   "is-in-scope": { input: { user?: UserId }; answer: boolean };
   /** Ids of the people that an operator may see, closed users included. */
@@ -128,6 +130,14 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
   "member-count": {
     answer: (state, { unit, within }) => state.people.labels.count(unit, readWholeNesting(state), within),
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
+  },
+  "role-holders": {
+    answer: (state) =>
+      state.people
+        .withRole()
+        .sort()
+        .flatMap((id) => state.get(keys.user(id)) ?? []),
+    scope: { whole: "They are the recipients of a mail, and are not shown." },
   },
   "is-in-scope": { answer: () => true, scope: { filter: (_, scope, { user }) => scope.includesUser(user) } },
   "people-within": {

@@ -1,3 +1,4 @@
+// Long work gives the same result as the same work done at once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { finishAtOnce, sortInSteps } from "../../../daemon/domain/long-work.ts";

@@ -1,3 +1,4 @@
+// JSON that is written and read in steps stays ordinary JSON.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { finishAtOnce } from "../../../daemon/domain/long-work.ts";

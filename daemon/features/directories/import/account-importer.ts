@@ -155,7 +155,7 @@ export class AccountImporter {
   async #parseAndPlan(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
     const rows = await readSheetInWorker(file, this.#deps.clock);
     if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
-    const list = await parseAccountList(rows, this.#deps.currency, fields);
+    const list = await finishInTurns(parseAccountList(rows, this.#deps.currency, fields));
     const { accounting, zone } = this.#deps;
     const quotas = new Map<string, Quota>();
     for (const quota of accounting.query({ name: "quotas" }))

@@ -21,7 +21,7 @@ import {
   maxHeaderSearchRows,
   type RefusedCell,
 } from "../../../runtime/sheets/table.ts";
-import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
+import type { LongWork } from "../../../domain/long-work.ts";
 
 export const accountFields = [
   "name",
@@ -109,11 +109,11 @@ export interface AccountList {
 }
 
 /** Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. */
-export async function parseAccountList(
+export function* parseAccountList(
   rows: readonly SheetRow[],
   currency: string,
   chosen?: readonly (AccountField | undefined)[],
-): Promise<AccountList> {
+): LongWork<AccountList> {
   const fieldOf = (head: string): AccountField | undefined =>
     accountFields.find((field) =>
       headersByField[field].split(" ").includes(normalizeAmountHeader(head, currency)),
@@ -130,7 +130,8 @@ export async function parseAccountList(
   const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
   const accounts = new Map<string, SharedAccount>();
   const refused: AccountRemark[] = [];
-  for await (const row of rowsInTurns(table.rows)) {
+  for (const row of table.rows) {
+    yield;
     const parsed = findMisplacedCell(table, row, ["credit"]) ?? parseAccountRow(table, row, currency);
     const before = "why" in parsed ? undefined : accounts.get(foldForSearch(parsed.name));
     if ("why" in parsed) refused.push(parsed);

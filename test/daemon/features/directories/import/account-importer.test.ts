@@ -18,6 +18,7 @@ import { systemClock as clock } from "../../../../../daemon/runtime/clock.ts";
 import { systemRandom as random } from "../../../../../daemon/runtime/random.ts";
 import { readSheetRows } from "../../../../fixtures/sheet-rows.ts";
 import { openBooksFixture } from "../../../books/books-fixture.ts";
+import { finishAtOnce } from "../../../../../daemon/domain/long-work.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const list = (rows: readonly string[]) =>
@@ -240,9 +241,10 @@ test("a file that is imported twice, even at once, allocates once, and a budget 
   assert.deepEqual(budgets(), [["Chess", 99_000, true, undefined]]);
 });
 
-test("while a box is too old for budgets, a balance is planned as a quota", async () => {
-  const [account] = (await parseAccountList([{ row: 1, cells: ["Chess", "", "Y", "", "12.50", "Y"] }], "EUR"))
-    .accounts;
+test("while a box is too old for budgets, a balance is planned as a quota", () => {
+  const [account] = finishAtOnce(
+    parseAccountList([{ row: 1, cells: ["Chess", "", "Y", "", "12.50", "Y"] }], "EUR"),
+  ).accounts;
   assert.ok(account);
   const plan = planMoney(account, "Chess", {
     kind: "activity",
@@ -263,9 +265,11 @@ test("whatever stands in a cell, a name stays one line of text, or its row is to
     ["x".repeat(10_000), "1,00"],
     [`a${",".repeat(999)}`, "1,00"],
   ];
-  const { accounts, refused } = await parseAccountList(
-    rows.map((cells, i) => ({ row: i + 1, cells })),
-    "EUR",
+  const { accounts, refused } = finishAtOnce(
+    parseAccountList(
+      rows.map((cells, i) => ({ row: i + 1, cells })),
+      "EUR",
+    ),
   );
   assert.deepEqual(
     accounts.map(({ name, comment }) => [name, comment?.length]),
@@ -283,7 +287,7 @@ test("whatever stands in a cell, a name stays one line of text, or its row is to
 test("columns that a person chose count, whatever their heads are", async () => {
   const rows = await readSheetRows(Buffer.from("Konto;Rest\nChor;12,00\n"));
   assert.ok(typeof rows !== "string");
-  const { accounts, refused } = await parseAccountList(rows, "EUR", ["name", "credit"]);
+  const { accounts, refused } = finishAtOnce(parseAccountList(rows, "EUR", ["name", "credit"]));
   assert.deepEqual(
     accounts.map(({ name, credit }) => [name, credit]),
     [["Chor", 120_000]],

@@ -11,6 +11,7 @@ import { parsePriceList } from "../../../../../daemon/features/printers/price-li
 import type { SheetRow } from "../../../../../daemon/runtime/sheets/sheet.ts";
 import { readSheetRows } from "../../../../fixtures/sheet-rows.ts";
 import { ignoredColumns, type RefusedCell } from "../../../../../daemon/runtime/sheets/table.ts";
+import { finishAtOnce } from "../../../../../daemon/domain/long-work.ts";
 
 async function rowsOf(file: string | Uint8Array): Promise<readonly SheetRow[]> {
   const rows = await readSheetRows(Buffer.from(file));
@@ -171,12 +172,14 @@ test("a price that cannot be read never takes that of another column", async () 
 });
 
 test("a total is no shared account, and a balance is no sub-account", async () => {
-  const headed = await parseAccountList(
-    await rowsOf("Compte;Solde;Limité\nPhysique;120;oui\nChimie;5;peut-être\nTotal;125;"),
-    "EUR",
+  const headed = finishAtOnce(
+    parseAccountList(
+      await rowsOf("Compte;Solde;Limité\nPhysique;120;oui\nChimie;5;peut-être\nTotal;125;"),
+      "EUR",
+    ),
   );
   assert.deepEqual([headed.accounts.length, reasons(headed.refused)], [1, ["3 bad-answer", "4 total"]]);
-  assert.deepEqual(reasons((await parseAccountList(await rowsOf("Physique;120,00"), "EUR")).refused), [
+  assert.deepEqual(reasons(finishAtOnce(parseAccountList(await rowsOf("Physique;120,00"), "EUR")).refused), [
     "1 unclear-column",
   ]);
 });
