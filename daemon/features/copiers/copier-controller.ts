@@ -6,9 +6,10 @@ import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
 import { findCopyObstacle, listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
-import { applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
+import { addListedCodes, applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
 import { type CopierRecord, endOpenSessions } from "./copier-state-file.ts";
 import { areCountsEqual, type Counts } from "./counts.ts";
 import { tallySides } from "./made-pages.ts";
@@ -165,7 +166,8 @@ export class CopierPoint {
   /** Imports a file of per-user counters and books the new pages. */
   readCodes(reading: CodeReading): Promise<ReadingOutcome> {
     return this.#enqueue(async () => {
-      const { record, outcome } = applyCodeReading(this.record, reading, this.#parts.clock.now());
+      const applying = applyCodeReading(this.record, reading, this.#parts.clock.now());
+      const { record, outcome } = await finishInTurns(applying);
       await this.#write(() => record);
       this.#schedulePoll(jobGapMs);
       return outcome;
@@ -181,10 +183,8 @@ export class CopierPoint {
       // Earlier counter files were imported at another box, so this box does not know the counter values
       // until the next import.
       if (this.#parts.copier.trial && !this.record.files) return;
-      await this.#write((record) => ({
-        ...record,
-        codes: { ...Object.fromEntries(people.map((user) => [user, {}])), ...record.codes },
-      }));
+      const record = await finishInTurns(addListedCodes(this.record, people));
+      await this.#write(() => record);
     });
   }
 

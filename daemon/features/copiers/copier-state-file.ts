@@ -6,7 +6,9 @@ import { dirname } from "node:path";
 import type { CopierReview } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { JobId, UserId } from "../../domain/ids.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
 import { makeDirectory, replaceFile } from "../../runtime/files.ts";
+import { encodeInSteps } from "../../runtime/long-json.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import type { MadePages } from "./made-pages.ts";
 import type { CopierSession } from "./sessions.ts";
@@ -92,6 +94,22 @@ function toStored(record: CopierRecord): StoredRecord {
 const fromStored = ({ current, ...record }: StoredRecord): CopierRecord =>
   record.look ? record : { ...record, ...current };
 
+/** The JSON of the users' counters, which change far less often than the rest of a record. */
+const encodedCodes = new WeakMap<object, Buffer[]>();
+
+function* writeCodes(codes: Readonly<Record<string, Counts>>): Generator<string> {
+  for (const [n, user] of Object.keys(codes).entries())
+    yield `${n === 0 ? "" : ","}${JSON.stringify(user)}:${JSON.stringify(codes[user])}`;
+}
+
+async function encodeRecord({ codes, ...rest }: StoredRecord): Promise<Buffer> {
+  const text = JSON.stringify(rest);
+  if (!codes) return Buffer.from(text);
+  const chunks = encodedCodes.get(codes) ?? (await finishInTurns(encodeInSteps(writeCodes(codes))));
+  encodedCodes.set(codes, chunks);
+  return Buffer.concat([Buffer.from(`${text.slice(0, -1)},"codes":{`), ...chunks, Buffer.from("}}")]);
+}
+
 export class CopierFile {
   readonly #path: string;
   #record: CopierRecord;
@@ -124,10 +142,10 @@ export class CopierFile {
    */
   change(change: (record: CopierRecord) => CopierRecord): Promise<void> {
     this.#record = change(this.#record);
-    const text = JSON.stringify(toStored(this.#record));
+    const stored = toStored(this.#record);
     const written = this.#writing.then(async () => {
       await makeDirectory(dirname(this.#path));
-      await replaceFile(this.#path, text);
+      await replaceFile(this.#path, await encodeRecord(stored));
     });
     this.#writing = written.catch(() => undefined);
     return written;

@@ -1,5 +1,6 @@
 // Parses the per-user counters exported by a copier's web page or its manufacturer's fleet tool. Pure.
 import { defined } from "../../../domain/defined.ts";
+import type { LongWork } from "../../../domain/long-work.ts";
 import type { Counts } from "../counts.ts";
 import { type CounterHeader, type HeaderColor, parseCounterHeader } from "./headers.ts";
 import type { CodeMaker } from "./maker-interface.ts";
@@ -31,10 +32,10 @@ const maxColumns = 500;
  * Parses a counter export. Returns undefined if no row has both this manufacturer's user-code header and a
  * counter header.
  */
-export function readCounterFile(
+export function* readCounterFile(
   lines: readonly (readonly string[])[],
   { codeHead }: CodeMaker,
-): CounterFile | undefined {
+): LongWork<CounterFile | undefined> {
   for (const [at, line] of lines.slice(0, maxHeaderSearchRows).entries()) {
     const texts = line.slice(0, maxColumns).map(cleanCell);
     const codePlace = texts.findIndex((text) => codeHead.test(text));
@@ -50,6 +51,7 @@ export function readCounterFile(
       const counts = computeCounts(columns, (place) => parseCount(cells[place]));
       if (Object.values(counts).every(Number.isSafeInteger)) rows.push({ code, counts });
       else unreadCodes.push(code);
+      yield;
     }
     return { rows, unreadCodes, unreadColumns: texts.filter((_, place) => heads[place] === undefined) };
   }

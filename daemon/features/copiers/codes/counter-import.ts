@@ -6,6 +6,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
+import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import { counterFeaturesOf } from "../counts.ts";
 import { userBatches, withCodes } from "./code-list.ts";
@@ -65,13 +66,16 @@ export async function importCounters(
   { rows, reset, by }: CounterUpload,
 ) {
   const maker = findCodeMaker(copier.profile);
-  const file = readCounterFile(rows, maker);
+  const file = await finishInTurns(readCounterFile(rows, maker));
   if (!file || file.rows.length === 0) return refuse("bad-input", { field: "file", detail: "no-counters" });
   // Include users who have left or may no longer copy, because their earlier pages still count.
   const owners = new Map<string, UserId>();
   for await (const users of userBatches(core))
     for (const person of withCodes(core, users)) owners.set(maker.keyOf(person), person.user);
-  const owned = file.rows.map((row) => ({ ...row, ...defined({ user: owners.get(row.code) }) }));
+  const owned = await mapInTurns(file.rows, (row) => ({
+    ...row,
+    ...defined({ user: owners.get(row.code) }),
+  }));
   const unknown = owned.flatMap(({ code, user }) => (user === undefined ? [code] : []));
   const people = owned.length - unknown.length;
   if (people === 0)

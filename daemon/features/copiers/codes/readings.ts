@@ -1,10 +1,11 @@
 // Compares a copier's per-user counter export with the previous one and attributes the new pages to each
 // user. Pure.
-import { hash } from "node:crypto";
+import { createHash } from "node:crypto";
 import type { CodeReset } from "../../../domain/copier.ts";
 import type { UserId } from "../../../domain/ids.ts";
+import { type LongWork, mapInSteps, sortInSteps } from "../../../domain/long-work.ts";
 import { addUnbookedPages } from "../attribution.ts";
-import type { CopierRecord } from "../copier-state-file.ts";
+import type { CopierRecord, UnbookedPages } from "../copier-state-file.ts";
 import { type CounterAlarm, type Counts, counterNames, hasSizeCounters } from "../counts.ts";
 import { type MadePages, pagesMadeBetween } from "../made-pages.ts";
 import type { CountedCode } from "./counter-export-parser.ts";
@@ -29,27 +30,27 @@ const maxRememberedFiles = 60;
  * Returns the copier's record updated with a counter export. A user's first counters become their baseline
  * and are not charged.
  */
-export function applyCodeReading(
+export function* applyCodeReading(
   record: CopierRecord,
   reading: CodeReading,
   at: number,
-): { readonly record: CopierRecord; readonly outcome: ReadingOutcome } {
+): LongWork<{ readonly record: CopierRecord; readonly outcome: ReadingOutcome }> {
   const { rows } = reading;
   const { alarm: _cleared, files = [], ...rest } = record;
-  const file = hash(
-    "sha256",
-    JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort()),
-    "base64url",
-  );
+  const file = yield* hashRows(rows);
   // A file whose counters are all zero is never treated as already imported, because every counter reset
   // produces that same file.
   const isKnown =
     files.includes(file) && rows.some(({ counts }) => Object.values(counts).some((count) => count !== 0));
   if (isKnown && files.at(-1) !== file) return { record, outcome: "repeat" };
   const reset = isKnown ? undefined : reading.reset;
-  const codes: Record<UserId, Counts> = Object.fromEntries(
-    Object.entries(record.codes ?? {}).map(([user, counts]) => [user, reset === "all" ? {} : counts]),
-  );
+  const codes: Record<UserId, Counts> = {};
+  for (const user of Object.keys(record.codes ?? {}) as UserId[]) {
+    codes[user] = reset === "all" ? {} : (record.codes?.[user] ?? {});
+    yield;
+  }
+  // Only pages without an owner are merged with earlier ones. A search for each user's would be quadratic.
+  const owned: UnbookedPages[] = [];
   let unbooked = record.unbooked;
   let pages = 0;
   for (const { user, counts } of rows) {
@@ -58,23 +59,41 @@ export function applyCodeReading(
     const made = madeSince(before, counts, reset);
     if (typeof made === "string") return { record: { ...record, alarm: { at, why: made } }, outcome: made };
     codes[user] = reset && isLower(before, counts) ? counts : { ...codes[user], ...counts };
-    unbooked = addUnbookedPages(
-      addUnbookedPages(unbooked, made, { user }, at),
-      unchecked,
-      { review: "copied-unchecked" },
-      at,
-    );
+    owned.push(...addUnbookedPages([], made, { user }, at));
+    unbooked = addUnbookedPages(unbooked, unchecked, { review: "copied-unchecked" }, at);
     pages += made.reduce((sum, { mono, color }) => sum + mono + color, 0);
+    yield;
   }
   return {
     record: {
       ...rest,
       codes,
-      unbooked,
+      unbooked: [...unbooked, ...owned],
       files: [...files.filter((each) => each !== file), file].slice(-maxRememberedFiles),
     },
     outcome: pages,
   };
+}
+
+/** Hashes the JSON of the sorted rows, so that their order in the file does not matter. */
+function* hashRows(rows: readonly CountedCode[]): LongWork<string> {
+  const lines = yield* mapInSteps(rows, ({ code, counts }) => JSON.stringify([code, counts]));
+  const hash = createHash("sha256").update("[");
+  for (const [n, line] of (yield* sortInSteps(lines, (a, b) => Number(a > b) - Number(a < b))).entries()) {
+    hash.update(`${n === 0 ? "" : ","}${JSON.stringify(line)}`);
+    yield;
+  }
+  return hash.update("]").digest("base64url");
+}
+
+/** Adds the users whose codes were exported. Their counters start at 0 pages. */
+export function* addListedCodes(record: CopierRecord, people: readonly UserId[]): LongWork<CopierRecord> {
+  const codes: Record<UserId, Counts> = {};
+  for (const user of [...people, ...(Object.keys(record.codes ?? {}) as UserId[])]) {
+    codes[user] = record.codes?.[user] ?? {};
+    yield;
+  }
+  return { ...record, codes };
 }
 
 /**

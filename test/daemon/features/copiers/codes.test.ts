@@ -1,9 +1,11 @@
 // Tests the user codes that people type at a copier: the list of codes that a copier imports, and the files
 // of page counts per code that three vendors' copiers export.
 import assert from "node:assert/strict";
+import { hash } from "node:crypto";
 import { test } from "node:test";
 import type { CodeReset } from "../../../../daemon/domain/copier.ts";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
 import { readCounterFile } from "../../../../daemon/features/copiers/codes/counter-export-parser.ts";
 import { applyCodeReading } from "../../../../daemon/features/copiers/codes/readings.ts";
 import { codeMakers, findCodeMaker } from "../../../../daemon/features/copiers/codes/registry.ts";
@@ -61,19 +63,21 @@ for (const maker of codeMakers)
   test(`${maker.title}: a person's line is found by what the list gave them`, () => {
     const [heads, line] = maker.list([amelie]);
     assert.equal(heads?.length, line?.length);
-    assert.deepEqual(readCounterFile(files[maker.name] ?? [], maker)?.rows, [
+    assert.deepEqual(finishAtOnce(readCounterFile(files[maker.name] ?? [], maker))?.rows, [
       { code: maker.keyOf(amelie), counts: { copy: 1012, "copy-color": 3, scan: 5, fax: 2 } },
     ]);
   });
 
 test("a file without codes is none", () => {
   assert.equal(
-    readCounterFile(
-      [
-        ["Name", "Pages"],
-        ["Amélie", "3"],
-      ],
-      findCodeMaker("ricoh"),
+    finishAtOnce(
+      readCounterFile(
+        [
+          ["Name", "Pages"],
+          ["Amélie", "3"],
+        ],
+        findCodeMaker("ricoh"),
+      ),
     ),
     undefined,
   );
@@ -92,7 +96,9 @@ function outcomes(
   };
   return readings.map(([first, second, reset]) => {
     const rows = users.map((user, i) => ({ code: user, user, counts: { copy: i === 0 ? first : second } }));
-    const read = applyCodeReading({ ...record, unbooked: [] }, { rows, ...(reset ? { reset } : {}) }, 1);
+    const read = finishAtOnce(
+      applyCodeReading({ ...record, unbooked: [] }, { rows, ...(reset ? { reset } : {}) }, 1),
+    );
     record = read.record;
     const pages = record.unbooked.reduce((sum, { mono }) => sum + mono, 0);
     assert.equal(pages, typeof read.outcome === "number" ? read.outcome : 0);
@@ -123,9 +129,11 @@ test("counters that the operator has reset count from 0, once", () => {
 });
 
 const readLines = (maker: string, ...lines: readonly string[]) =>
-  readCounterFile(
-    lines.map((line) => line.split(";")),
-    findCodeMaker(maker),
+  finishAtOnce(
+    readCounterFile(
+      lines.map((line) => line.split(";")),
+      findCodeMaker(maker),
+    ),
   );
 
 test("Ricoh's file is read with the function last, brackets and dashes; totals, parts and prints count once", () => {
@@ -184,10 +192,12 @@ test("columns and rows that are not understood are named; large paper is part of
 test("columns that the second release did not read, or read twice, charge no jump", () => {
   const user = "u1" as UserId;
   const after = (stored: Counts, counts: Counts) => {
-    const { record, outcome } = applyCodeReading(
-      { visits: [], unbooked: [], codes: { [user]: stored } },
-      { rows: [{ code: "1", user, counts }] },
-      1,
+    const { record, outcome } = finishAtOnce(
+      applyCodeReading(
+        { visits: [], unbooked: [], codes: { [user]: stored } },
+        { rows: [{ code: "1", user, counts }] },
+        1,
+      ),
     );
     assert.deepEqual(record.codes?.[user], counts);
     return [
@@ -201,4 +211,11 @@ test("columns that the second release did not read, or read twice, charge no jum
     "copy 4000 copied-unchecked",
   ]);
   assert.deepEqual(after({ copy: 140 }, { copy: 101, "copy:a3": 40 }), [0]);
+});
+
+test("a file's hash is that of its sorted rows, as the second release stored it", () => {
+  const rows = ["é", "b", "A"].map((code, copy) => ({ code, counts: { copy } }));
+  const text = JSON.stringify(rows.map(({ code, counts }) => JSON.stringify([code, counts])).sort());
+  const { record } = finishAtOnce(applyCodeReading({ visits: [], unbooked: [] }, { rows }, 1));
+  assert.deepEqual(record.files, [hash("sha256", text, "base64url")]);
 });
