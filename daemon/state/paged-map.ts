@@ -55,26 +55,36 @@ export function listMapEntries<T>(view: Records, layout: MapLayout, size: MapSiz
   return entries;
 }
 
-/** Sets an entry, or removes it if `entry` is undefined. The caller stores the size that this returns. */
-export function setMapEntry<T>(
+/**
+ * Sets entries, or removes those that are undefined, and writes each page once. The caller stores the size
+ * that this returns.
+ */
+export function setMapEntries<T>(
   view: View,
   layout: MapLayout,
   size: MapSize,
-  name: string,
-  entry: T | undefined,
+  changes: Iterable<readonly [name: string, entry: T | undefined]>,
 ): MapSize {
-  const page = findPage(name, size.pages);
-  const before = Object.entries(readPage<T>(view, layout, page));
-  const after = before.filter(([each]) => each !== name);
-  if (entry !== undefined) after.push([name, entry]);
-  writePage(view, layout, page, after);
-  const entries = size.entries + after.length - before.length;
-  if (entries <= size.pages * layout.perPage) return { ...size, entries };
-  const pages = size.pages + 1;
-  const divided = size.pages - largestPowerOfTwo(size.pages);
-  const parts = Map.groupBy(Object.entries(readPage<T>(view, layout, divided)), ([each]) =>
-    findPage(each, pages),
-  );
-  for (const each of [divided, size.pages]) writePage(view, layout, each, parts.get(each) ?? []);
+  const changed = new Map<number, Map<string, T>>();
+  const open = (page: number): Map<string, T> => {
+    const entries = changed.get(page) ?? new Map(Object.entries(readPage<T>(view, layout, page)));
+    changed.set(page, entries);
+    return entries;
+  };
+  let { pages, entries } = size;
+  for (const [name, entry] of changes) {
+    const page = open(findPage(name, pages));
+    if (page.delete(name)) entries -= 1;
+    if (entry !== undefined) {
+      page.set(name, entry);
+      entries += 1;
+    }
+    if (entries <= pages * layout.perPage) continue;
+    const divided = pages - largestPowerOfTwo(pages);
+    const parts = Map.groupBy(open(divided), ([each]) => findPage(each, pages + 1));
+    for (const each of [divided, pages]) changed.set(each, new Map(parts.get(each)));
+    pages += 1;
+  }
+  for (const [page, each] of changed) writePage(view, layout, page, [...each]);
   return { ...size, pages, entries };
 }

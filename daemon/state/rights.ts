@@ -20,7 +20,7 @@ import { entryOf } from "../domain/group-nesting.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import { keys } from "./keys.ts";
-import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntry } from "./paged-map.ts";
+import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntries } from "./paged-map.ts";
 import type { RightsRow } from "./table-records.ts";
 import { hasTables, nextChangeOf, readTable, setTableEntry } from "./tables.ts";
 import type { View } from "./transaction-view.ts";
@@ -199,15 +199,15 @@ function putCells(
   const row = { ...stored };
   const ticks = Object.values(after.all);
   for (const kind of cellKinds) {
-    const set = (name: string, cell: Ticks | undefined): void => {
-      row[kind] = setMapEntry(view, layoutOf(row, kind), row[kind] ?? emptyMap, name, cell);
-    };
+    const changes: [string, Ticks | undefined][] = [];
     for (const name of Object.keys(before?.[kind] ?? {}))
-      if (!entryOf(after[kind], name)) set(name, undefined);
+      if (!entryOf(after[kind], name)) changes.push([name, undefined]);
     for (const [name, cell] of Object.entries(after[kind] ?? {})) {
-      if (cell !== entryOf(before?.[kind], name)) set(name, cell);
+      if (cell !== entryOf(before?.[kind], name)) changes.push([name, cell]);
       ticks.push(...Object.values(cell));
     }
+    if (changes.length > 0)
+      row[kind] = setMapEntries(view, layoutOf(row, kind), row[kind] ?? emptyMap, changes);
   }
   return {
     ...row,

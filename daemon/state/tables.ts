@@ -4,7 +4,7 @@
 import { entryOf } from "../domain/group-nesting.ts";
 import { featureLevelOf, tablesFrom } from "./feature-levels.ts";
 import { type Key, keys } from "./keys.ts";
-import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntry } from "./paged-map.ts";
+import { emptyMap, findMapEntry, listMapEntries, type MapLayout, setMapEntries } from "./paged-map.ts";
 import type { Page, TableHead, TableName, Tables } from "./table-records.ts";
 import type { View } from "./transaction-view.ts";
 
@@ -95,7 +95,7 @@ export function setTableEntry<N extends TableName>(
   }
   if (singleKey && single && Object.keys(others).length === 0) view.delete(singleKey);
   else if (singleKey && entryOf(single, name) !== undefined) view.put(singleKey, others as never);
-  const size = setMapEntry(view, layoutOf(table), view.get(keys.table(table)) ?? emptyMap, name, entry);
+  const size = setMapEntries(view, layoutOf(table), view.get(keys.table(table)) ?? emptyMap, [[name, entry]]);
   const head: TableHead = { ...size, changes: nextChangeOf(view, table) };
   view.put(keys.table(table), head);
 }
