@@ -3,6 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { SourceName } from "../../../domain/ids.ts";
 import { fieldsOfKind, textFields } from "../../../domain/person-fields.ts";
 import type { SyncedFields } from "../../../domain/user-source.ts";
+import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { parseAmountCell, parseYesNoCell } from "../../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { cellsOfField } from "../../../runtime/sheets/table.ts";
@@ -34,7 +35,7 @@ export interface ListToRead {
 }
 
 /** Users per yielded page. */
-const pageSize = 500;
+const pageSize = 100;
 
 export const toListChoices = (
   { columns, headerRow, sheet }: Partial<ListOptions>,
@@ -66,14 +67,15 @@ export async function* readList(
   const makesLogins = !hasField(list, "login") || options.logins !== undefined;
   if (makesLogins && options.logins === undefined && hasListedLogins(known))
     return { problem: "list-no-login", marker };
+  await yieldToEventLoop();
   const { identify, staying } = makesLogins
     ? await identifyByPerson(deps, list, known, { ...options, source, same })
-    : identifyByLogin(deps, list, known, options);
+    : await identifyByLogin(deps, list, known, options);
   yield [{ problems: [], staying }];
   const reading = { list, group: options.group, makesLogins };
   for (let start = 0; start < list.rows.length; start += pageSize) {
     yield list.rows.slice(start, start + pageSize).map((row) => checkRow(deps, reading, row, identify(row)));
-    await deps.clock.sleep(0);
+    await yieldToEventLoop();
   }
   const others = sheet.sheets.toSpliced(sheet.sheet - 1, 1);
   const read = sheet.sheets[sheet.sheet - 1] ?? "";

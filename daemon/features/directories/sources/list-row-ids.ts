@@ -49,20 +49,18 @@ export const hasListedLogins = (known: Known): boolean =>
   known.entries().some(([id, { isGone }]) => !isGone && !id.startsWith(madeId));
 
 /** In a list with logins, a person's id is their number, or else their login. */
-export function identifyByLogin(
+export async function identifyByLogin(
   { secrets, clock, zone }: RowIdDeps,
   list: ImportedList,
   known: Known,
   { dates }: IdentityChoices,
-): SourceRows {
+): Promise<SourceRows> {
   const hasEnds = hasField(list, "lastDay", "active", "off");
   const read = hasEnds ? createPersonReader(list, { mac: secrets.mac, zone, dates }) : undefined;
   // A list may begin to name the logins that were made for it.
-  const madeIds = new Map(
-    known
-      .entries()
-      .flatMap(([id, { login, isGone }]) => (!isGone && id.startsWith(madeId) ? [[login, id]] : [])),
-  );
+  const madeIds = new Map<string, string>();
+  for await (const [id, { login, isGone }] of inTurns(known))
+    if (!isGone && id.startsWith(madeId)) madeIds.set(login, id);
   const identify = (row: SheetRow): SourceRow => {
     const [login = ""] = cellsOfField(list, row, "login");
     const person = read?.(row);

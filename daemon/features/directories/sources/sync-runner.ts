@@ -14,6 +14,7 @@ import {
   type Source,
   type SourceRun,
 } from "../../../domain/user-source.ts";
+import { inTurns } from "../../../runtime/event-loop.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
@@ -347,7 +348,8 @@ export class SourceRuns {
     const returningIds = new Set(changed.map(({ person }) => person.id));
     const before = known
       .entries()
-      .flatMap(([id, person]) => (person.isLeaving && !returningIds.has(id) ? [person] : []));
+      .filter(([id, person]) => person.isLeaving && !returningIds.has(id))
+      .map(([, person]) => person);
     await this.#closeLeavers(by, [...before, ...leaving]);
     await forEachInBatches(changed, async (person) => {
       const change = this.#isStopped ? undefined : await syncPerson(this.#deps, context, person);
@@ -402,7 +404,7 @@ export class SourceRuns {
         const { marker, titles = new Map(), isWhole = false, sheets } = value;
         return { comparison, known, units, sender, marker, titles, isWhole, sheets };
       }
-      for (const person of value) comparison.add(person);
+      for await (const person of inTurns(value)) comparison.add(person);
       this.#progress.set(source.name, { read: comparison.read, done: 0 });
       if (this.#isStopped) return { problem: "broken-off" };
     }
