@@ -37,8 +37,8 @@ export interface KeeperOptions {
   readonly log: Log;
 }
 
-/** Rows per SQLite transaction: about 15 ms on the main thread, and one disk flush. */
-const rowsPerTransaction = 100;
+/** Rows per SQLite transaction, which takes one turn of the main thread and one disk flush. */
+const rowsPerTransaction = 50;
 /**
  * Minimum time for which new ledger rows are collected before they are written to the ledger file, which
  * avoids a blocking disk flush for each row. The delay is harmless: the rows are already durable in the

@@ -5,7 +5,7 @@ import { type Account, fundsOf, ownBalance, spendableCredit } from "../domain/ac
 import type { Nesting } from "../domain/group-nesting.ts";
 import { type UserId, userAccount } from "../domain/ids.ts";
 import { normalizeEmail } from "../domain/login.ts";
-import type { LongWork } from "../domain/long-work.ts";
+import { type LongWork, sortInSteps } from "../domain/long-work.ts";
 import type { Reach } from "../domain/role-permissions.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { User } from "../domain/user.ts";
@@ -235,6 +235,14 @@ export class PeopleIndex {
     nesting: Nesting,
   ): IndexedPerson[] {
     return this.#findMatches({ words, closed: false, guests, unit, within, nesting, test: () => true }) ?? [];
+  }
+
+  /** Lists the active members of a unit, in the order of their logins. */
+  *listMembers(unit: UnitName, within: Reach, nesting: Nesting): LongWork<UserId[]> {
+    const filter = { words: [], closed: false, guests: false, unit, within, nesting, test: undefined };
+    const found = this.#findMatches(filter) ?? [];
+    const sorted = yield* sortInSteps(found, (a, b) => Number(a.login > b.login) - Number(a.login < b.login));
+    return sorted.map(({ id }) => id);
   }
 
   findActive(id: UserId): IndexedPerson | undefined {

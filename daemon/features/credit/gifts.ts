@@ -6,13 +6,14 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
 import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
+import { finishInTurns } from "../../runtime/event-loop.ts";
 import { bookCredit, chooseGiftTerms, expiryOf } from "./credit-booking.ts";
 import type { Gift, GiftCost, GiftOrder, GiftResult, GiftReversal } from "./routes/gifts.ts";
 
 /** Lists each recipient once. A unit's members are those whom the operator may see. */
-function listRecipients({ accounting }: Core, { to }: Gift): readonly UserId[] {
+async function listRecipients({ accounting }: Core, { to }: Gift): Promise<readonly UserId[]> {
   if ("users" in to) return [...new Set(to.users)] as UserId[];
-  return accounting.query({ name: "member-ids", unit: to });
+  return finishInTurns(accounting.query({ name: "member-ids", unit: to }));
 }
 
 const countRecipients = ({ accounting }: Core, { to }: Gift): number =>
@@ -43,7 +44,7 @@ export async function offerGift(
   if (shown !== undefined && shown !== total)
     return refuse("bad-input", { field: "to", detail: "cost-changed", total });
   const terms = { origin: "offered", until, zone: core.zone } as const;
-  const result = await bookForRecipients(core, listRecipients(core, gift), request, (id, user) =>
+  const result = await bookForRecipients(core, await listRecipients(core, gift), request, (id, user) =>
     bookCredit(core.accounting, terms, { by: request.by, id, user, amount: gift.amount, reason }),
   );
   return { ...result, total: money(gift.amount * result.done.length), until };

@@ -12,6 +12,7 @@ import {
   normalizeLogin,
   type PeopleByName,
 } from "../../domain/login.ts";
+import type { LongWork } from "../../domain/long-work.ts";
 import type { ActivityChoice, Unit, UnitKind, UnitView } from "../../domain/organisational-unit.ts";
 import type { Reach } from "../../domain/role-permissions.ts";
 import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
@@ -60,7 +61,7 @@ export interface PeopleQueries {
     answer: { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition };
   };
   /** Ids of a unit's active members, by login. */
-  "member-ids": { input: { unit: UnitName; within?: Reach }; answer: readonly UserId[] };
+  "member-ids": { input: { unit: UnitName; within?: Reach }; answer: LongWork<readonly UserId[]> };
   "member-count": { input: { unit: UnitName; within?: Reach }; answer: number };
   /** The users who have any role, in id order. */
   "role-holders": { input: object; answer: readonly User[] };
@@ -124,7 +125,8 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
   },
   people: { answer: listPeople, scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) } },
   "member-ids": {
-    answer: listMemberIds,
+    answer: (state, { unit, within = "everywhere" }) =>
+      state.people.listMembers(unit, within, readWholeNesting(state)),
     scope: { narrow: (query, { reach }) => ({ ...query, within: reach }) },
   },
   "member-count": {
@@ -228,11 +230,6 @@ function listPeople(
     among && (({ id }) => among.has(id)),
   );
   return { ...page, users: ids.flatMap((id) => state.get(keys.user(id)) ?? []) };
-}
-
-function listMemberIds(state: StateReader, query: Query<"member-ids">): readonly UserId[] {
-  const everyone = { sort: "login", down: false, words: [], closed: false, limit: Infinity } as const;
-  return state.people.page({ ...query, ...everyone }, readWholeNesting(state)).ids;
 }
 
 function countUsers(state: StateReader, { within }: Query<"user-count">): number {
