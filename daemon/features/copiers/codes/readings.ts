@@ -49,9 +49,9 @@ export function* applyCodeReading(
     codes[user] = reset === "all" ? {} : (record.codes?.[user] ?? {});
     yield;
   }
-  // Only pages without an owner are merged with earlier ones. A search for each user's would be quadratic.
+  // A user's pages are not merged with waiting ones, because a search for each user would be quadratic.
   const owned: UnbookedPages[] = [];
-  let unbooked = record.unbooked;
+  let toReview: readonly UnbookedPages[] = [];
   let pages = 0;
   for (const { user, counts } of rows) {
     if (user === undefined) continue;
@@ -60,7 +60,7 @@ export function* applyCodeReading(
     if (typeof made === "string") return { record: { ...record, alarm: { at, why: made } }, outcome: made };
     codes[user] = reset && isLower(before, counts) ? counts : { ...codes[user], ...counts };
     owned.push(...addUnbookedPages([], made, { user }, at));
-    unbooked = addUnbookedPages(unbooked, unchecked, { review: "copied-unchecked" }, at);
+    toReview = addUnbookedPages(toReview, unchecked, { review: "copied-unchecked" }, at);
     pages += made.reduce((sum, { mono, color }) => sum + mono + color, 0);
     yield;
   }
@@ -68,7 +68,7 @@ export function* applyCodeReading(
     record: {
       ...rest,
       codes,
-      unbooked: [...unbooked, ...owned],
+      unbooked: [...record.unbooked, ...owned, ...toReview],
       files: [...files.filter((each) => each !== file), file].slice(-maxRememberedFiles),
     },
     outcome: pages,
