@@ -22,6 +22,8 @@ export interface Input {
   readonly document?: string | Uint8Array;
   /** The Idempotency-Key; a new one by default. */
   readonly key?: string;
+  /** Leaves a successful answer unparsed. Parsing megabytes would hold up a stopwatch in the same process. */
+  readonly isDiscarded?: boolean;
 }
 
 export interface Answer {
@@ -58,7 +60,8 @@ export class Caller {
     this.#keepCookies(response);
     const status = response.statusCode ?? 0;
     const type = response.headers["content-type"] ?? "";
-    if (!/[/+]json/.test(type)) return { status, json: undefined, lines: await countLines(response, name) };
+    if (!/[/+]json/.test(type) || (input.isDiscarded && status < 400))
+      return { status, json: undefined, lines: await countLines(response, name) };
     const json = JSON.parse(Buffer.concat(await response.toArray()).toString());
     this.#csrf = json?.csrf ?? this.#csrf;
     return { status, json, lines: Math.max(1, countEntries(json)) };

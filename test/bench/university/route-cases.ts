@@ -125,7 +125,7 @@ function chooseCaller(campus: Campus, name: ShortName, { isScoped }: Variant): C
   return name.startsWith("GET ") && !routeOf(name).file ? campus.administrator : campus.owner;
 }
 
-function makeCase(name: ShortName, variant: Variant): Case {
+function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {}): Case {
   const { params, query, body } = routeOf(name);
   const choice = { ...variant.params, ...variant.query };
   const choices = Object.entries(choice).map((entry) => entry.join("="));
@@ -141,6 +141,7 @@ function makeCase(name: ShortName, variant: Variant): Case {
       } = (await recipes[name]?.(campus, trial)) ?? {};
       const input = {
         ...given,
+        isDiscarded,
         params: { ...fillObject(toSchema(params), name), ...given.params, ...variant.params },
         query: { ...fillObject(toSchema(query), name), ...given.query, ...variant.query },
         ...(body ? { body: { ...fillObject(toSchema(body), name), ...given.body } } : {}),
@@ -162,7 +163,9 @@ function makeCase(name: ShortName, variant: Variant): Case {
 
 /** Returns the request with which a page would call a route: for its first page, if it has pages. */
 export const makePageCase = (name: ShortName): Case =>
-  makeCase(name, listVariants(name).find(({ query }) => query?.["limit"] !== undefined) ?? {});
+  makeCase(name, listVariants(name).find(({ query }) => query?.["limit"] !== undefined) ?? {}, {
+    isDiscarded: true,
+  });
 
 /** Returns the cases of all routes that can be repeated. */
 export function listRouteCases(): Case[] {
