@@ -6,10 +6,10 @@ import { holdHeapGrowth } from "./memory.ts";
 export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /**
- * How long a computation goes on before others get a turn. A release takes some twenty turns until its first
+ * How long a computation goes on before others get a turn. A release takes dozens of turns until its first
  * byte, and waits this long in each of them.
  */
-const turnMs = 2;
+const turnMs = 1;
 /** How many bytes a reader works through before others get a turn. */
 const turnBytes = 64 * 1024;
 /** What an item costs apart from its length, expressed in bytes. */
