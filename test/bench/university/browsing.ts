@@ -35,7 +35,7 @@ export async function measureWaitsWhileBrowsing(campus: Campus): Promise<Figure[
   const pages = [];
   for (const name of listConsoleRoutes()) {
     // A recipe that fails is reported with its route's own case.
-    const page = await makePageCase(name)
+    const page = await makePageCase(name, { isDiscarded: true })
       .prepare(campus)
       .catch(() => undefined);
     if (page) pages.push(page);

@@ -106,7 +106,7 @@ test("the paged lists, card to list, IPP's lists and the timers do work that gro
   const { problems, judged } = await compareWork(
     t,
     (campus) => [
-      ...routeNames.filter(isPaged).map(makePageCase),
+      ...routeNames.filter(isPaged).map((name) => makePageCase(name)),
       ...listScreenCases().filter(({ name }) => name === "screen list"),
       ...listIppCases(),
       ...listTimerCases(campus),

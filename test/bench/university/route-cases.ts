@@ -162,10 +162,8 @@ function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {
 }
 
 /** Returns the request with which a page would call a route: for its first page, if it has pages. */
-export const makePageCase = (name: ShortName): Case =>
-  makeCase(name, listVariants(name).find(({ query }) => query?.["limit"] !== undefined) ?? {}, {
-    isDiscarded: true,
-  });
+export const makePageCase = (name: ShortName, options?: { isDiscarded: boolean }): Case =>
+  makeCase(name, listVariants(name).find(({ query }) => query?.["limit"] !== undefined) ?? {}, options);
 
 /** Returns the cases of all routes that can be repeated. */
 export function listRouteCases(): Case[] {
