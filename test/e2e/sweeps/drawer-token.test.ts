@@ -135,6 +135,30 @@ test(
   },
 );
 
+test("a voter that was declared dead comes back by token, as an observer", options, async (t) => {
+  const { clock, boxes } = await startSchool(t, 3, 3);
+  await putAwayWithPayments(boxes, 2, [0, 1], [10_000]);
+  await clock.jump(400 * dayS);
+  await startAgain(boxes, 0, 1);
+  const holdings = { params: { box: "box3" }, query: { reason: "in repair" } };
+  await until(
+    () => boxes.at(0).client.call("DELETE /api/v1/cluster/boxes/{box}/holdings", holdings),
+    "it is declared dead",
+  );
+  await startAgain(boxes, 2);
+  assert.match(await waitForFinding(boxes.at(2), "box-dead"), /box3/);
+
+  const { token } = await boxes.at(0).client.call("POST /api/v1/cluster/tokens", { body: {} });
+  await boxes.at(2).client.call("POST /api/v1/cluster/membership", { body: { token } });
+  const [payment] = await waitForPayments(boxes.at(0), 1);
+  await boxes.at(0).quoin("cluster", "book", payment?.id ?? "");
+  for (const i of [2, 0]) {
+    await waitUntilBack(boxes, i, 60_000);
+    await assertBookedOnce(boxes.at(i), [10_000]);
+  }
+  assert.equal((await boxes.view(2)).role, "observer");
+});
+
 test("a token does not take the place of a voter that is only off", options, async (t) => {
   const { boxes } = await startSchool(t, 3, 3);
   const applicant = {
