@@ -10,7 +10,7 @@ import { defined } from "../domain/defined.ts";
 import { type CommandId, requestCommandId } from "../domain/ids.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { Permission } from "../domain/role-permissions.ts";
-import { finishInTurns, inTurns, yieldToEventLoop } from "../runtime/event-loop.ts";
+import { finishInTurns, inTurns, longWorkPause, yieldToEventLoop } from "../runtime/event-loop.ts";
 import { actorOf, mayUseRoute, type Principal } from "./caller-authentication.ts";
 import { createBrowser, passesCsrfCheck, readBrowserRequest, withSessionToken } from "./cookies-and-csrf.ts";
 import {
@@ -218,6 +218,7 @@ function mountRoute(
       const scopedContext = restrictToCaller(callerContext, principal, permissionOf(request));
       const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       noteRequest(request, { isScoped: scopedContext.scope !== undefined });
+      if (method === "GET" && route.who === "operator") await longWorkPause.wait();
       await context.catchUp();
       const handle = (_: Core, admitted: Call<Route>) =>
         watchRequest(context, request).serve(() =>

@@ -2,13 +2,22 @@
 import { type LongWork, mapInSteps } from "../domain/long-work.ts";
 import { systemClock } from "./clock.ts";
 import { holdHeapGrowth } from "./memory.ts";
-
-export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+import { WorkPause } from "./work-pause.ts";
 
 /**
- * How long a computation goes on before others get a turn. A release takes dozens of turns until its first
- * byte, and waits this long in each of them.
+ * A release takes dozens of turns until its first byte. It begins this pause, so that it does not wait for a
+ * slice of long work in each of them.
  */
+export const longWorkPause = new WorkPause(systemClock);
+
+const waitForNextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+export async function yieldToEventLoop(): Promise<void> {
+  await waitForNextTurn();
+  await longWorkPause.wait();
+}
+
+/** How long a computation goes on before others get a turn. */
 const turnMs = 1;
 /** How many bytes a reader works through before others get a turn. */
 const turnBytes = 64 * 1024;
@@ -52,13 +61,22 @@ export async function* inSlices(bytes: Buffer): AsyncGenerator<Buffer> {
 /**
  * Does long work, and yields to the event loop whenever it has taken one turn. Throws once `signal` aborts.
  */
-export async function finishInTurns<Result>(work: LongWork<Result>, signal?: AbortSignal): Promise<Result> {
+export const finishInTurns = <Result>(work: LongWork<Result>, signal?: AbortSignal): Promise<Result> =>
+  runInTurns(work, async () => {
+    await yieldToEventLoop();
+    signal?.throwIfAborted();
+  });
+
+/** Like `finishInTurns`, but never paused: for work that somebody at a terminal waits for. */
+export const finishUrgently = <Result>(work: LongWork<Result>): Promise<Result> =>
+  runInTurns(work, waitForNextTurn);
+
+async function runInTurns<Result>(work: LongWork<Result>, giveTurn: () => Promise<void>): Promise<Result> {
   for (let since = systemClock.monotonic(); ; ) {
     const step = work.next();
     if (step.done) return step.value;
     if (systemClock.monotonic() - since < turnMs) continue;
-    await yieldToEventLoop();
-    signal?.throwIfAborted();
+    await giveTurn();
     since = systemClock.monotonic();
   }
 }

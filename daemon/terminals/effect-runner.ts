@@ -10,7 +10,7 @@ import type { Terminal } from "../domain/printing.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
 import { ReservationClosed } from "../printing/jobs/release.ts";
-import { finishInTurns } from "../runtime/event-loop.ts";
+import { finishUrgently } from "../runtime/event-loop.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { OtherPrinter, Person, PricedOffer, PriceAnswer } from "./job-selection.ts";
@@ -186,7 +186,7 @@ export class EffectRunner {
     if (effect.asks.length <= maxPricesAtOnce) return this.#read(effect.id, () => finishAtOnce(work));
     this.#pricings += 1;
     this.#track(
-      finishInTurns(work)
+      finishUrgently(work)
         .catch(
           (error: unknown): Input => ({ name: "failed", id: effect.id, problem: this.#toProblem(error) }),
         )

@@ -13,6 +13,7 @@ import { canceledByUserReason, type Evidence, withStoppedBy } from "../../domain
 import { afterRequest, isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
 import type { Reservation, ReservationAnswer } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import { longWorkPause } from "../../runtime/event-loop.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { SettlementAnswer } from "../../state/decide/settle.ts";
@@ -167,6 +168,17 @@ export class Releases {
    * store-*.
    */
   async release(request: ReleaseRequest): Promise<RunningRelease | Refusal> {
+    const endPause = longWorkPause.begin();
+    const released = await this.#reserveAndStart(request);
+    if (isRefusal(released)) endPause();
+    else {
+      released.follow(({ state }) => state !== "sending" && endPause());
+      released.done.then(endPause, endPause);
+    }
+    return released;
+  }
+
+  #reserveAndStart(request: ReleaseRequest): Promise<RunningRelease | Refusal> {
     const { job: id } = request;
     // If another request is releasing this job, wait for it instead of failing. It may be the box's own
     // automatic release, which can be refused in cases where a user's release succeeds.
