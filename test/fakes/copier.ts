@@ -38,7 +38,7 @@ const system = { clock: systemClock, random: systemRandom };
 
 export async function startCopier(
   maker: keyof typeof layouts,
-  { isVersion1 = false } = {},
+  { isVersion1 = false, port: chosenPort }: { isVersion1?: boolean; port?: number } = {},
 ): Promise<FakeCopier> {
   const { objects, subtree } = layouts[maker];
   // Serving an SNMP subtree costs one process. So the Printer MIB subtree is served only for the Sharp
@@ -47,7 +47,7 @@ export async function startCopier(
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-"));
   const file = join(directory, "mib.json");
   const settings = join(directory, "agent.conf");
-  const port = await freePort();
+  const port = chosenPort ?? (await freePort());
   let counts: CopierCounts = {
     copy: 12_000,
     "copy-color": 800,

@@ -2,7 +2,11 @@
 import type { Campus } from "./campus.ts";
 
 /** The measured part of a case. Returns the lines of its answer. */
-export type Act = (signal: AbortSignal) => Promise<number>;
+export interface Act {
+  (signal: AbortSignal): Promise<number>;
+  /** Removes what the case has set up and would disturb later cases. It is not measured. */
+  readonly undo?: () => Promise<unknown> | undefined;
+}
 
 export interface Case {
   readonly name: string;

@@ -63,8 +63,9 @@ async function compareWork(
   const count = async (each: Case, campus: TinyCampus): Promise<{ work: number; lines: number }> => {
     const act = await each.prepare(campus);
     const before = await waitUntilQuiet();
-    const lines = await act(t.signal);
-    return { work: counter.work - before, lines };
+    return act(t.signal)
+      .then((lines) => ({ work: counter.work - before, lines }))
+      .finally(act.undo);
   };
   let judged = 0;
   const findExcess = async (each: Case): Promise<string | undefined> => {

@@ -26,7 +26,6 @@ import {
   type Size,
   siteAdministrator,
   sites,
-  terminalOf,
   tillOf,
 } from "./size.ts";
 
@@ -43,31 +42,6 @@ export const dayOf = (daysAgo: number): string =>
   dateOf(systemClock.now() - daysAgo * dayMs)
     .toISOString()
     .slice(0, 10);
-
-export function configOf(size: Size): string {
-  const terminals = countTo(size.terminals).map((n) => ({
-    name: terminalOf(n),
-    printers: countTo(Math.min(5, size.printers)).map((i) => printerOf((5 * n + i) % size.printers)),
-    devices: ["reader", "keypad", ...(n === 1 ? ["coins"] : [])].map((kind) => ({
-      driver: `simulated-${kind}`,
-    })),
-  }));
-  const spool = {
-    maxBytesPerPerson: "8 GiB",
-    maxJobsPerPerson: 10_000,
-    holdHours: "365 d",
-    markSentTwice: false,
-  };
-  const settings = {
-    version: 1,
-    names: ["localhost"],
-    devices: { simulated: true },
-    visits: { open: true },
-    terminals,
-    spool,
-  };
-  return JSON.stringify({ ...settings, log: { level: "warn" } });
-}
 
 /** Runs `act` for 0 to `count` - 1, several at once, so that the box commits them together. */
 async function repeatInParallel(count: number, act: (n: number) => Promise<unknown>): Promise<void> {
@@ -108,8 +82,10 @@ export function listPeople(size: Size): string {
   return ["login;displayname;email;department;groups;activities;site;card;credit", ...rows].join("\n");
 }
 
+export const defaultPrice = { mono: 500, color: 2000 };
+
 async function addPrinters({ owner, size, paper }: Furnishing): Promise<void> {
-  await owner.call("PUT /prices/{price}", { params: { price: "default" }, body: { mono: 500, color: 2000 } });
+  await owner.call("PUT /prices/{price}", { params: { price: "default" }, body: defaultPrice });
   for (const name of sites) await owner.call("PUT /sites/{name}", { params: { name }, body: {} });
   await repeatInParallel(size.printers, (n) =>
     owner.call("PUT /printers/{printer}", {

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { newDirectory, type TestBox } from "../../e2e/box-process.ts";
 import { Caller } from "./caller.ts";
-import { configOf, furnishingSteps, writeHistory } from "./furnish.ts";
+import { furnishingSteps, writeHistory } from "./furnish.ts";
 import { startProbedBox } from "./probe.ts";
+import { prepareSettings } from "./settings.ts";
 import { countTo, type Size } from "./size.ts";
 
 type StoppableBox = TestBox & { stop(): Promise<unknown> };
@@ -28,7 +29,7 @@ export async function furnishOnce(
     for (const [name, step] of Object.entries(furnishingSteps)) {
       if (finished.includes(name)) continue;
       const start = systemClock.monotonic();
-      box ??= await startBox(data, configOf(size));
+      box ??= await startBox(data, await prepareSettings(data, size));
       if (step === "stopped") {
         // The box answers a search only once all its rows are in the ledger.
         await box.client.call("GET /api/v1/ledger/entries", {});

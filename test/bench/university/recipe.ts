@@ -12,6 +12,8 @@ export interface RecipeInput extends Input {
   readonly meanwhile?: () => Promise<unknown>;
   /** Waits for the work that the box goes on with after its answer, so that this is measured too. */
   readonly finish?: () => Promise<unknown>;
+  /** Runs after the measurement, and removes what would disturb later cases. */
+  readonly undo?: () => Promise<unknown>;
 }
 
 /** Who is going to call, and the values of path and query that this case tries. */

@@ -20,7 +20,10 @@ test("every case succeeds, and each that changes something does so five times in
   for (const each of cases.toSorted((a, b) => isWrite(a) - isWrite(b))) {
     const times = each.name.startsWith("GET ") ? 1 : 5;
     try {
-      for (let n = 0; n < times; n++) await (await each.prepare(campus))(t.signal);
+      for (let n = 0; n < times; n++) {
+        const act = await each.prepare(campus);
+        await act(t.signal).finally(act.undo);
+      }
     } catch (error) {
       problems.push(`${each.name}: ${errorMessage(error)}`);
     }

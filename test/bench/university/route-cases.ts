@@ -6,11 +6,12 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { routeCallers } from "../../daemon/http/callers.ts";
 import { Caller, routeNames, routeOf, type ShortName } from "./caller.ts";
 import type { Campus } from "./campus.ts";
-import type { Case } from "./case.ts";
+import type { Act, Case } from "./case.ts";
 import { findKnownValue } from "./known-values.ts";
 import type { Recipes, Values } from "./recipe.ts";
 import { deviceRecipes } from "./recipes/devices.ts";
 import { jobRecipes } from "./recipes/jobs.ts";
+import { machineRecipes } from "./recipes/machines.ts";
 import { moneyRecipes } from "./recipes/money.ts";
 import { peopleRecipes } from "./recipes/people.ts";
 import { readRecipes } from "./recipes/reads.ts";
@@ -27,6 +28,7 @@ const recipes: Recipes = {
   ...jobRecipes,
   ...setupRecipes,
   ...deviceRecipes,
+  ...machineRecipes,
   ...serverRecipes,
 };
 
@@ -137,6 +139,7 @@ function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {
         caller = trial.caller,
         meanwhile,
         finish,
+        undo,
         ...given
       } = (await recipes[name]?.(campus, trial)) ?? {};
       const input = {
@@ -148,7 +151,7 @@ function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {
       };
       const kind = variant.params?.["kind"];
       if (kind !== undefined) Object.assign(input.params, { name: findKnownValue(String(kind), {}, name) });
-      return async (signal) => {
+      const act: Act = async (signal) => {
         const answer = caller.send(name, input, signal);
         if (meanwhile) while (!(await Promise.race([answer, systemClock.sleep(pauseMs)]))) await meanwhile();
         const { status, json, lines } = await answer;
@@ -157,6 +160,7 @@ function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {
         await finish?.();
         return lines;
       };
+      return Object.assign(act, { undo: () => undo?.() });
     },
   };
 }

@@ -1,16 +1,23 @@
 // The way to each screen of the terminal, for the person with the waiting jobs. The compiler asks for an
 // entry when a screen is added.
+import { join } from "node:path";
 import { operations } from "../../../daemon/ipp-protocol/codes.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { readingMs } from "../../../daemon/terminals/states-and-timeouts.ts";
 import { until } from "../../e2e/box-process.ts";
+import { CardOnReader } from "../../fakes/mdb-adapter.ts";
 import { onePageRaster } from "../one-page.ts";
 import { payerKey } from "../../../daemon/terminals/payer-choice.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";
 import type { Campus } from "./campus.ts";
-import type { Case } from "./case.ts";
-import { listRules } from "./furnish.ts";
+import type { Act, Case } from "./case.ts";
+import { defaultPrice, listRules } from "./furnish.ts";
+import { sendUntilTaken } from "./recipes/devices.ts";
 import {
+  addNetworkPrinter,
   addPerson,
   askIpp,
+  equipTerminal,
   leaveTerminal,
   newCard,
   newDigits,
@@ -18,13 +25,15 @@ import {
   openList,
   pressKeys,
   printJob,
+  restoreTerminals,
   sendJob,
   sendLockedJob,
   sendSpecialJob,
   showCard,
+  signInNewPerson,
   waitForScreen,
 } from "./recipes/props.ts";
-import { groupOf, printerOf } from "./size.ts";
+import { groupOf, password, printerOf } from "./size.ts";
 
 interface Way {
   /**
@@ -36,6 +45,8 @@ interface Way {
   readonly arrange?: (campus: Campus) => Promise<unknown>;
   /** Undoes that, once the screen has been shown. */
   readonly undo?: (campus: Campus) => Promise<unknown>;
+  /** Does what keys cannot do on the way to the previous screen. It runs after those of `before`. */
+  readonly approach?: (campus: Campus) => Promise<unknown>;
   readonly step: string | ((campus: Campus) => Promise<unknown>);
 }
 
@@ -59,13 +70,19 @@ async function printWithMessage(campus: Campus): Promise<void> {
 }
 
 /** Puts a job at the top of the list, and deletes it afterwards. */
-function withNewJob(send: (campus: Campus) => Promise<string>): Pick<Way, "arrange" | "undo"> {
+function withNewJob(
+  send: (campus: Campus) => Promise<string>,
+  undo?: Way["undo"],
+): Pick<Way, "arrange" | "undo"> {
   let job = "";
   return {
     arrange: async (campus) => {
       job = await send(campus);
     },
-    undo: ({ owner }) => owner.call("DELETE /jobs/{job}", { params: { job } }),
+    undo: async (campus) => {
+      await campus.owner.call("DELETE /jobs/{job}", { params: { job } });
+      await undo?.(campus);
+    },
   };
 }
 
@@ -77,16 +94,82 @@ function sendTwoPages(campus: Campus): Promise<string> {
 const setTrouble = ({ kiosk }: Campus, body: object): Promise<unknown> =>
   kiosk.call("PUT /kiosk/simulation/printers/{printer}", { params: { printer: printerOf(0) }, body });
 
-const addRuleThatAsks = ({ owner, size }: Campus): Promise<unknown> => {
-  const rule = { id: "question", when: { groups: [groupOf(0)] }, action: { do: "ask" } };
-  return owner.call("PUT /rules", { body: { rules: [...listRules(size).slice(1), rule] } });
-};
+const addRule =
+  (action: "ask" | "refuse") =>
+  ({ owner, size }: Campus): Promise<unknown> => {
+    const rule = { id: action, when: { groups: [groupOf(0)] }, action: { do: action } };
+    return owner.call("PUT /rules", { body: { rules: [...listRules(size).slice(1), rule] } });
+  };
 const restoreRules = ({ owner, size }: Campus): Promise<unknown> =>
   owner.call("PUT /rules", { body: { rules: listRules(size) } });
 
+const setPrice = ({ owner }: Campus, mono: number): Promise<unknown> =>
+  owner.call("PUT /prices/{price}", { params: { price: "default" }, body: { ...defaultPrice, mono } });
+
+/** The screen of a job follows the prices, but a rule's question keeps the price that was accepted. */
+const withPriceRise: Omit<Way, "step"> = {
+  // A job remembers the answer, so each question needs a new one.
+  ...withNewJob(
+    (campus) => addRule("ask")(campus).then(() => sendJob(campus)),
+    (campus) => restoreRules(campus).then(() => setPrice(campus, defaultPrice.mono)),
+  ),
+  before: "1##",
+  approach: async (campus) => {
+    await waitForScreen(campus, "question");
+    await setPrice(campus, 2 * defaultPrice.mono);
+    await systemClock.sleep(readingMs);
+  },
+};
+
+/** IPP's numbers for no finishing, one staple, two staples and two holes. */
+const finishings = [3, 20, 28, 74];
+const addFinisher = onceFor((campus) => addNetworkPrinter(campus, { finishings }));
+
+async function sendJobToFinisher(campus: Campus): Promise<string> {
+  const { printer, queueUri } = await addFinisher(campus);
+  await equipTerminal(campus, { printers: [printer] });
+  return sendSpecialJob(campus, { printer: new URL(queueUri).pathname });
+}
+
+const withDevices = (listDevices: (campus: Campus) => Promise<object[]>): Pick<Way, "arrange" | "undo"> => ({
+  arrange: async (campus) => equipTerminal(campus, { devices: await listDevices(campus) }),
+  undo: (campus) => leaveTerminal(campus, { willShowCard: false }).then(() => restoreTerminals(campus)),
+});
+
+const withCardDispenser = withDevices(async () => [
+  { driver: "simulated-coins" },
+  { driver: "simulated-dispenser" },
+]);
+
+const withBankCardReader = withDevices(
+  onceFor(async ({ scratch, servers }) => {
+    const port = join(scratch, "mdb");
+    servers.adopt(await new CardOnReader(0).plugIn(port), (cable) => cable.unplug());
+    return [{ driver: "mdb-card-terminal", port }];
+  }),
+);
+
+/** Pays towards a card with a coin too small for the hopper to give back, so that the change is a voucher. */
+async function payTowardsCard(campus: Campus): Promise<void> {
+  await pressKeys(campus, "#");
+  const before = String((await waitForScreen(campus, "card-sale")).lines);
+  await sendUntilTaken(campus.kiosk, "POST /kiosk/coins", { amount: 1_000 });
+  await until(
+    "the coin on the screen",
+    async () => String((await waitForScreen(campus, "card-sale")).lines) !== before || undefined,
+  );
+}
+
+async function openJobWithoutCredit(campus: Campus): Promise<void> {
+  const { login } = await signInNewPerson(campus);
+  await sendJob(campus, login);
+  await campus.kiosk.call("POST /kiosk/sign-in", { body: { login, secret: password } });
+  await waitForScreen(campus, "list");
+  await pressKeys(campus, "1#");
+}
+
 const onTheWay = (screen: Screen["state"]): string =>
   `it is shown on the way to "${screen}", and measured with it`;
-const needsDevice = "it needs a payment device at the terminal";
 
 /** How to reach each screen. A string instead gives the reason why that screen has no case of its own. */
 const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
@@ -102,15 +185,15 @@ const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
   job: { before: "1", step: "#" },
   copies: { before: "1#", step: "1" },
   pages: { ...withNewJob(sendTwoPages), before: "1#", step: "7" },
-  choices: "it needs a printer with finishers or trays",
+  choices: { ...withNewJob(sendJobToFinisher, restoreTerminals), before: "1#", step: "9" },
   secret: { ...withNewJob(sendLockedJob), before: "1#", step: "#" },
   payer: { before: "0#", step: payerKey },
   basket: { before: "0", step: "#" },
-  change: needsDevice,
-  "card-sale": needsDevice,
-  paying: needsDevice,
+  change: { ...withCardDispenser, approach: payTowardsCard, step: "*" },
+  "card-sale": { ...withCardDispenser, step: "#" },
+  paying: { ...withBankCardReader, approach: openJobWithoutCredit, step: "#" },
   deleting: { before: "0#", step: "4" },
-  notice: "it shows one refusal",
+  notice: { arrange: addRule("refuse"), undo: restoreRules, before: "1#", step: "#" },
   releasing: onTheWay("result"),
   stopped: {
     arrange: sendJob,
@@ -121,8 +204,8 @@ const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
     },
     undo: (campus) => setTrouble(campus, {}),
   },
-  "price-changed": "it needs a price that changes between two keys",
-  question: { arrange: addRuleThatAsks, undo: restoreRules, before: "1#", step: "#" },
+  "price-changed": { ...withPriceRise, step: "#" },
+  question: { arrange: addRule("ask"), undo: restoreRules, before: "1#", step: "#" },
   result: { arrange: sendJob, before: "1#", step: "#" },
   countdown: "it draws the screen under it after thirty idle seconds",
 };
@@ -141,14 +224,16 @@ export const listScreenCases = (): Case[] =>
   );
 
 async function walkTo(campus: Campus, screen: string, way: Way): ReturnType<Case["prepare"]> {
-  const { arrange, before, step, undo } = way;
+  const { arrange, before, approach, step, undo } = way;
   await arrange?.(campus);
   if (before === undefined) await leaveTerminal(campus);
   else await openList(campus);
   if (before) await pressKeys(campus, before);
-  return async () => {
+  await approach?.(campus);
+  const act: Act = async () => {
     await (typeof step === "string" ? pressKeys(campus, step) : step(campus));
-    const { lines } = await waitForScreen(campus, screen).finally(() => undo?.(campus));
+    const { lines } = await waitForScreen(campus, screen);
     return lines.length;
   };
+  return Object.assign(act, { undo: () => undo?.(campus) });
 }

@@ -3,9 +3,9 @@ import { errorMessage } from "../../../daemon/domain/error-message.ts";
 import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
 import { type Campus, changeSomething, openCampus } from "./campus.ts";
 import type { Case } from "./case.ts";
-import { configOf } from "./furnish.ts";
 import { copyFurnished } from "./furnished-data.ts";
 import { askProbe, measureAct, type Sample, startProbedBox } from "./probe.ts";
+import { prepareSettings } from "./settings.ts";
 import type { Size } from "./size.ts";
 import { type Measured, maxHoldMs, minJudgedMs } from "./verdict.ts";
 
@@ -31,7 +31,8 @@ export class Stage {
   /** Starts the box unless it is running. */
   async open(): Promise<{ readonly box: BoxProcess; readonly campus: Campus }> {
     if (this.#running) return this.#running;
-    const box = await startProbedBox(await copyFurnished(this.#folder), configOf(this.#size));
+    const data = await copyFurnished(this.#folder);
+    const box = await startProbedBox(data, await prepareSettings(data, this.#size));
     await askProbe(box, "settle");
     this.#running = { box, campus: await openCampus(box, this.#size) };
     return this.#running;
@@ -56,6 +57,7 @@ export class Stage {
     if (profile) await askProbe(box, "save", profile);
     // The box is still at work, and may leave the data half changed.
     if (sample.isCutShort) await this.close();
+    else await act.undo?.();
     return sample;
   }
 

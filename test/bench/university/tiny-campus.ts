@@ -8,8 +8,9 @@ import type { PlannedRun } from "../../../daemon/runtime/periodic-tasks.ts";
 import { connectToBox, newDirectory, removeDirectory } from "../../e2e/box-process.ts";
 import { type Campus, openCampus } from "./campus.ts";
 import { Caller } from "./caller.ts";
-import { configOf, type Furnishing, furnishingSteps } from "./furnish.ts";
+import { type Furnishing, furnishingSteps } from "./furnish.ts";
 import { furnishOnce, type StartBox } from "./furnished-data.ts";
+import { prepareSettings } from "./settings.ts";
 import { activityOf, busiest, countTo, groupOf, type Size } from "./size.ts";
 
 export interface TinyCampus extends Campus {
@@ -72,7 +73,7 @@ export async function openTinyCampus(
   };
   let isStarting = true;
   subscribe("quoin:planned-run", keepRun);
-  const box = await startInProcess(data, configOf(size));
+  const box = await startInProcess(data, await prepareSettings(data, size));
   if (!hasHistory) await furnishWithoutHistory({ box, size, owner: new Caller(box, "owner"), paper: folder });
   const campus = await openCampus(box, size);
   isStarting = false;

@@ -5,7 +5,7 @@ import { Caller, type ShortName } from "../caller.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { busiest, cardOf, password, terminalOf } from "../size.ts";
-import { addCopier, newCard, onceFor, signInNewPerson } from "./props.ts";
+import { addCopier, equipTerminal, newCard, onceFor, restoreTerminals, signInNewPerson } from "./props.ts";
 
 /** The terminal with the coin acceptor. */
 const coinTerminal = { terminal: terminalOf(1) };
@@ -25,7 +25,7 @@ async function signInAt(
   return kiosk;
 }
 
-const sendUntilTaken = (caller: Caller, name: ShortName, body: object): Promise<true> =>
+export const sendUntilTaken = (caller: Caller, name: ShortName, body: object): Promise<true> =>
   until(name, async () => (await caller.send(name, { body })).status < 400 || undefined, 8_000);
 
 /** The time that the slot is given to open again after a coin has been booked. */
@@ -82,7 +82,24 @@ const whileShowingCard =
     return { params: coinTerminal, meanwhile };
   };
 
+const reader = { driver: "simulated-reader" };
+
+async function addSecondReader(campus: Campus): Promise<RecipeInput> {
+  await equipTerminal(campus, { devices: [reader] });
+  return { params: { device: `${reader.driver}-2` }, undo: () => restoreTerminals(campus) };
+}
+
 export const deviceRecipes: Recipes = {
+  "POST /terminals/{terminal}/devices": (campus) => ({ body: reader, undo: () => restoreTerminals(campus) }),
+  "PATCH /terminals/{terminal}/devices/{device}": async (campus) => {
+    const profile = "reversed";
+    await campus.owner.call("PUT /reader-profiles/{profile}", {
+      params: { profile },
+      body: { form: { reverse: true } },
+    });
+    return { ...(await addSecondReader(campus)), body: { profile } };
+  },
+  "DELETE /terminals/{terminal}/devices/{device}": addSecondReader,
   "POST /terminals/{terminal}/coins": async (campus) => ({
     ...(await atCoinAcceptor(campus)),
     caller: campus.owner,

@@ -13,10 +13,12 @@ import { sameCardMs } from "../../../../daemon/terminals/states-and-timeouts.ts"
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { until } from "../../../e2e/box-process.ts";
 import { startEsclScanner } from "../../../fakes/escl-scanner.ts";
+import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
 import { scannedPage } from "../../../fakes/scanned-page.ts";
 import { type Answer, Caller } from "../caller.ts";
 import { type Campus, signIn } from "../campus.ts";
 import { sendJobs } from "../furnish.ts";
+import { listTerminals, type TerminalSetting } from "../settings.ts";
 import { busiest, cardOf, groupOf, password, printerOf, terminalOf, tillOf } from "../size.ts";
 
 type Json = Answer["json"];
@@ -84,7 +86,12 @@ export async function askIpp({ box }: Campus, request: IppRequest): Promise<IppA
 /** Sends a job of the busiest person, and returns its id once the box has inspected it. */
 export async function sendSpecialJob(campus: Campus, request: Partial<IppRequest>): Promise<string> {
   const { jobs } = await askIpp(campus, { code: operations.printJob, document: onePagePdf(), ...request });
-  const params = { job: numberOf(jobs[0], "job-id") };
+  return waitUntilInspected(campus, Number(numberOf(jobs[0], "job-id")));
+}
+
+/** Returns the id of the job with this number, once the box has inspected it. */
+export function waitUntilInspected(campus: Campus, job: number): Promise<string> {
+  const params = { job };
   return until("a job's inspection", async () => {
     const { id, impressions } = await campus.owner.call("GET /jobs/{job}", { params });
     return impressions === undefined ? undefined : id;
@@ -151,6 +158,53 @@ export async function payOnline(campus: Campus): Promise<{ params: { payment: st
   await campus.owner.call("POST /payments/{payment}/question", { params: { payment } });
   return { params: { payment } };
 }
+
+/** Starts an IPP printer on loopback, and returns its URI. */
+export const startPrinter = async ({ servers }: Campus, options?: FakePrinterOptions): Promise<string> =>
+  servers.adopt(await startFakePrinter(options), (printer) => printer.close()).uri;
+
+/** Adds an IPP printer with a queue of its own. */
+export async function addNetworkPrinter(
+  campus: Campus,
+  options: FakePrinterOptions,
+  queueFields: object = {},
+): Promise<{ printer: string; queueUri: string }> {
+  const printer = newName(campus);
+  const params = { printer, queue: printer };
+  await campus.owner.call("PUT /printers/{printer}", {
+    params,
+    body: { uri: await startPrinter(campus, options) },
+  });
+  const { uri } = await campus.owner.call("PUT /queues/{queue}", {
+    params,
+    body: { mode: "pull", printers: [printer], ...queueFields },
+  });
+  return { printer, queueUri: new URL(new URL(uri).pathname, campus.box.ready.ipp).href };
+}
+
+export const changeSettings = (
+  { owner }: Campus,
+  values: Readonly<Record<string, string | null>>,
+): Promise<unknown> => owner.call("PATCH /settings", { body: { values } });
+
+/** Gives the first terminal these printers and devices besides its usual ones, and waits until all are ready. */
+export async function equipTerminal(
+  campus: Campus,
+  { printers = [], devices = [] }: Partial<TerminalSetting>,
+): Promise<void> {
+  const terminals = listTerminals(campus.size).map((usual, n) =>
+    n === 0
+      ? { ...usual, printers: [...printers, ...usual.printers], devices: [...usual.devices, ...devices] }
+      : usual,
+  );
+  await changeSettings(campus, { terminals: JSON.stringify(terminals) });
+  await until("the devices", async () => {
+    const status = await campus.owner.call("GET /status");
+    return status.devices.every(({ state }: Json) => state === "ready") || undefined;
+  });
+}
+
+export const restoreTerminals = (campus: Campus): Promise<void> => equipTerminal(campus, {});
 
 const firstTerminal = { terminal: terminalOf(0) };
 

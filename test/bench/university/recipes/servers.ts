@@ -1,4 +1,5 @@
 // Recipes for the routes that talk to another server. Each server is simulated on this machine.
+import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
@@ -17,10 +18,7 @@ import { Caller } from "../caller.ts";
 import { type Campus, signIn } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { administrator, busiest, countTo, loginOf, password } from "../size.ts";
-import { addPerson, newName, onceFor } from "./props.ts";
-
-const changeSettings = ({ owner }: Campus, values: Readonly<Record<string, string>>): Promise<unknown> =>
-  owner.call("PATCH /settings", { body: { values } });
+import { addPerson, changeSettings, newName, onceFor, signInNewPerson } from "./props.ts";
 
 const addMailServer = onceFor(async (campus) => {
   const server = campus.servers.use(await startSmtpServer());
@@ -55,8 +53,10 @@ const withMail =
   (campus) =>
     addMailServer(campus).then(() => input);
 
-const addMailbox = onceFor(async (campus) => {
-  const { port, user, password } = campus.servers.use(await startDovecot());
+const startMailbox = onceFor(async ({ servers }) => servers.use(await startDovecot()));
+
+async function addMailbox(campus: Campus): Promise<RecipeInput> {
+  const { port, user, password } = await startMailbox(campus);
   await changeSettings(campus, {
     "mailToPrint.address": "documents@university.example",
     "mailToPrint.server": "127.0.0.1",
@@ -66,6 +66,52 @@ const addMailbox = onceFor(async (campus) => {
     "mailToPrint.password": password,
   });
   return {};
+}
+
+/**
+ * Has the mailbox read by OAuth. Nothing reaches Google: the box keeps a server that was chosen by hand, and it
+ * cannot ask for a token with a secret that is no key.
+ */
+const addOAuthMailbox: Recipe = async (campus) => {
+  const { port } = await startMailbox(campus);
+  const setup = { provider: "google", secret: "no key", mailbox: "documents@university.example" };
+  await changeSettings(campus, {
+    "mail.oauth.provider": setup.provider,
+    "mail.oauth.secret": setup.secret,
+    "mailToPrint.address": setup.mailbox,
+    "mailToPrint.server": "127.0.0.1",
+    "mailToPrint.port": String(port),
+    "mailToPrint.encryption": null,
+    "mailToPrint.signIn": "oauth",
+    "mailToPrint.user": setup.mailbox,
+    "mailToPrint.password": null,
+  });
+  return {
+    body: { ...setup, mailbox: "theses@university.example" },
+    undo: () => campus.owner.call("DELETE /mail/oauth"),
+  };
+};
+
+const endpoint = "https://push.services.mozilla.com/none";
+
+/**
+ * The box only stores a subscription. Nothing is sent to this one: its person gets no message, none could be
+ * encrypted for its key, and it is removed at once.
+ */
+async function describeSubscription(campus: Campus): Promise<RecipeInput & { caller: Caller }> {
+  const { caller } = await signInNewPerson(campus);
+  const query = { endpoint };
+  return {
+    caller,
+    body: { endpoint, key: "none", auth: "none" },
+    undo: () => caller.call("DELETE /me/push", { query }),
+  };
+}
+
+const startSyslogServer = onceFor(async ({ servers }) => {
+  const socket = servers.use(createSocket("udp4"));
+  await once(socket.bind(0, "127.0.0.1"), "listening");
+  return { body: { try: "syslog", what: `udp://127.0.0.1:${socket.address().port}` } };
 });
 
 /** The box limits the registrations from one address, so this also lifts that lock. */
@@ -186,6 +232,15 @@ export const serverRecipes: Recipes = {
     return { params: { name: "mail" }, caller: await signIn(campus.box, administrator) };
   },
   "POST /mail/mailbox/trial": addMailbox,
+  "PUT /mail/oauth": addOAuthMailbox,
+  "DELETE /mail/oauth": addOAuthMailbox,
+  "PUT /me/push": describeSubscription,
+  "DELETE /me/push": async (campus) => {
+    const { caller, ...input } = await describeSubscription(campus);
+    await caller.call("PUT /me/push", input);
+    return { caller, query: { endpoint } };
+  },
+  "POST /network/trial": startSyslogServer,
   "POST /report-mails/{mail}/send": onceFor(async (campus) => {
     await addMailServer(campus);
     const body = { report: "users", span: "month", as: "csv", to: ["administrator"] };

@@ -1,0 +1,120 @@
+// Recipes for the routes that need a printer, copier or scanner on the network. Each is simulated on loopback.
+import { sendScan } from "../../../../daemon/demo/scanner.ts";
+import { printJob, until } from "../../../e2e/box-process.ts";
+import { startCopier } from "../../../fakes/copier.ts";
+import { startModule } from "../../../fakes/io-module.ts";
+import { onePagePdf } from "../../one-page.ts";
+import type { Campus } from "../campus.ts";
+import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
+import { busiest, password, terminalOf } from "../size.ts";
+import {
+  addNetworkPrinter,
+  leaveTerminal,
+  newName,
+  onceFor,
+  openList,
+  startPrinter,
+  waitUntilInspected,
+} from "./props.ts";
+
+const address = "127.0.0.1";
+
+const startSnmpCopier = onceFor(async ({ owner, servers }) => {
+  const { settings } = await owner.call("GET /settings");
+  const port = Number(settings.find(({ name }: { name: string }) => name === "snmp.port").value);
+  servers.adopt(await startCopier("kyocera", { port }), (copier) => copier.close());
+  return { body: { address } };
+});
+
+const startPulseModule = onceFor(async ({ servers }) =>
+  servers.adopt(await startModule(), (module) => module.close()),
+);
+
+/** Makes the trial's copies as soon as the box has unlocked the copier. */
+const tryCopier: Recipe = async (campus) => {
+  const module = await startPulseModule(campus);
+  const params = { copier: newName(campus) };
+  const terminal = terminalOf(campus.size.terminals - 1);
+  await campus.owner.call("PUT /copiers/{copier}", {
+    params,
+    body: { address, terminal, interface: "coin-box", module: module.address },
+  });
+  const body = { made: 3 };
+  let hasCopied = false;
+  const meanwhile = async (): Promise<void> => {
+    if (hasCopied || !module.isOpen()) return;
+    hasCopied = true;
+    module.pulse(body.made);
+  };
+  return { params, body, meanwhile, undo: () => campus.owner.call("DELETE /copiers/{copier}", { params }) };
+};
+
+/** Sends a scan by FTP from a new scanner beside no terminal, so that the scan has no owner. */
+async function sendScanOfNobody(campus: Campus): Promise<RecipeInput & { params: { scan: string } }> {
+  const { owner } = campus;
+  const params = { scanner: newName(campus) };
+  await owner.call("PUT /scanning/scanners/{scanner}", { params, body: { address, password } });
+  const port = Number(new URL((await owner.call("GET /scanning")).ftp).port);
+  await sendScan({ port, user: params.scanner, password }, "Form.pdf", onePagePdf());
+  const { id } = await until("the scan", async () => {
+    const { scans } = await owner.call("GET /scans");
+    return scans.find(({ scanner }: { scanner: string }) => scanner === params.scanner);
+  });
+  return {
+    params: { ...params, scan: id },
+    undo: () => owner.call("DELETE /scanning/scanners/{scanner}", { params }),
+  };
+}
+
+/** Whoever signs in beside a scanner soon after a scan may claim it. */
+const offerScan: Recipe = async (campus) => {
+  const input = await sendScanOfNobody(campus);
+  const { params } = input;
+  await campus.owner.call("PUT /scanning/scanners/{scanner}", {
+    params,
+    body: { address, terminal: terminalOf(0) },
+  });
+  await openList(campus);
+  await until("the offer of the scan", async () => {
+    const { unclaimed } = await campus.person.call("GET /me/scans");
+    return unclaimed.find(({ id }: { id: string }) => id === params.scan);
+  });
+  await leaveTerminal(campus, { willShowCard: false });
+  return input;
+};
+
+const format = "application/postscript";
+const exitLanguage = "\x1b%-12345X";
+const driverFile = `${exitLanguage}@PJL JOB
+@PJL ENTER LANGUAGE=POSTSCRIPT
+%!PS
+72 500 300 200 rectfill showpage
+${exitLanguage}@PJL EOJ
+${exitLanguage}`;
+
+const addMiscountingPrinter = onceFor((campus) =>
+  addNetworkPrinter(campus, { pages: 50 }, { driver: { name: "Copier PS", language: format } }),
+);
+
+/** Prints a driver's file of one page, for which the printer counts fifty. */
+const printOverrun: Recipe = async (campus) => {
+  const { owner } = campus;
+  const { printer, queueUri } = await addMiscountingPrinter(campus);
+  const file = Buffer.from(driverFile);
+  const number = await printJob(queueUri, file, busiest, "Essay", [], format);
+  const params = { job: await waitUntilInspected(campus, number) };
+  await owner.call("POST /jobs/{job}/release", { params, body: { printer, purse: "credit" } });
+  await until("the overrun", async () => (await owner.call("GET /overruns")).overruns[0]);
+  // While an overrun is listed, the box converts its sender's files, and they cause no other.
+  return { params, undo: () => owner.send("DELETE /overruns/{job}", { params }) };
+};
+
+export const machineRecipes: Recipes = {
+  "POST /discovery/printers": onceFor(async (campus) => ({ body: { address: await startPrinter(campus) } })),
+  "POST /copiers/proposal": startSnmpCopier,
+  "POST /copiers/{copier}/trial": tryCopier,
+  "PUT /scans/{scan}/owner": sendScanOfNobody,
+  "POST /me/scans/{scan}/claim": offerScan,
+  "PUT /jobs/{job}/approval": printOverrun,
+  "DELETE /overruns/{job}": printOverrun,
+};
