@@ -3,8 +3,15 @@ export { parseCertificates } from "./certificates.ts";
 export { generateSettingsDoc } from "./documentation.ts";
 export { type Environment, readEnvironment } from "./environment.ts";
 export type { ConfigProblem } from "./error-messages.ts";
-export { expandYaml, parseYaml } from "./limited-yaml.ts";
-export { defaultConfig, type LayeredConfig, loadConfig, loadLayers, type SettingsFile } from "./load.ts";
+export { expandYaml, parseYaml, parseYamlInSteps } from "./limited-yaml.ts";
+export {
+  defaultConfig,
+  type LayeredConfig,
+  loadConfig,
+  loadLayers,
+  loadLayersInSteps,
+  type SettingsFile,
+} from "./load.ts";
 export type { Config } from "./schema.ts";
 export {
   commonSettings,
@@ -20,6 +27,7 @@ export {
   type OwnSettings,
   ownMetadataKeys,
   parseTypedValue,
+  parseTypedValueInSteps,
   readChangeHistory,
 } from "./settings-file-writer.ts";
 export { type Listen, parseListen } from "./values.ts";

@@ -14,6 +14,7 @@ import {
   visit,
   YAMLParseError,
 } from "yaml";
+import { finishSteps, type Steps } from "./steps.ts";
 
 /** Maximum length of a settings file. It is ample: a hundred terminals with all their devices take 40 kB. */
 export const maxYamlLength = 1_000_000;
@@ -24,15 +25,19 @@ const maxKeysPerMap = 1_000;
 const maxAliases = 1_000;
 /** The most errors, and the most warnings, that are reported. */
 const maxErrors = 100;
+const tokensPerStep = 256;
 
 const errorAt = (offset: number, message: string): YAMLParseError =>
   new YAMLParseError([offset, offset], "RESOURCE_EXHAUSTION", message);
 
 /** Parses one YAML document. A text beyond the limits gives an empty one with an error that names the limit. */
-export function parseYaml(text: string, lines?: LineCounter): Document {
-  const tokens = readTokens(text, lines);
+export const parseYaml = (text: string): Document => finishSteps(parseYamlInSteps(text));
+
+export function* parseYamlInSteps(text: string, lines?: LineCounter): Steps<Document> {
+  const tokens = yield* readTokens(text, lines);
   if (tokens instanceof YAMLParseError) return Object.assign(new Document(), { errors: [tokens] });
   const [document = new Document(), second] = composeWithoutTraces(tokens, text.length);
+  yield;
   if (second) document.errors.push(errorAt(second.range?.[0] ?? 0, "a second document begins here"));
   visit(document, {
     Pair: (_key, { key }) => {
@@ -74,7 +79,7 @@ function countExpanded(node: unknown, anchors: Map<string, number>): number {
 }
 
 /** Runs the library's first stage, which does not recurse, up to the first limit that the text passes. */
-function readTokens(text: string, lines: LineCounter | undefined): CST.Token[] | YAMLParseError {
+function* readTokens(text: string, lines: LineCounter | undefined): Steps<CST.Token[] | YAMLParseError> {
   lines?.addNewLine(0);
   if (text.length > maxYamlLength) return errorAt(0, `it has more than ${maxYamlLength} characters`);
   const parser = new Parser(lines?.addNewLine);
@@ -90,6 +95,7 @@ function readTokens(text: string, lines: LineCounter | undefined): CST.Token[] |
       (parser.stack.length > maxDepth && `it is nested more than ${maxDepth} deep`) ||
       (parser.stack.some(hasTooManyKeys) && `a section has more than ${maxKeysPerMap} names`);
     if (excess) return errorAt(parser.offset, excess);
+    if (count % tokensPerStep === 0) yield;
   }
   return [...tokens, ...parser.end()];
 }

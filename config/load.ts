@@ -10,9 +10,10 @@ import {
   toConfigProblems,
   valueAt,
 } from "./error-messages.ts";
-import { expandYaml, maxYamlLength, parseYaml } from "./limited-yaml.ts";
+import { expandYaml, maxYamlLength, parseYamlInSteps } from "./limited-yaml.ts";
 import { migrate } from "./migrations.ts";
 import { type Config, configSchema, configVersion } from "./schema.ts";
+import { finishSteps, type Steps } from "./steps.ts";
 import { fieldsOf, formatSettingPath, type Path, schemaAt } from "./walk.ts";
 
 /** The version assumed for a file that states none. */
@@ -51,17 +52,22 @@ export function loadConfig(text: string, fileName: string): Config | readonly Co
 }
 
 /** A file that a caller passes again is not parsed again. */
-const parsedFiles = new WeakMap<SettingsFile, ReturnType<typeof parseSettingsFile>>();
+const parsedFiles = new WeakMap<SettingsFile, ParsedFile | readonly ConfigProblem[]>();
 
 /** Loads settings files in layers: a setting in a later file wins. A list counts as one setting. */
-export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | readonly ConfigProblem[] {
+export const loadLayers = (files: readonly SettingsFile[]): LayeredConfig | readonly ConfigProblem[] =>
+  finishSteps(loadLayersInSteps(files));
+
+export function* loadLayersInSteps(
+  files: readonly SettingsFile[],
+): Steps<LayeredConfig | readonly ConfigProblem[]> {
   const each: Map<string, SettingOrigin>[] = [];
   const places = new Map<string, SettingsSource>();
   const notes: Record<string, unknown> = {};
   const problems: ConfigProblem[] = [];
   let last: SettingsSource = { file: files.at(-1)?.name ?? "", lineOf: () => 1 };
   for (const file of files) {
-    const parsedFile = parsedFiles.get(file) ?? parseSettingsFile(file);
+    const parsedFile = parsedFiles.get(file) ?? (yield* parseSettingsFile(file));
     parsedFiles.set(file, parsedFile);
     if (!("given" in parsedFile)) {
       problems.push(...parsedFile);
@@ -81,6 +87,7 @@ export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | read
     }
   }
   if (problems.length > 0) return problems;
+  yield;
   const written = new Map(each.flatMap((item) => [...item]));
   const config = configSchema.parse(mergeSettings(written));
   const placeOf = (path: Path): SettingsSource =>
@@ -133,7 +140,11 @@ const normalizeWhitespace = (text: string): string =>
     .replaceAll(/^([ -]*[A-Za-z]+:)[\u00a0\u202f]/gm, "$1 ");
 
 /** Parses and validates one file; returns its content, or all of its problems. */
-function parseSettingsFile({ text, name, notes = [] }: SettingsFile): ParsedFile | readonly ConfigProblem[] {
+function* parseSettingsFile({
+  text,
+  name,
+  notes = [],
+}: SettingsFile): Steps<ParsedFile | readonly ConfigProblem[]> {
   const lines = new LineCounter();
   const wholeFile: SettingsSource = { file: name, lineOf: () => 1 };
   if (text.length > maxYamlLength)
@@ -145,7 +156,7 @@ function parseSettingsFile({ text, name, notes = [] }: SettingsFile): ParsedFile
         "A settings file is a few pages: is it the right file?",
       ),
     ];
-  const document = parseYaml(normalizeWhitespace(text), lines);
+  const document = yield* parseYamlInSteps(normalizeWhitespace(text), lines);
   const faults = [...document.errors, ...document.warnings];
   if (faults.length > 0) {
     return faults.map(({ message, pos }) =>
@@ -174,6 +185,7 @@ function parseSettingsFile({ text, name, notes = [] }: SettingsFile): ParsedFile
     ];
   }
   migrate(document, typeof version === "number" ? version : firstVersion);
+  yield;
   return validateDocument(document, place, notes);
 }
 

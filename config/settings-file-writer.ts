@@ -3,9 +3,10 @@
 // setting that it touches has changed since that revision.
 import { type Document, stringify } from "yaml";
 import { z } from "zod";
-import { parseYaml } from "./limited-yaml.ts";
+import { parseYamlInSteps } from "./limited-yaml.ts";
 import { configVersion } from "./schema.ts";
 import { settings } from "./settings.ts";
+import { finishSteps, type Steps } from "./steps.ts";
 
 /**
  * Top-level keys of the box's own settings file that are not settings: the file's revision, and who last
@@ -72,7 +73,10 @@ export function formatOwnSettings({ revision, changed, values }: OwnSettings): s
  * Converts text typed into a form to the setting's type. Text that cannot be converted is returned unchanged,
  * for the schema to reject.
  */
-export function parseTypedValue(name: string, typed: string): unknown {
+export const parseTypedValue = (name: string, typed: string): unknown =>
+  finishSteps(parseTypedValueInSteps(name, typed));
+
+export function* parseTypedValueInSteps(name: string, typed: string): Steps<unknown> {
   const setting = settings.find((each) => each.name === name);
   const text = typed.trim();
   switch (setting?.entry.kind) {
@@ -86,7 +90,7 @@ export function parseTypedValue(name: string, typed: string): unknown {
       // Accept names separated by commas or semicolons; parse anything else as YAML.
       if (/^[\w.@\\-]+(\s*[,;]\s*[\w.@\\-]+)*$/.test(text))
         return text.split(/[,;]/).map((each) => each.trim());
-      const document = parseYaml(text);
+      const document = yield* parseYamlInSteps(text);
       return document.errors.length > 0 || document.warnings.length > 0 ? text : toPlainValue(document);
     }
     default:

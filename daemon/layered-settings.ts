@@ -11,16 +11,18 @@ import {
   type Listen,
   liveSettingNames,
   loadLayers,
+  loadLayersInSteps,
   noOwnSettings,
   type OwnSettings,
   ownMetadataKeys,
-  parseTypedValue,
+  parseTypedValueInSteps,
   readChangeHistory,
   type Setting,
   type SettingsFile,
   settings,
 } from "../config/index.ts";
 import { defined } from "./domain/defined.ts";
+import type { LongWork } from "./domain/long-work.ts";
 import { type Refusal, refuse } from "./domain/refusal.ts";
 import { Fault } from "./runtime/faults.ts";
 import {
@@ -32,7 +34,7 @@ import {
   writeOwnSettings,
 } from "./settings-file.ts";
 import { findStrayPasswords, isTrustStray, trustSetting } from "./server-passwords.ts";
-import { yieldToEventLoop } from "./runtime/event-loop.ts";
+import { finishInTurns, yieldToEventLoop } from "./runtime/event-loop.ts";
 
 /** The listen addresses that can be given as command-line flags. */
 export type ListenFlags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
@@ -240,7 +242,7 @@ export class BoxSettings {
       const before = this.#ownNow();
       if (!Object.values(before.changed).some(({ by, at }) => isErased(by, at))) return;
       const text = formatOwnSettings(forget(before));
-      const loaded = loadLayers(layers(this.#sources, text, this.#configFile));
+      const loaded = await finishInTurns(loadLayersInSteps(layers(this.#sources, text, this.#configFile)));
       assert("config" in loaded, "the settings are valid whoever changed them");
       await writeOwnSettings(this.#sources.data, text);
       this.#ownText = text;
@@ -270,10 +272,12 @@ export class BoxSettings {
     if (conflicting !== undefined)
       return refuse("settings-changed", { setting: conflicting, by: before.changed[conflicting]?.by ?? "" });
     const changed = { ...before.changed, ...changesBy(names, { revision, at, by }) };
-    const text = formatOwnSettings({ revision, changed, values: withValues(before.values, values) });
-    // With a hundred terminals, writing the settings takes a whole turn, and so does reading them.
+    const parsed = await finishInTurns(parseValues(values));
     await yieldToEventLoop();
-    const loaded = loadLayers(layers(this.#sources, text, this.#configFile));
+    const text = formatOwnSettings({ revision, changed, values: withValues(before.values, parsed) });
+    // With a hundred terminals, writing the settings takes a whole turn.
+    await yieldToEventLoop();
+    const loaded = await finishInTurns(loadLayersInSteps(layers(this.#sources, text, this.#configFile)));
     const problems = "config" in loaded ? this.#sources.judge(loaded.config, this.config) : loaded;
     if (problems.length > 0 || !("config" in loaded)) return refuseFields(problems);
     const [stray] = findStrayPasswords(this.#latest.config, loaded.config, names);
@@ -290,13 +294,13 @@ export class BoxSettings {
     this.#latest = loaded;
     for (const { name, path } of settings)
       if (liveSettingNames.has(name)) setIn(this.config, path, settingIn(loaded.config, path));
-    this.#inForce = this.#inForceAfter(values, { revision, at, by });
+    this.#inForce = this.#inForceAfter(parsed, { revision, at, by });
     for (const listener of this.#followers) await listener(names);
     return undefined;
   }
 
   #inForceAfter(
-    values: SettingsChange["values"],
+    values: OwnSettings["values"],
     change: OwnSettings["changed"][string],
   ): { text: string | undefined; settings: OwnSettings } {
     if (!this.waits) return { text: this.#ownText, settings: this.#ownNow() };
@@ -374,14 +378,16 @@ const changesBy = (
   change: OwnSettings["changed"][string],
 ): OwnSettings["changed"] => Object.fromEntries(names.map((name) => [name, change]));
 
-function withValues(before: OwnSettings["values"], typed: SettingsChange["values"]): OwnSettings["values"] {
-  const after = { ...before };
-  for (const [name, text] of Object.entries(typed)) {
-    if (text === null) delete after[name];
-    else after[name] = parseTypedValue(name, text);
-  }
-  return after;
+/** A setting that is reset to its default gets the value undefined. */
+function* parseValues(typed: SettingsChange["values"]): LongWork<OwnSettings["values"]> {
+  const values: Record<string, unknown> = {};
+  for (const [name, text] of Object.entries(typed))
+    values[name] = text === null ? undefined : yield* parseTypedValueInSteps(name, text);
+  return values;
 }
+
+const withValues = (before: OwnSettings["values"], changed: OwnSettings["values"]): OwnSettings["values"] =>
+  defined({ ...before, ...changed });
 
 function layers(
   { data }: Pick<SettingsSources, "data">,

@@ -4,7 +4,8 @@ import { readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { type Document, isNode } from "yaml";
-import { expandYaml, parseYaml, type Setting, settings } from "../config/index.ts";
+import { expandYaml, parseYaml, parseYamlInSteps, type Setting, settings } from "../config/index.ts";
+import { finishInTurns } from "./runtime/event-loop.ts";
 import { Fault } from "./runtime/faults.ts";
 import { ensureFileKey, loadFileKey } from "./runtime/file-key.ts";
 import { replaceFile } from "./runtime/files.ts";
@@ -29,7 +30,7 @@ export async function readOwnSettings(data: string): Promise<OwnSettingsFile> {
   if (stored === undefined) return { text: undefined, unreadable: [] };
   const key = await loadFileKey(data);
   const unreadable: string[] = [];
-  const text = editSettings(stored, (value, { name }) => {
+  const text = await editSettings(stored, (value, { name }) => {
     if (!isSealed(value)) return value;
     const json = key?.unseal(value.sealed);
     if (json === undefined) unreadable.push(name);
@@ -41,7 +42,7 @@ export async function readOwnSettings(data: string): Promise<OwnSettingsFile> {
 /** Replaces the file. Secrets are encrypted, unless `sealStoredSettings` has never run on this box. */
 export async function writeOwnSettings(data: string, text: string): Promise<void> {
   const key = await loadFileKey(data);
-  await replaceFile(join(data, ownSettingsFileName), key ? sealSecrets(text, key) : text);
+  await replaceFile(join(data, ownSettingsFileName), key ? await sealSecrets(text, key) : text);
 }
 
 /**
@@ -53,7 +54,7 @@ export async function sealStoredSettings(data: string): Promise<void> {
   const key = await loadFileKey(data);
   for (const name of [ownSettingsFileName, refusedSettingsFileName]) {
     const text = await readOptional(join(data, name));
-    const sealed = key && text && sealSecrets(text, key);
+    const sealed = key && text && (await sealSecrets(text, key));
     if (sealed && sealed !== text) await replaceFile(join(data, name), sealed);
   }
 }
@@ -99,7 +100,7 @@ const isSealed = (value: unknown): value is { readonly sealed: string } =>
 const holdsSecret = (value: unknown, { secret }: Setting): boolean =>
   secret ? value !== "" : typeof value === "string" && stripUrlCredentials(value) !== value;
 
-const sealSecrets = (text: string, key: Sealing): string =>
+const sealSecrets = (text: string, key: Sealing): Promise<string> =>
   editSettings(text, (value, setting) =>
     !isSealed(value) && holdsSecret(value, setting) ? { sealed: key.seal(JSON.stringify(value)) } : value,
   );
@@ -108,8 +109,11 @@ const sealSecrets = (text: string, key: Sealing): string =>
  * Replaces the value of each setting in a YAML text by what `edit` returns; undefined removes the setting.
  * Comments stay, and each value stays on one line. Invalid YAML is returned as it is, for the loader to report.
  */
-function editSettings(text: string, edit: (value: unknown, setting: Setting) => unknown): string {
-  const document = parseYaml(text);
+async function editSettings(
+  text: string,
+  edit: (value: unknown, setting: Setting) => unknown,
+): Promise<string> {
+  const document = await finishInTurns(parseYamlInSteps(text));
   if (document.errors.length > 0) return text;
   let isEdited = false;
   for (const setting of settings) {
