@@ -5,12 +5,14 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { RevisionCompacted } from "../../../cluster/index.ts";
 import type { Books } from "../../books/index.ts";
 import type { BackupSnapshot, JournalPosition } from "../../boxes/backup-moment.ts";
 import { clusterCaFiles } from "../../boxes/identity-files.ts";
 import { recoveryKeyPath } from "../../domain/backup.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { ownSettingsFileName } from "../../settings-file.ts";
+import { Fault } from "../../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../../runtime/files.ts";
 import type { Random } from "../../runtime/random.ts";
 import { isCertificateFile } from "../network/index.ts";
@@ -97,23 +99,45 @@ export async function backupBox(
   if (pathsInProgress.has(file)) return refuse("bad-input", { field: "file", detail: "under-way" });
   pathsInProgress.add(file);
   try {
-    const snapshot = await parts.moment();
-    if (isRefusal(snapshot)) return snapshot;
-    const authority = await parts.authority();
-    const generatedKey = passphrase === undefined ? generateRecoveryKey(parts.random) : undefined;
-    const secret = { text: passphrase ?? generatedKey ?? "", drawn: generatedKey !== undefined };
-    const text = appendNewlines(generateBackupLines(parts, snapshot, authority));
-    const written = await writeBackupFile(
-      file,
-      sealBackup(text, secret, parts.random.bytes(saltBytes)),
-      generatedKey,
-    );
-    return "refused" in written
-      ? written
-      : { ...written, authority: fingerprintOf(authority.certificate), journals: snapshot.journals };
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await writeSnapshot(file, parts, passphrase);
+      } catch (error) {
+        // An erasure discards the store's history, and with it the revision that is being read.
+        if (!(error instanceof RevisionCompacted)) throw error;
+        if (attempt === maxAttempts)
+          throw new Fault("store-unavailable", "the store's history was discarded during the backup", {
+            retry: "later",
+            cause: error,
+          });
+      }
+    }
   } finally {
     pathsInProgress.delete(file);
   }
+}
+
+const maxAttempts = 3;
+
+async function writeSnapshot(
+  file: string,
+  parts: BackupParts,
+  passphrase: string | undefined,
+): Promise<BackupResult | Refusal> {
+  const snapshot = await parts.moment();
+  if (isRefusal(snapshot)) return snapshot;
+  const authority = await parts.authority();
+  const generatedKey = passphrase === undefined ? generateRecoveryKey(parts.random) : undefined;
+  const secret = { text: passphrase ?? generatedKey ?? "", drawn: generatedKey !== undefined };
+  const text = appendNewlines(generateBackupLines(parts, snapshot, authority));
+  const written = await writeBackupFile(
+    file,
+    sealBackup(text, secret, parts.random.bytes(saltBytes)),
+    generatedKey,
+  );
+  return "refused" in written
+    ? written
+    : { ...written, authority: fingerprintOf(authority.certificate), journals: snapshot.journals };
 }
 
 /** Generates a 150-bit key from letters and digits that are hard to confuse. */

@@ -153,6 +153,31 @@ describe("a backup of a box that works on meanwhile", () => {
     await restored.close();
   });
 
+  test("begins again if its revision is discarded, and gives up the third time", async () => {
+    const data = boxAt("compacted");
+    const place = await openBooksFixture(data);
+    let compactions = 0;
+    const forgetful: StateStore = Object.assign(Object.create(place.store) as StateStore, {
+      range: async (...which: Parameters<StateStore["range"]>) => {
+        if (++compactions <= 5) {
+          await place.topUp(`meanwhile-${compactions}`, 7);
+          await place.store.compact((await place.store.status()).revision);
+        }
+        return place.store.range(...which);
+      },
+    });
+    const file = join(root, "compacted.backup");
+    const backup = () => backupBox(file, partsOf(data, place, forgetful), passphrase);
+    await assert.rejects(backup, (error) => isFault(error, "store-unavailable"));
+    await backup();
+    const credit = place.accounting.query({ name: "user-credit", user: ann });
+    await place.close();
+    await restore(file, join(root, "compacted-restored"));
+    const restored = await openBooksFixture(join(root, "compacted-restored"));
+    assert.deepEqual(restored.accounting.query({ name: "user-credit", user: ann }), credit);
+    await restored.close();
+  });
+
   test("payments that wait for the ledger come out of it in their order, whatever their ids", async () => {
     const place = await openBooksFixture(boxAt("waiting"));
     for (const id of ["z-first", "m-second", "a-third"]) await place.topUp(id, 100);
