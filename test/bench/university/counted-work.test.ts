@@ -12,6 +12,7 @@ import { routeNames, routeOf } from "./caller.ts";
 import { changeSomething } from "./campus.ts";
 import type { Case } from "./case.ts";
 import { listIppCases } from "./ipp-cases.ts";
+import { leaveTerminal } from "./recipes/props.ts";
 import { listRouteCases, makePageCase } from "./route-cases.ts";
 import { listScreenCases } from "./screen-cases.ts";
 import { openTinyCampus, type TinyCampus } from "./tiny-campus.ts";
@@ -61,6 +62,8 @@ async function compareWork(
     return counter.work;
   };
   const count = async (each: Case, campus: TinyCampus): Promise<{ work: number; lines: number }> => {
+    // A terminal at which an earlier case has signed in would list its jobs again after every change.
+    await leaveTerminal(campus, { willShowCard: false });
     const act = await each.prepare(campus);
     const before = await waitUntilQuiet();
     return act(t.signal)

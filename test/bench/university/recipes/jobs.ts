@@ -175,7 +175,7 @@ export const jobRecipes: Recipes = {
     caller: campus.owner,
   }),
   "POST /print-logs": ({ size, nextNumber }) => ({
-    document: countTo(size.people / 50)
+    document: countTo(Math.ceil(size.people / 50))
       .map(
         (n) =>
           `${printerOf(n % size.printers)} ${loginOf(n)} ${nextNumber()} [01/Dec/2025:10:00:00 +0000] total 1 - localhost Notes A4 one-sided`,

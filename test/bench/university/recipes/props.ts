@@ -226,11 +226,7 @@ export const waitForScreen = ({ owner }: Campus, wanted: string): Promise<Json> 
 
 /** Signs out at the first terminal. A terminal ignores a card that comes again at once, hence the pause. */
 export async function leaveTerminal(campus: Campus, { willShowCard = true } = {}): Promise<void> {
-  await until(
-    "the idle screen",
-    async () => (await pressKeys(campus, "*")).state === "idle" || undefined,
-    8_000,
-  );
+  await until("the idle screen", async () => (await pressKeys(campus, "*")).state === "idle" || undefined);
   if (willShowCard) await systemClock.sleep(sameCardMs);
 }
 

@@ -5,6 +5,7 @@ import { writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import { simpleParser } from "mailparser";
 import { logIn } from "../../../daemon/features/sign-in/sign-in-services-fixture.ts";
 import { startCasServer } from "../../../fakes/cas-server.ts";
 import { startDovecot } from "../../../fakes/dovecot.ts";
@@ -35,9 +36,7 @@ const addMailServer = onceFor(async (campus) => {
 /** Waits for a mail to an address, and returns its text. */
 async function readMail(campus: Campus, address: string): Promise<string> {
   const { text } = await (await addMailServer(campus)).mail(({ to }) => to.includes(address));
-  const body = text.slice(text.indexOf("\n\n"));
-  if (/encoding: base64/i.test(text)) return Buffer.from(body, "base64").toString();
-  return body.replaceAll("=\n", "").replaceAll(/=[0-9A-F]{2}/g, " ");
+  return (await simpleParser(text)).text ?? "";
 }
 
 const mailLink: Recipe = async (campus) => {
