@@ -122,7 +122,7 @@ const withPriceRise: Omit<Way, "step"> = {
 };
 
 /** IPP's numbers for no finishing, one staple, two staples and two holes. */
-const finishings = [3, 20, 28, 74];
+const finishings = [3, 20, 28, 74] as const;
 const addFinisher = onceFor((campus) => addNetworkPrinter(campus, { finishings }));
 
 async function sendJobToFinisher(campus: Campus): Promise<string> {
