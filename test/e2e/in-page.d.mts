@@ -20,3 +20,4 @@ export function drawnIcon(src: string): Promise<{ sizes: string; corner: number;
 export function headOf(): { viewport: string; touchIcon: string; language: string };
 export function shownMessages(): Promise<string[]>;
 export function draggedFile(file: { name: string; text: string }): object;
+export function countElements(): { elements: number; choices: number };

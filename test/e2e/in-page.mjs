@@ -148,3 +148,13 @@ export const draggedFile = ({ name, text }) => {
   transfer.items.add(new File([text], name));
   return transfer;
 };
+/** Counts the page's elements, and the choices of its longest drop-down. */
+export const countElements = () => ({
+  elements: document.querySelectorAll("*").length,
+  choices: Math.max(
+    0,
+    ...[...document.querySelectorAll("select, [role=listbox]")].map(
+      (list) => list.querySelectorAll("option, [role=option]").length,
+    ),
+  ),
+});

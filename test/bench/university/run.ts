@@ -6,6 +6,7 @@ import { errorMessage } from "../../../daemon/domain/error-message.ts";
 import { newDirectory, removeDirectory } from "../../e2e/box-process.ts";
 import type { Figure } from "../figure.ts";
 import type { Case } from "./case.ts";
+import { measureConsolePages } from "./console-pages.ts";
 import { furnishOnce } from "./furnished-data.ts";
 import { listIppCases } from "./ipp-cases.ts";
 import { summarizeProfile } from "./profile.ts";
@@ -49,9 +50,10 @@ export async function runBenchmarks({ keep, only = "", profile }: UniversityOpti
   const isChosen = (name: string): boolean => new RegExp(only).test(name);
   const results: Result[] = [];
   const waits: Figure[] = [];
+  const pages: Figure[] = [];
   try {
     const cases = (await listCases(full)).filter(({ name }) => isChosen(name));
-    if (cases.length === 0 && !isChosen(browsing))
+    if (cases.length === 0 && !isChosen(browsing) && !isChosen(consolePages))
       throw new Error(`No route, screen or timer matches ${only}.`);
     for (const each of cases) {
       const result = profile ? await writeProfile(each, full) : await measureAtBothSizes(each, full, tenth);
@@ -63,6 +65,10 @@ export async function runBenchmarks({ keep, only = "", profile }: UniversityOpti
       if (cases.length > 0) await full.close();
       waits.push(...(await measureWaitsWhileBrowsing((await full.open()).campus)));
     }
+    if (isChosen(consolePages)) {
+      if (cases.length > 0 || isChosen(browsing)) await full.close();
+      pages.push(...(await measureConsolePages((await full.open()).campus)));
+    }
   } finally {
     await Promise.all([full.close(), tenth.close()]);
     if (keep === undefined) await removeDirectory(folder);
@@ -71,12 +77,14 @@ export async function runBenchmarks({ keep, only = "", profile }: UniversityOpti
     if (isChosen(name)) console.error(`Not measured: ${name}: ${reason}.`);
   const offenders = results.filter((result) => computeExcess(result) > 1);
   if (offenders.length > 0) console.error(`\nOffenders, worst first:\n\n${formatResults(offenders)}\n`);
-  if (offenders.length > 0 || waits.some(({ ratio }) => ratio > 1)) process.exitCode = 1;
-  return [...summarizeResults(results), ...waits];
+  if (offenders.length > 0 || [...waits, ...pages].some(({ ratio }) => ratio > 1)) process.exitCode = 1;
+  return [...summarizeResults(results), ...waits, ...pages];
 }
 
 /** The name by which `--only` selects the waits at a terminal. */
 const browsing = "waits while browsing";
+/** The name by which `--only` selects the pages in a browser. */
+const consolePages = "console pages";
 
 /** Writing routes come last, because they change the university. */
 async function listCases(stage: Stage): Promise<Case[]> {
