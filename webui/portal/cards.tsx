@@ -146,6 +146,8 @@ function CardEnrolment({ data: { terminals, reading }, act: applyChange }: CardE
           allowDeselect={false}
           onChange={setSelectedTerminal}
           data={[...terminals]}
+          searchable={terminals.length > 20}
+          limit={50}
         />
         <Button variant="default" onClick={() => applyChange({ wait: terminal })}>
           {say("portal.card.show")}

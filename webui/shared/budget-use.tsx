@@ -97,6 +97,9 @@ const Line = ({
   </Group>
 );
 
+/** The number of members shown at first, so that the form below them stays within reach. */
+const firstMemberCount = 40;
+
 export function BudgetMembers({
   budget,
   routes,
@@ -106,6 +109,8 @@ export function BudgetMembers({
   const { say } = useWords();
   const showToast = useToast();
   const [typed, setTyped] = useState("");
+  const [showsAll, setShowsAll] = useState(false);
+  const shown = showsAll ? use.members : use.members.slice(0, firstMemberCount);
   const send = (method: "PUT" | "DELETE", login: string) =>
     callApi(`${method} ${routes}/{kind}/{name}/members/{login}`, {
       params: { kind: budget.kind, name: budget.name, login },
@@ -128,7 +133,7 @@ export function BudgetMembers({
   return (
     <Part title={say("budget.members")}>
       {use.members.length === 0 && <Text size="sm">{say("budget.members.none")}</Text>}
-      {use.members.map(({ login, name }) => (
+      {shown.map(({ login, name }) => (
         <Line
           key={login}
           label={name}
@@ -150,7 +155,13 @@ export function BudgetMembers({
           }
         />
       ))}
-      {use.hasMoreMembers && <Text size="sm">{say("budget.members.more")}</Text>}
+      {shown.length < use.members.length ? (
+        <Button variant="default" mx="auto" onClick={() => setShowsAll(true)}>
+          {say("page.more")}
+        </Button>
+      ) : (
+        use.hasMoreMembers && <Text size="sm">{say("budget.members.more")}</Text>
+      )}
       {mayChangeMembers && (
         <form
           onSubmit={(event) => {

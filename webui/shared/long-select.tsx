@@ -14,6 +14,6 @@ const maxListedChoices = 40;
 export function LongSelect({ search, ...props }: ChoiceProps) {
   if (search || props.data.length > maxListedChoices)
     return <SearchedSelect {...props} {...(search ? { search } : {})} />;
-  const { change, ...rest } = props;
+  const { change, isOptional: _isOptional, ...rest } = props;
   return <NativeSelect {...rest} onChange={(event) => change(event.currentTarget.value)} />;
 }

@@ -5,27 +5,30 @@ import { useWords } from "./words.tsx";
 
 export interface ChoiceProps {
   readonly label: string;
+  readonly description?: string;
   readonly value: string;
   readonly change: (value: string) => void;
   /** The choices. One with an empty value is the prompt to choose. */
   readonly data: readonly ComboboxItem[];
   /** Called with the typed text. Set it if the box can find more choices than `data` has. */
   readonly search?: (typed: string) => void;
+  /** Makes the choice with an empty value, such as "None", one that the user can come back to. */
+  readonly isOptional?: boolean;
   readonly size?: "md";
   readonly disabled?: boolean;
 }
 
 const maxShown = 50;
 
-export function SearchedSelect({ value, change, data, search, ...props }: ChoiceProps) {
+export function SearchedSelect({ value, change, data, search, isOptional, ...props }: ChoiceProps) {
   const { say } = useWords();
   const chosen = data.find((choice) => choice.value === value)?.label;
   return (
     <Select
       {...props}
-      value={value === "" ? null : value}
+      value={value === "" && !isOptional ? null : value}
       placeholder={data.find((choice) => choice.value === "")?.label ?? ""}
-      data={data.filter((choice) => choice.value !== "")}
+      data={data.filter((choice) => isOptional || choice.value !== "")}
       onChange={(picked) => picked !== null && change(picked)}
       onSearchChange={(typed) => search?.(typed === chosen ? "" : typed)}
       onFocus={(event) => event.currentTarget.select()}

@@ -10,6 +10,7 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
+import { LongSelect } from "../../shared/long-select.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
@@ -137,7 +138,8 @@ function LocationFields({ form }: PartProps) {
   const isBoxGone = boxes.length > 0 && !boxes.some(({ id }) => id === box);
   return (
     <>
-      <NativeSelect
+      <LongSelect
+        isOptional
         label={say("admin.copier.machine")}
         description={say("admin.copier.machine.hint")}
         data={[
@@ -145,7 +147,7 @@ function LocationFields({ form }: PartProps) {
           ...printers.map((printer) => ({ value: printer.name, label: printerName(printer.name) })),
         ]}
         value={form.values.printer}
-        onChange={({ currentTarget: { value } }) => {
+        change={(value) => {
           const host = hostOf(printers.find(({ name }) => name === value)?.uri ?? "");
           const terminalName = terminals.find((terminal) => terminal.printers.includes(value))?.name;
           form.setValues({
@@ -161,10 +163,14 @@ function LocationFields({ form }: PartProps) {
         spellCheck={false}
         required
       />
-      <NativeSelect
+      <LongSelect
+        isOptional
         label={say("admin.copier.terminal")}
-        data={[{ value: "", label: say("admin.copier.terminal.none") }, ...terminals.map(({ name }) => name)]}
-        {...form.getInputProps("terminal")}
+        data={[
+          { value: "", label: say("admin.copier.terminal.none") },
+          ...terminals.map(({ name }) => ({ value: name, label: name })),
+        ]}
+        {...bindField(form, "terminal")}
       />
       {(boxes.length > 1 || isBoxGone) && (
         <NativeSelect

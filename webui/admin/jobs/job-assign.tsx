@@ -131,6 +131,7 @@ export function MoveJobForm({ job }: { readonly job: JobView }) {
         description={say("acts.job.printer.hint")}
         {...form.getInputProps("printer")}
         searchable
+        limit={50}
         data={[...otherPrinters].map((name) => ({ value: name, label: printerName(name) }))}
         nothingFoundMessage={say("table.none")}
       />

@@ -89,7 +89,13 @@ function BudgetBody({ budget }: Props) {
     Icon: icons[kind],
     title: kind === "charge" ? name : say(`budget.movement.${kind}`, { name }),
     // A manual allocation also appears in the list of changes, which supplies its author and its reason.
-    detail: changes.filter((change) => change.id === id).map(({ title, detail }) => `${title} ${detail}`)[0],
+    detail: changes
+      .filter((change) => change.id === id)
+      .map(({ title, detail }) => (
+        <span key={id}>
+          {title} {detail}
+        </span>
+      ))[0],
     end: amount > 0 ? `+${money(amount)}` : money(amount),
   }));
   return (

@@ -1,10 +1,23 @@
 // Print rules page: lists the rules as sentences, which can be enabled, disabled and reordered, and restores
 // earlier versions.
-import { ActionIcon, Anchor, Button, Card, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
+import {
+  ActionIcon,
+  Anchor,
+  Button,
+  Card,
+  Group,
+  Skeleton,
+  Stack,
+  Switch,
+  Text,
+  TextInput,
+} from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { Link } from "wouter";
 import type { RulesView } from "../../../daemon/features/limits/routes/rules.ts";
+import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -15,8 +28,13 @@ import { PageHead } from "../parts/page-head.tsx";
 import { RuleForm } from "./rule-form.tsx";
 import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
 
+/** A search field appears above this number of rules. */
+const searchThreshold = 20;
+
 export function RulesPage() {
-  const { say } = useWords();
+  const words = useWords();
+  const { say } = words;
+  const [filter, setFilter] = useState("");
   const { data, error, refetch } = useQuery({
     queryKey: ["rules"],
     queryFn: () => callApi("GET /api/v1/rules"),
@@ -28,6 +46,13 @@ export function RulesPage() {
   if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
   const rules = data?.now.rules ?? [];
   const openRule = rules.find(({ id }) => id === aside.open);
+  const wanted = foldForSearch(filter).split(" ");
+  const found = rules.filter((rule) => {
+    const text = `${rule.title ?? ""} ${describeConditions(words, rule)} ${describeRuleAction(words, rule)}`;
+    return wanted.every((word) => foldForSearch(text).includes(word));
+  });
+  // In a filtered list, a rule would change places with one that the reader cannot see.
+  const canReorder = found.length === rules.length;
   const save = (rule: Rule): void =>
     saveRules.mutate(
       rules.some(({ id }) => id === rule.id)
@@ -46,8 +71,20 @@ export function RulesPage() {
       </PageHead>
       {!data && <Skeleton h={160} />}
       {data && rules.length === 0 && <Text c="dimmed">{say("rule.none")}</Text>}
+      {(rules.length > searchThreshold || filter !== "") && (
+        <TextInput
+          type="search"
+          mb="md"
+          maw={420}
+          aria-label={say("table.filter")}
+          placeholder={say("table.filter")}
+          value={filter}
+          onChange={(event) => setFilter(event.currentTarget.value)}
+        />
+      )}
+      {rules.length > 0 && found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
       <Stack gap="sm" component="ol" p={0} m={0} style={{ listStyle: "none" }}>
-        {rules.map((rule, index) => (
+        {found.map((rule, index) => (
           <li key={rule.id}>
             <RuleCard
               rule={rule}
@@ -55,8 +92,10 @@ export function RulesPage() {
               change={(changed) =>
                 saveRules.mutate(rules.flatMap((each) => (each.id === rule.id ? (changed ?? []) : [each])))
               }
-              {...(index > 0 ? { up: () => saveRules.mutate(swapWithNext(rules, index - 1)) } : {})}
-              {...(index < rules.length - 1
+              {...(canReorder && index > 0
+                ? { up: () => saveRules.mutate(swapWithNext(rules, index - 1)) }
+                : {})}
+              {...(canReorder && index < rules.length - 1
                 ? { down: () => saveRules.mutate(swapWithNext(rules, index)) }
                 : {})}
             />

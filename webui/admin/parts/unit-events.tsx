@@ -6,6 +6,7 @@ import type { ComponentProps } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { callApi } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
+import { ChangeDetails } from "./change-details.tsx";
 import { usePermissions } from "./permissions.tsx";
 import { slowPollMs } from "./queries.ts";
 import { Timeline, TimelineItem } from "./timeline.tsx";
@@ -35,7 +36,7 @@ export function useUnitChanges({ kind, name }: Pick<UnitView, "kind" | "name">):
     at,
     Icon: IconPencil,
     title: sentence,
-    detail: details.join(" · "),
+    detail: details.length > 0 && <ChangeDetails details={details} render={(shown) => shown.join(" · ")} />,
   }));
 }
 

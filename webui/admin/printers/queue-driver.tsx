@@ -103,6 +103,8 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
             data={printers.map((name) => ({ value: name, label: printerName(name) }))}
             value={driver.printers.filter((name) => printers.includes(name))}
             onChange={(chosen) => edit({ printers: chosen })}
+            searchable
+            limit={50}
           />
         </>
       )}

@@ -10,6 +10,7 @@ import { EmptyState } from "../../shared/empty.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { ChangeDetails } from "../parts/change-details.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
@@ -173,11 +174,16 @@ function AuditLine({ entry: { at, sentence, details, address, failed } }: { read
           <Text>{sentence}</Text>
           {failed && <StatusBadge tone="needs">{say("audit.failed")}</StatusBadge>}
         </Group>
-        {[...new Set([address ?? [], details].flat())].map((detail) => (
-          <Text key={detail} size="sm" c="dimmed">
-            {detail}
-          </Text>
-        ))}
+        <ChangeDetails
+          details={[...new Set([address ?? [], details].flat())]}
+          render={(shown) =>
+            shown.map((detail) => (
+              <Text key={detail} size="sm" c="dimmed">
+                {detail}
+              </Text>
+            ))
+          }
+        />
       </Stack>
     </li>
   );

@@ -48,6 +48,7 @@ export function ReportFilterSelect({ put }: Props) {
       searchable
       onSearchChange={setTyped}
       limit={50}
+      comboboxProps={{ keepMounted: false }}
       nothingFoundMessage={say("report.narrow.none")}
     />
   );

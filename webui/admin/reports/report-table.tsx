@@ -1,6 +1,8 @@
 // A report's table: names, figures, a bar beside the main figure, and a total. Figures link to their jobs.
-import { Box, Table } from "@mantine/core";
-import { Fragment, type MouseEvent } from "react";
+import { Box, Button, Group, Table, Text } from "@mantine/core";
+import { useWindowEvent } from "@mantine/hooks";
+import { Fragment, type MouseEvent, useState } from "react";
+import { flushSync } from "react-dom";
 import { useLocation } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { costColumnAt, formatCents, formatShare } from "../../../daemon/words/costs.ts";
@@ -13,6 +15,9 @@ import { buildDrillDownUrl } from "./drill-down.ts";
 import classes from "./report.module.css";
 
 type Row = ReportView["rows"][number];
+
+/** The number of rows that are drawn until the reader asks for the others, or prints the page. */
+const firstRowCount = 200;
 
 interface ReportTableProps {
   readonly report: ReportView;
@@ -38,6 +43,9 @@ export function ReportTable({ report, query, isByPages, isLongestFirst }: Report
   const words = useWords();
   const { say, language, currency } = words;
   const [, navigate] = useLocation();
+  const [showsAll, setShowsAll] = useState(false);
+  // The browser lays out the paper as soon as this handler returns.
+  useWindowEvent("beforeprint", () => flushSync(() => setShowsAll(true)));
   const { columns, total, trend } = report;
   const bars = isByPages ? [costColumnAt.pages] : report.bars;
   const lengthOf = ({ values }: Row): number => bars.reduce((sum, at) => sum + (values[at] ?? 0), 0);
@@ -46,6 +54,7 @@ export function ReportTable({ report, query, isByPages, isLongestFirst }: Report
         (a, b) => Number(a.isRest ?? 0) - Number(b.isRest ?? 0) || lengthOf(b) - lengthOf(a),
       )
     : report.rows;
+  const shownRows = showsAll ? rows : rows.slice(0, firstRowCount);
   const longest = Math.max(1, ...rows.filter(({ isRest }) => !isRest).map(lengthOf));
   // A bar that stacks black and colour pages is drawn in the column of their sum, which follows those two.
   const barAt = bars.length > 1 ? Math.max(...bars) + 1 : bars[0];
@@ -130,9 +139,19 @@ export function ReportTable({ report, query, isByPages, isLongestFirst }: Report
             ))}
           </tr>
         </thead>
-        <tbody>{rows.map(renderRow)}</tbody>
+        <tbody>{shownRows.map(renderRow)}</tbody>
         <tfoot>{renderRow(total)}</tfoot>
       </Table>
+      {shownRows.length < rows.length && (
+        <Group justify="center" my="sm">
+          <Text c="dimmed" size="sm" role="status">
+            {say("table.shown", { n: shownRows.length, total: rows.length })}
+          </Text>
+          <Button variant="default" onClick={() => setShowsAll(true)}>
+            {say("page.more")}
+          </Button>
+        </Group>
+      )}
     </section>
   );
 }

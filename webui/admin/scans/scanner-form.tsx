@@ -1,5 +1,5 @@
 // Form for a scanner: its terminal, and how its scans reach the box (eSCL, FTP or mail).
-import { Button, Checkbox, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
+import { Button, Checkbox, Group, PasswordInput, Stack, TextInput } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
 import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
@@ -7,6 +7,7 @@ import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
+import { LongSelect } from "../../shared/long-select.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { NameInput } from "../parts/name-input.tsx";
 import { terminalsQuery } from "../parts/queries.ts";
@@ -87,14 +88,15 @@ function ConnectionFields({ form, hasPassword }: ConnectionFieldsProps) {
   const { data: terminals = [] } = useQuery(terminalsQuery);
   return (
     <>
-      <NativeSelect
+      <LongSelect
+        isOptional
         label={say("admin.scanner.terminal")}
         description={say("admin.scanner.terminal.hint")}
         data={[
           { value: "", label: say("admin.scanner.terminal.none") },
-          ...terminals.map((terminal) => terminal.name),
+          ...terminals.map(({ name }) => ({ value: name, label: name })),
         ]}
-        {...form.getInputProps("terminal")}
+        {...bindField(form, "terminal")}
       />
       <TextInput
         label={say("admin.scanner.escl")}

@@ -8,6 +8,7 @@ export const audit = {
   "menu.audit.sign-ins": "Sign-ins and refusals",
   "audit.changes.hint": "Changes made on all boxes, newest first.",
   "audit.sign-ins.hint": "Sign-ins, wrong tries and refusals at this box.",
+  "audit.more-details": "Show the {n} others",
   "audit.none": "No entry matches.",
   "audit.none.hint": "Choose other days, or clear a filter.",
   "audit.column.at": "When",

@@ -10,6 +10,7 @@ export const audit: Translation<typeof english> = {
   "menu.audit.sign-ins": "Connexions et refus",
   "audit.changes.hint": "Les modifications de tous les boîtiers, de la plus récente à la plus ancienne.",
   "audit.sign-ins.hint": "Connexions, essais erronés et refus sur ce boîtier.",
+  "audit.more-details": "Afficher les {n} autres",
   "audit.none": "Aucune ligne ne correspond.",
   "audit.none.hint": "Choisissez d'autres jours, ou retirez un filtre.",
   "audit.column.at": "Quand",

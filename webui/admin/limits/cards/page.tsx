@@ -1,14 +1,5 @@
 // The page "Who may do what": a card for each group, and the trial of a document beside them.
-import {
-  Autocomplete,
-  Button,
-  Checkbox,
-  Group,
-  NativeSelect,
-  Skeleton,
-  Text,
-  TextInput,
-} from "@mantine/core";
+import { Autocomplete, Button, Checkbox, Group, Skeleton, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -16,7 +7,9 @@ import { type ReactNode, useMemo, useState } from "react";
 import type { OverviewView } from "../../../../daemon/features/limits/routes/overview.ts";
 import { foldForSearch } from "../../../../daemon/words/index.ts";
 import { callApi } from "../../../shared/api.ts";
+import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords } from "../../../shared/words.tsx";
+import { bindField } from "../../parts/bind-field.ts";
 import { useClassChoices } from "../../parts/class-groups.ts";
 import { LoadError } from "../../parts/load-error.tsx";
 import { PageHead } from "../../parts/page-head.tsx";
@@ -177,9 +170,10 @@ function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
         maxLength={64}
         autoComplete="off"
       />
-      <NativeSelect
+      <LongSelect
+        isOptional
         label={say("may.group.parent")}
-        {...form.getInputProps("parent")}
+        {...bindField(form, "parent")}
         data={[
           { value: "", label: say("may.group.no-parent") },
           ...groups.map((card) => ({ value: card.name, label: card.title })),

@@ -1,0 +1,83 @@
+// Tests the console's pages with lists that are too long to show whole: they are searched, or folded.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fill, type Key } from "../../daemon/words/index.ts";
+import { mustRequest } from "../daemon/http/lesser-roles/school.ts";
+import { needs } from "../setup/tools.ts";
+import { browserTestMs as timeout } from "./browser.ts";
+import { shareHall } from "./hall.ts";
+import { readPrintedText } from "./on-paper.ts";
+import { shareConsole, withPreparation } from "./shared-console.ts";
+
+const skip = needs("chromium-headless-shell", "pdftoppm");
+const words = (key: Key, values = {}): string => fill("fr", key, values);
+const printers = Array.from({ length: 45 }, (_, n) => `room-${n}`);
+
+const consoleOn = shareConsole(
+  withPreparation(shareHall(), async ({ box, printer }) => {
+    const socket = { socketPath: `${box.data}/quoin.sock` };
+    for (const name of printers) await mustRequest(socket, `PUT printers/${name}`, { uri: printer.uri });
+    await mustRequest(socket, "PUT groups/choir", {});
+    await mustRequest(socket, "PUT rights/choir", { ticks: { print: true }, printers });
+    const rules = Array.from({ length: 25 }, (_, n) => ({
+      id: `rule-${n}`,
+      title: `Mémo ${n}`,
+      when: { pagesOver: 5 },
+      action: { do: "black" },
+    }));
+    await mustRequest(socket, "PUT rules", { rules });
+  }),
+);
+
+test("a rule is found among many, and removing it leaves the others", { skip, timeout }, async () => {
+  const { page } = await consoleOn("/admin/rules");
+  const name = "Mémo 17";
+  await page.getByLabel(words("table.filter")).fill("memo 17");
+  assert.equal(await page.getByRole("switch").count(), 1);
+  assert.ok(await page.getByLabel(words("rule.down", { name })).isDisabled());
+  await page.getByLabel(words("rule.remove", { name })).click();
+  await page.getByRole("main").getByText(words("table.none")).waitFor();
+  await page.getByLabel(words("table.filter")).clear();
+  assert.equal(await page.getByRole("switch").count(), 24);
+});
+
+test("a change at many printers is folded until the reader opens it", { skip, timeout }, async () => {
+  const { page, assertAccessible } = await consoleOn("/admin/limit-changes");
+  const entry = page.getByRole("listitem").filter({ hasText: "choir" }).filter({ hasText: "room-0" });
+  await entry.waitFor();
+  assert.equal(await entry.getByText("room-20").count(), 0);
+  await assertAccessible();
+  await entry.getByRole("button").click();
+  await entry.getByText("room-20").waitFor();
+});
+
+test("a copier's printer is searched among many, and can be unset", { skip, timeout }, async () => {
+  const { page } = await consoleOn("/admin/copiers?add=1");
+  const field = page.getByLabel(words("admin.copier.machine")).and(page.locator("input"));
+  for (const name of ["room-44", words("admin.copier.machine.none")]) {
+    await field.click();
+    await field.fill(name.slice(-2));
+    await page.getByRole("option", { name }).click();
+    await field.blur();
+    assert.equal(await field.inputValue(), name);
+  }
+});
+
+test("a long report shows all its rows on request and on paper", { skip, timeout }, async () => {
+  const { page } = await consoleOn("/admin/reports/printers?report=rarely-used");
+  await page.route("**/api/v1/reports/rarely-used?*", async (route) => {
+    const report = await (await route.fetch()).json();
+    const rows = Array.from({ length: 210 }, (_, n) => ({ ...report.rows[0], name: `Salle ${n}` }));
+    await route.fulfill({ json: { ...report, rows } });
+  });
+  const openReport = async (): Promise<void> => {
+    await page.reload();
+    await page.getByText(words("table.shown", { n: 200, total: 210 })).waitFor();
+  };
+  await openReport();
+  await page.getByRole("button", { name: words("page.more") }).click();
+  await page.getByText("Salle 209").waitFor();
+  await openReport();
+  assert.match(await readPrintedText(page, "long-report-on-paper"), /Salle\s+209/);
+  await page.unrouteAll({ behavior: "wait" });
+});
