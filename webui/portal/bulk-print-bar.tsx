@@ -1,6 +1,6 @@
 // Prints several jobs with one button, on one printer, for a total price that the box calculates. Each job is
 // still released separately, and has its own result.
-import { ActionIcon, Button, Group, NativeSelect, Paper, Stack, Text } from "@mantine/core";
+import { ActionIcon, Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
@@ -9,6 +9,7 @@ import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { OfferNotice } from "../shared/offer-notice.tsx";
 import { effectText } from "../../daemon/words/rule-effect.ts";
 import { callApi, newIdempotencyKey, Problem } from "../shared/api.ts";
+import { LongSelect } from "../shared/long-select.tsx";
 import { ErrorAlert, ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import {
@@ -78,11 +79,11 @@ export function BulkPrintBar({ jobs, remove, done }: Props) {
       <Stack gap="xs">
         <ProblemNotice error={error} />
         <Group wrap="nowrap" gap="sm">
-          <NativeSelect
+          <LongSelect
             aria-label={say("portal.where")}
             flex={1}
             value={place?.printer ?? ""}
-            onChange={(event) => choosePrinter(event.currentTarget.value)}
+            change={choosePrinter}
             data={[
               ...(place ? [] : [{ value: "", label: say("portal.printer.choose"), disabled: true }]),
               ...(places?.map(({ printer, total }) => ({

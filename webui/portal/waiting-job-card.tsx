@@ -1,5 +1,5 @@
 // Card of one waiting job, with its options, printer, price and print button.
-import { ActionIcon, Box, Button, Card, Checkbox, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import { ActionIcon, Box, Button, Card, Checkbox, Group, Stack, Text } from "@mantine/core";
 import { IconAdjustments, IconPlayerStop, IconTrash } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
@@ -8,6 +8,7 @@ import { priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi, newIdempotencyKey, Problem } from "../shared/api.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
+import { LongSelect } from "../shared/long-select.tsx";
 import { sanitizeName } from "../shared/names.ts";
 import { OfferNotice } from "../shared/offer-notice.tsx";
 import { ProblemNotice, StatusBadge, toneOfPrinter } from "../shared/states.tsx";
@@ -380,11 +381,11 @@ function OtherPrinterChoice({ job, wanted, place, choose }: OtherPrinterChoicePr
       <Text size="sm">
         {place?.sentence ?? say("portal.printer.not-there", { printer: printerName(wanted) })}
       </Text>
-      <NativeSelect
+      <LongSelect
         aria-label={say("portal.where")}
         size="md"
         value=""
-        onChange={(event) => choose(event.currentTarget.value)}
+        change={choose}
         data={[
           { value: "", label: say("portal.printer.choose"), disabled: true },
           ...others.map(({ printer, price = 0, state }) => ({

@@ -3,8 +3,9 @@ import { type ComboboxItem, Select } from "@mantine/core";
 import { foldForSearch } from "../../daemon/words/index.ts";
 import { useWords } from "./words.tsx";
 
-export interface ChoiceProps {
-  readonly label: string;
+export type ChoiceProps = FieldProps & ({ readonly label: string } | { readonly "aria-label": string });
+
+interface FieldProps {
   readonly description?: string;
   readonly value: string;
   readonly change: (value: string) => void;
@@ -14,6 +15,7 @@ export interface ChoiceProps {
   readonly search?: (typed: string) => void;
   /** Makes the choice with an empty value, such as "None", one that the user can come back to. */
   readonly isOptional?: boolean;
+  readonly flex?: number;
   readonly size?: "md";
   readonly disabled?: boolean;
 }
