@@ -1,7 +1,8 @@
 // A budget's members, who spent what, and its last movements. The console and the head's page show the same.
 import { ActionIcon, Button, Group, Stack, Text, TextInput, Title } from "@mantine/core";
+import { useDebouncedValue } from "@mantine/hooks";
 import { IconX } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import type { BudgetUseView } from "../../daemon/features/limits/routes/budget-members.ts";
 import type { BudgetView } from "../../daemon/features/limits/routes/budgets.ts";
@@ -100,6 +101,19 @@ const Line = ({
 /** The number of members shown at first, so that the form below them stays within reach. */
 const firstMemberCount = 40;
 
+/** Searches at the box, which also finds the members that its first answer left out. */
+function useMemberSearch({ kind, name }: BudgetView, routes: Props["routes"], typed: string) {
+  const [search] = useDebouncedValue(typed.trim(), 250);
+  const { data, error } = useQuery({
+    queryKey: ["budget-use", routes, kind, name, search],
+    queryFn: ({ signal }) =>
+      callApi(`GET ${routes}/{kind}/{name}/use`, { params: { kind, name }, query: { search }, signal }),
+    enabled: search !== "",
+    placeholderData: keepPreviousData,
+  });
+  return { found: search === "" ? undefined : data, error };
+}
+
 export function BudgetMembers({
   budget,
   routes,
@@ -110,7 +124,10 @@ export function BudgetMembers({
   const showToast = useToast();
   const [typed, setTyped] = useState("");
   const [showsAll, setShowsAll] = useState(false);
-  const shown = showsAll ? use.members : use.members.slice(0, firstMemberCount);
+  const [search, setSearch] = useState("");
+  const { found, error } = useMemberSearch(budget, routes, search);
+  const { members, hasMoreMembers } = found ?? use;
+  const shown = showsAll ? members : members.slice(0, firstMemberCount);
   const send = (method: "PUT" | "DELETE", login: string) =>
     callApi(`${method} ${routes}/{kind}/{name}/members/{login}`, {
       params: { kind: budget.kind, name: budget.name, login },
@@ -132,7 +149,17 @@ export function BudgetMembers({
   );
   return (
     <Part title={say("budget.members")}>
-      {use.members.length === 0 && <Text size="sm">{say("budget.members.none")}</Text>}
+      {(search !== "" || use.hasMoreMembers || use.members.length > firstMemberCount) && (
+        <TextInput
+          type="search"
+          aria-label={say("budget.members.search")}
+          placeholder={say("budget.members.search")}
+          maxLength={100}
+          value={search}
+          onChange={(event) => setSearch(event.currentTarget.value)}
+        />
+      )}
+      {members.length === 0 && <Text size="sm">{say(found ? "table.none" : "budget.members.none")}</Text>}
       {shown.map(({ login, name }) => (
         <Line
           key={login}
@@ -155,12 +182,12 @@ export function BudgetMembers({
           }
         />
       ))}
-      {shown.length < use.members.length ? (
+      {shown.length < members.length ? (
         <Button variant="default" mx="auto" onClick={() => setShowsAll(true)}>
           {say("page.more")}
         </Button>
       ) : (
-        use.hasMoreMembers && <Text size="sm">{say("budget.members.more")}</Text>
+        hasMoreMembers && <Text size="sm">{say("budget.members.more")}</Text>
       )}
       {mayChangeMembers && (
         <form
@@ -185,7 +212,7 @@ export function BudgetMembers({
           </Group>
         </form>
       )}
-      <ProblemNotice error={add.error ?? remove.error} />
+      <ProblemNotice error={add.error ?? remove.error ?? error} />
     </Part>
   );
 }

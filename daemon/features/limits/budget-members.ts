@@ -10,6 +10,7 @@ import { everyActivity, type UnitKind } from "../../domain/organisational-unit.t
 import { type BudgetOwner, budgetAccount, isSameBudget, namesBudget } from "../../domain/purse.ts";
 import { spanAt } from "../../domain/quota.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
 import { describeBudgets } from "../../http/budget-standings.ts";
 import { noSuchUser } from "../../http/find-user.ts";
 import { userNameOf } from "../../http/person-names.ts";
@@ -45,6 +46,7 @@ function findBudget(core: Core, owner: BudgetOwner, head: UserId | undefined): B
 function listMembers(
   { accounting }: Core,
   owner: BudgetOwner,
+  words: readonly string[],
 ): Pick<BudgetUseView, "members" | "hasMoreMembers"> {
   const units: readonly { readonly kind: UnitKind; readonly name: string }[] = [
     owner,
@@ -61,7 +63,7 @@ function listMembers(
       unit,
       sort: "login",
       down: false,
-      words: [],
+      words,
       closed: false,
       limit: maxListed,
     }),
@@ -70,6 +72,7 @@ function listMembers(
   return {
     members: accounting
       .query({ name: "budget-members", owner, among })
+      .filter(({ login, name }) => words.every((word) => foldForSearch(`${name} ${login}`).includes(word)))
       .map(({ login, name }) => ({ login, name }))
       .toSorted((a, b) => a.name.localeCompare(b.name)),
     hasMoreMembers: pages.some(({ total }) => total > maxListed),
@@ -78,7 +81,7 @@ function listMembers(
 
 export async function showBudgetUse(
   core: Core,
-  owner: BudgetOwner,
+  { search = "", ...owner }: BudgetOwner & { readonly search?: string },
   head?: UserId,
 ): Promise<BudgetUseView | Refusal> {
   const standing = findBudget(core, owner, head);
@@ -92,7 +95,7 @@ export async function showBudgetUse(
     return defined({ name: user?.name || undefined });
   };
   return {
-    ...listMembers(core, standing.budget.owner),
+    ...listMembers(core, standing.budget.owner, splitSearchWords(search)),
     since,
     spenders: spenders.map(({ user, amount }) => ({ ...nameOf(user), amount })),
     movements: movements.map(({ user, kind, ...movement }) =>

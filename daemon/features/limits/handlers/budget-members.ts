@@ -6,7 +6,8 @@ import type { budgetMemberRoutes } from "../routes/budget-members.ts";
 import { finishInTurns } from "../../../runtime/event-loop.ts";
 
 export const budgetMemberHandlers: Handlers<typeof budgetMemberRoutes> = {
-  "GET /api/v1/budgets/{kind}/{name}/use": (core, { params }) => showBudgetUse(core, params),
+  "GET /api/v1/budgets/{kind}/{name}/use": (core, { params, query }) =>
+    showBudgetUse(core, { ...params, ...query }),
 
   "PUT /api/v1/budgets/{kind}/{name}/members/{login}": (core, { params, by }) =>
     setMember(core, params, { by, isMember: true }),
@@ -18,7 +19,8 @@ export const budgetMemberHandlers: Handlers<typeof budgetMemberRoutes> = {
     budgets: await finishInTurns(listHeadedBudgets(core, me.id)),
   }),
 
-  "GET /api/v1/me/budgets/{kind}/{name}/use": (core, { params, me }) => showBudgetUse(core, params, me.id),
+  "GET /api/v1/me/budgets/{kind}/{name}/use": (core, { params, query, me }) =>
+    showBudgetUse(core, { ...params, ...query }, me.id),
 
   "PUT /api/v1/me/budgets/{kind}/{name}/members/{login}": (core, { params, by, me }) =>
     setMember(core, params, { by, user: me.id, isMember: true }),

@@ -8,6 +8,9 @@ const memberParams = budgetParams.extend({ login: typedLogin });
 /** Absent if the person was erased, or is outside the caller's sites and departments. */
 const personName = z.string().exactOptional();
 
+/** Lists only the members whose name or login contains each word. */
+const memberSearch = z.strictObject({ search: z.string().max(100).exactOptional() });
+
 const budgetUse = z
   .object({
     members: z.array(z.object({ login: z.string(), name: z.string() })),
@@ -46,6 +49,7 @@ export const budgetMemberRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: budgetParams,
+    query: memberSearch,
     answer: budgetUse,
   },
   "PUT /api/v1/budgets/{kind}/{name}/members/{login}": {
@@ -95,6 +99,7 @@ export const budgetMemberRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params: budgetParams,
+    query: memberSearch,
     answer: budgetUse,
   },
   "PUT /api/v1/me/budgets/{kind}/{name}/members/{login}": {

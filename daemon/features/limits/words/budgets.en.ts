@@ -121,6 +121,7 @@ export const budgets = {
   "budget.refill.next": "Next refill: {day}",
   "budget.remove": "Remove the budget",
   "budget.members": "Members",
+  "budget.members.search": "Search for a member",
   "budget.members.none": "No member yet.",
   "budget.members.more": "The list is too long to show everybody.",
   "budget.member.login": "User name of the new member",

@@ -125,6 +125,7 @@ export const budgets: Translation<typeof english> = {
   "budget.refill.next": "Prochain renouvellement : {day}",
   "budget.remove": "Supprimer le budget",
   "budget.members": "Membres",
+  "budget.members.search": "Chercher un membre",
   "budget.members.none": "Aucun membre pour l'instant.",
   "budget.members.more": "La liste est trop longue pour afficher tout le monde.",
   "budget.member.login": "Identifiant du nouveau membre",

@@ -1,12 +1,14 @@
 // Tests budgets and payers over the command line and the API: what they say, who sees them, and approvals.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { toWebhookEvent } from "../../../../daemon/features/integrations/webhooks/events.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
 import { createBudgetSchool } from "../../state/budget-fixtures.ts";
 import { print } from "../../state/counted-jobs.ts";
+import { operator } from "../../state/school.ts";
 
 const letters = "department:Lettres";
 
@@ -136,4 +138,22 @@ test("a new member of a budget without limit needs a fresh proof, and an approva
   assert.equal(await payerOfAnn(), "credit");
   assert.equal(await site.judge(await signInBrowser(it, "third", ["administrator"])), undefined);
   assert.equal(await payerOfAnn(), letters);
+});
+
+test("a search finds a member beyond the first 500, and nobody who is not a member", async () => {
+  await using it = await startFurnishedApi();
+  const head = await signInBrowser(it, "head");
+  for (let n = 100; n <= 600; n++) {
+    const person = { user: `u-${n}` as UserId, login: `m${n}`, displayName: `Zoé ${n}` };
+    it.box.world.must({ name: "add-user", by: operator, ...person, limited: true, department: "Lettres" });
+  }
+  await must(it.socket, "PUT /departments/Lettres", { manager: "head" });
+  await must(it.socket, "PATCH /budgets/department/Lettres", { pays: true });
+  await must(it.socket, "PUT /budgets/department/Lettres/members/head");
+  const use = "budgets/department/Lettres/use";
+  assert.equal((await must(it.socket, `GET /${use}`)).hasMoreMembers, true);
+  const last = [{ login: "m600", name: "Zoé 600" }];
+  assert.deepEqual((await must(it.socket, `GET /${use}?search=zoe+600`)).members, last);
+  assert.deepEqual((await must(head, `GET /me/${use}?search=m600`)).members, last);
+  assert.deepEqual((await must(head, `GET /me/${use}?search=ann`)).members, []);
 });
