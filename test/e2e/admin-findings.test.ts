@@ -25,7 +25,7 @@ test("a missing program is named with its package; what is not encrypted is encr
     remedy: "",
     sentence: "Poppler manque",
   };
-  await page.route("**/api/v1/inbox", async (route) => {
+  await page.route("**/api/v1/inbox?*", async (route) => {
     const answer = await route.fetch();
     const inbox = (await answer.json()) as InboxView;
     const unencrypted = inbox.tasks.filter(

@@ -11,11 +11,12 @@ import { fill, isKey, type Language, say } from "../../words/say.ts";
 import { countWaitingJobs, listCurrentAlerts } from "../printers/index.ts";
 import { listOpenShortages } from "../tills/index.ts";
 import { listFindings } from "./findings.ts";
-import type { InboxView, TaskView } from "./routes/inbox.ts";
+import type { InboxQuery, InboxView, TaskView } from "./routes/inbox.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { SystemContext } from "./service.ts";
 
 const maxTasksOfKind = 25;
+const maxUnfoldedFindings = 3;
 /** A site with more people or printers than this is large. */
 const smallSite = { people: 2_000, printers: 50 };
 /** On a large site, the box caches the findings and the count of people who cannot print for this long. */
@@ -30,7 +31,12 @@ const replacedFindings: ReadonlySet<string> = new Set([
 
 type Tasks = readonly TaskView[];
 
-export async function readInbox(context: SystemContext, me: User, language: Language): Promise<InboxView> {
+export async function readInbox(
+  context: SystemContext,
+  me: User,
+  language: Language,
+  query: InboxQuery,
+): Promise<InboxView> {
   const { accounting, clock } = context;
   const isCostly =
     accounting.query({ name: "user-count" }) > smallSite.people ||
@@ -40,9 +46,16 @@ export async function readInbox(context: SystemContext, me: User, language: Lang
   const keep = (key: unknown[], list: () => Promise<Tasks>): Promise<Tasks> =>
     context.slowTasks.get(clock, JSON.stringify(key), isCostly ? largeSiteCacheMs : 0, list);
 
-  const findings = await read("box.see", (scoped) =>
+  const allFindings = await read("box.see", (scoped) =>
     keep(["findings", language], () => listFindingTasks(scoped, language)),
   );
+  if (query.finding !== undefined) {
+    const tasks = allFindings.filter(
+      (task) => task.kind === "finding" && task.finding.code === query.finding,
+    );
+    return { tasks, total: tasks.length, isCostly };
+  }
+  const findings = query.fold ? foldFindings(allFindings) : allFindings;
   const blocked = await read("money.correct", (scoped) =>
     keep(["blocked", scoped.scope?.reach], () => listBlocked(scoped)),
   );
@@ -67,6 +80,15 @@ export async function readInbox(context: SystemContext, me: User, language: Lang
     total: lists.flat().length,
     isCostly,
   };
+}
+
+/** Replaces many findings of one code and level by the first of them. */
+function foldFindings(tasks: Tasks): Tasks {
+  const findings = tasks.filter((task) => task.kind === "finding");
+  const kinds = Map.groupBy(findings, ({ finding: { code, level } }) => `${code} ${level}`);
+  return [...kinds.values()].flatMap((alike) =>
+    alike[0] && alike.length > maxUnfoldedFindings ? [{ ...alike[0], similar: alike.length - 1 }] : alike,
+  );
 }
 
 async function listFindingTasks(context: SystemContext, language: Language): Promise<Tasks> {

@@ -3,7 +3,7 @@
 import { Button, Skeleton, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
-import { useContext } from "react";
+import { useContext, useState } from "react";
 import type { TaskView } from "../../../daemon/features/system/routes/inbox.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -15,10 +15,11 @@ import { describeAlert, describeStopReasons, formatSince, toneOfAlert } from "..
 import { FindFixContext } from "./fixes.ts";
 import classes from "./home.module.css";
 import { RefundLine, ShortageLine } from "./money-tasks.tsx";
-import { useInbox } from "./queries.ts";
+import { useFindingTasks, useInbox } from "./queries.ts";
 import { type TaskOf, TaskLine, TaskLink, useRecent } from "./task-line.tsx";
 
 const shownAtFirst = 5;
+const findingsPerPage = 25;
 
 export function Inbox() {
   const { say, count } = useWords();
@@ -81,7 +82,7 @@ function Task({ task }: { readonly task: TaskView }) {
     case "pile":
       return <PileLine task={task} />;
     case "finding":
-      return <FindingLine task={task} />;
+      return task.similar ? <FoldedFindingsLine task={task} /> : <FindingLine task={task} />;
   }
 }
 
@@ -181,5 +182,51 @@ function FindingLine({ task: { finding, why } }: TaskOf<"finding">) {
         </Button>
       )}
     </TaskLine>
+  );
+}
+
+/** One line for many findings of one kind. It expands to list them. */
+function FoldedFindingsLine({ task }: TaskOf<"finding">) {
+  const { say } = useWords();
+  const {
+    finding: { level, sentence },
+    why,
+    similar = 0,
+  } = task;
+  const [isOpen, { toggle }] = useDisclosure(false);
+  return (
+    <TaskLine
+      tone={level === "needs" ? "needs" : "waiting"}
+      icon={level === "needs" ? IconAlertTriangle : IconBulb}
+      what={say("home.similar", { sentence, n: similar })}
+      why={[why]}
+      below={isOpen && <SimilarFindings task={task} />}
+    >
+      <Button variant="default" size="xs" className={classes.fix} aria-expanded={isOpen} onClick={toggle}>
+        {say("home.similar.show")}
+      </Button>
+    </TaskLine>
+  );
+}
+
+function SimilarFindings({ task: { finding } }: TaskOf<"finding">) {
+  const { say } = useWords();
+  const { data, error, refetch } = useFindingTasks(finding.code);
+  const [limit, setLimit] = useState(findingsPerPage);
+  if (!data) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={120} />;
+  const tasks = data.tasks.filter((task) => task.kind === "finding" && task.finding.level === finding.level);
+  return (
+    <>
+      <ul className={classes.tasks}>
+        {tasks.slice(0, limit).map((task) => (
+          <Task key={keyOf(task)} task={task} />
+        ))}
+      </ul>
+      {tasks.length > limit && (
+        <Button variant="default" size="xs" onClick={() => setLimit(limit + findingsPerPage)}>
+          {say("page.more")}
+        </Button>
+      )}
+    </>
   );
 }

@@ -9,10 +9,18 @@ import type { FindFix } from "./fixes.ts";
 
 const inboxQuery = queryOptions({
   queryKey: ["inbox"],
-  queryFn: () => callApi("GET /api/v1/inbox"),
+  queryFn: () => callApi("GET /api/v1/inbox", { query: { fold: true } }),
   meta: { isCostly: (inbox: InboxView | undefined) => inbox?.isCostly },
   refetchInterval: slowPollMs,
 });
+
+/** Fetches all the findings with this code. */
+export const useFindingTasks = (code: string) =>
+  useQuery({
+    ...inboxQuery,
+    queryKey: ["inbox", code],
+    queryFn: () => callApi("GET /api/v1/inbox", { query: { finding: code } }),
+  });
 
 /**
  * Returns the operator's tasks, leaving out problems that are fixed on a page which the operator may not

@@ -5,6 +5,8 @@ export const overview = {
   "home.nothing": "Nothing to do.",
   "home.quotas": "Who has used up their quota?",
   "home.more": { one: "Show the other one", other: "Show the {n} others" },
+  "home.similar": { one: "{sentence} ({n} similar case)", other: "{sentence} ({n} similar cases)" },
+  "home.similar.show": "See the list",
   "home.fewer": "Show fewer",
   "home.beyond": "{shown} of {total} shown.",
   "home.printer": "{name}: {alert}",

@@ -9,6 +9,8 @@ export const overview: Translation<typeof english> = {
   "home.nothing": "Rien à faire.",
   "home.quotas": "Qui a épuisé son quota ?",
   "home.more": { one: "Voir l'autre", other: "Voir les {n} autres" },
+  "home.similar": { one: "{sentence} ({n} cas semblable)", other: "{sentence} ({n} cas semblables)" },
+  "home.similar.show": "Voir la liste",
   "home.fewer": "Voir moins",
   "home.beyond": "{shown} lignes affichées sur {total}.",
   "home.printer": "{name} : {alert}",

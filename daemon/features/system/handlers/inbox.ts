@@ -5,6 +5,6 @@ import type { inboxRoutes } from "../routes/inbox.ts";
 import type { SystemContext } from "../service.ts";
 
 export const inboxHandlers: Handlers<typeof inboxRoutes, SystemContext> = {
-  "GET /api/v1/inbox": (context, { me, language }) =>
-    me ? readInbox(context, me, language) : { tasks: [], total: 0, isCostly: false },
+  "GET /api/v1/inbox": (context, { me, language, query }) =>
+    me ? readInbox(context, me, language, query) : { tasks: [], total: 0, isCostly: false },
 };

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { obstacles } from "../../../domain/group-overview.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { moneyOut, queryBoolean, time } from "../../../http/schemas/shapes.ts";
 import { currentAlert } from "../../printers/routes.ts";
 import { finding } from "./status.ts";
 
@@ -53,7 +53,13 @@ const task = z
       since: time,
     }),
     /** `why` says what is at stake or what to do, without a shell command. */
-    z.object({ kind: z.literal("finding"), finding, why: z.string() }),
+    z.object({
+      kind: z.literal("finding"),
+      finding,
+      why: z.string(),
+      /** Set if `fold` made this task stand for several findings: the number of the others. */
+      similar: z.int().exactOptional(),
+    }),
   ])
   .meta({ id: "Task" });
 export type TaskView = z.output<typeof task>;
@@ -68,6 +74,14 @@ const inbox = z.object({
 });
 export type InboxView = z.output<typeof inbox>;
 
+const inboxQuery = z.strictObject({
+  /** Makes one task of many findings with the same code and level. */
+  fold: queryBoolean.exactOptional(),
+  /** Lists all the findings with this code, and no other task. */
+  finding: z.string().max(100).exactOptional(),
+});
+export type InboxQuery = z.output<typeof inboxQuery>;
+
 export const inboxRoutes = defineRoutes({
   "GET /api/v1/inbox": {
     summary: {
@@ -80,6 +94,7 @@ export const inboxRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
+    query: inboxQuery,
     answer: inbox,
   },
 });
