@@ -13,8 +13,9 @@ const skip = needs("chromium-headless-shell", "pdftoppm");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 const printers = Array.from({ length: 45 }, (_, n) => `room-${n}`);
 
+const hall = shareHall();
 const consoleOn = shareConsole(
-  withPreparation(shareHall(), async ({ box, printer }) => {
+  withPreparation(hall, async ({ box, printer }) => {
     const socket = { socketPath: `${box.data}/quoin.sock` };
     for (const name of printers) await mustRequest(socket, `PUT printers/${name}`, { uri: printer.uri });
     await mustRequest(socket, "PUT groups/choir", {});
@@ -80,4 +81,35 @@ test("a long report shows all its rows on request and on paper", { skip, timeout
   await openReport();
   assert.match(await readPrintedText(page, "long-report-on-paper"), /Salle\s+209/);
   await page.unrouteAll({ behavior: "wait" });
+});
+
+test("many uncalibrated printers are one task, which lists them all", { skip, timeout }, async () => {
+  const { page, assertAccessible } = await consoleOn("/admin");
+  await page.getByRole("list", { name: words("admin.home.needs") }).waitFor();
+  for (const more of await page.getByRole("button", { name: /^Voir (l.autre|les \d+ autres)/ }).all())
+    await more.click();
+  const line = page.getByRole("listitem").filter({ hasText: "pas étalonnée" });
+  await line.getByText("45 cas semblables").waitFor();
+  await line.getByRole("button").click();
+  await line.getByRole("button", { name: words("page.more") }).click();
+  assert.equal(await line.first().getByRole("link").count(), 46);
+  await assertAccessible();
+});
+
+test("a disagreement is mended although the winning group's card is not shown", {
+  skip,
+  timeout,
+}, async () => {
+  const socket = { socketPath: `${(await hall()).box.data}/quoin.sock` };
+  for (let n = 10; n < 40; n++) await mustRequest(socket, `PUT groups/team-${n}`, {});
+  await mustRequest(socket, "PATCH users/amelie", { groups: ["team-38", "team-39"] });
+  await mustRequest(socket, "PUT rights/team-38", { ticks: { print: true, "print-color": true } });
+  await mustRequest(socket, "PUT rights/team-39", { ticks: { print: true, "print-color": "never" } });
+  const { page } = await consoleOn("/admin/who-may-what");
+  await page.getByLabel(words("may.search")).fill("team-38");
+  const mend = page.getByRole("article", { name: "team-38" }).getByText(words("may.mend.allow", { n: 1 }));
+  await mend.click();
+  assert.equal(await page.getByRole("article").count(), 2);
+  await page.getByRole("dialog").locator("[type=submit]").click();
+  await mend.waitFor({ state: "detached" });
 });

@@ -5,7 +5,7 @@ import { disagreementSubjects } from "../../../domain/group-disagreements.ts";
 import { obstacles } from "../../../domain/group-overview.ts";
 import { budgetKinds } from "../../../domain/purse.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { count, moneyOut, purse, version } from "../../../http/schemas/shapes.ts";
+import { count, moneyOut, purse, queryBoolean, version } from "../../../http/schemas/shapes.ts";
 import { payerView } from "./payers.ts";
 import { quotaView } from "./quotas.ts";
 import { rightsRow } from "./rights.ts";
@@ -63,10 +63,34 @@ const budgets = z.array(
   }),
 );
 
+/** Without any parameter, the answer has every card. It always has everybody's. */
+const overviewQuery = z.strictObject({
+  search: z.string().max(100).exactOptional(),
+  /** Finds only the groups with a warning. */
+  warned: queryBoolean.exactOptional(),
+  limit: z.coerce.number().int().min(0).max(1_000_000).exactOptional(),
+  /** A group whose card is wanted whatever the other parameters say. */
+  include: z.string().max(1000).exactOptional(),
+});
+export type OverviewQuery = z.output<typeof overviewQuery>;
+
+const outline = z.object({
+  /** Every group, then everybody. */
+  groups: z.array(card.pick({ name: true, title: true, openPrinters: true, rules: true })),
+  /** The number of groups that match `search` and `warned`. */
+  found: z.int(),
+  /** The number of groups with a warning. */
+  warned: z.int(),
+  /** The rights on which a returned card disagrees with any group, whichever wins. */
+  disputes: z.array(z.object({ group: z.string(), function: z.enum(printerFunctions) })),
+});
+
 const overview = z
   .object({
     /** Each group after the first group that it is in. Everybody comes last. */
     cards: z.array(card),
+    /** Describes the whole list. Set if the request has a parameter. */
+    outline: outline.exactOptional(),
     rules: z.array(ruleView),
     /** The profiles that printers use or that give a group a share. */
     prices: z.array(
@@ -119,6 +143,7 @@ export const overviewRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "runs-again",
+    query: overviewQuery,
     answer: overview,
   },
   "GET /api/v1/limits/exceptions": {

@@ -84,3 +84,23 @@ test("the exceptions are the people with a quota or a payer of their own, as far
   assert.deepEqual(await list(""), [1, "Anne Zoé: 5"], "Bob's payer ended with its budget");
   await must(it.socket, "PUT /payers/user/bob", { pays: "credit", version: 0 });
 });
+
+test("the overview has only the cards that are asked for, and an outline of all", async () => {
+  await using it = await startFurnishedApi();
+  for (const name of ["art", "band", "choir"]) await must(it.socket, `PUT /groups/${name}`, {});
+  await must(it.socket, "PATCH /users/ann", { groups: ["band", "choir"] });
+  await must(it.socket, "PUT /rights/band", { ticks: { print: true } });
+  await must(it.socket, "PUT /rights/choir", { ticks: { print: "never" } });
+  const read = async (query: string) =>
+    (await must(it.socket, `GET /limits/overview?${query}`)) as unknown as OverviewView;
+  const listNames = async (query: string) => (await read(query)).cards.map(({ name }) => name);
+  assert.deepEqual(await listNames("limit=1&include=Choir"), ["art", "choir", "*"]);
+  assert.deepEqual(await listNames("search=AND"), ["band", "*"]);
+  assert.deepEqual(await listNames("warned=true&limit=1"), ["band", "*"]);
+  const whole = await read("");
+  assert.equal(whole.outline, undefined);
+  const { cards, outline } = await read("limit=0&include=choir");
+  assert.deepEqual(cards, whole.cards.slice(2));
+  assert.deepEqual([outline?.groups.length, outline?.found, outline?.warned], [4, 3, 2]);
+  assert.deepEqual(outline?.disputes, [{ group: "choir", function: "print" }]);
+});

@@ -89,11 +89,11 @@ export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
 
 function ParentsSentence({ card }: CardProps) {
   const { say, language } = useWords();
-  const { cardOf } = useOverview();
+  const { groupOf } = useOverview();
   const { quota, payer, rights, rules, shares } = card;
   if (card.parents.length === 0) return null;
   const parents = new Intl.ListFormat(language).format(
-    card.parents.map((name) => say("may.quoted", { name: cardOf(name)?.title ?? name })),
+    card.parents.map((name) => say("may.quoted", { name: groupOf(name)?.title ?? name })),
   );
   const hasOwn = quota || payer || rights || rules.length + shares.length > 0;
   return <p>{say(hasOwn ? "may.like.rest" : "may.like", { parents })}</p>;

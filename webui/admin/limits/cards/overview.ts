@@ -21,8 +21,12 @@ export interface Owner extends Pick<Card, "name" | "title" | "quota" | "payer"> 
 /** The name of the last card, and of the rights of people who have none from a group. */
 export const everybody = "*";
 
-export interface Overview extends OverviewView {
-  /** Finds a card, whatever the capitals and accents of the name. */
+type Outline = NonNullable<OverviewView["outline"]>;
+
+export interface Overview extends OverviewView, Outline {
+  /** Finds any group, even one whose card is not shown. */
+  readonly groupOf: (group: string) => Outline["groups"][number] | undefined;
+  /** Finds a card that is shown, whatever the capitals and accents of the name. */
   readonly cardOf: (group: string) => Card | undefined;
   /** Whether a group disagrees with another on a right, whichever wins. */
   readonly isDisputed: (group: string, right: PrinterFunction) => boolean;
@@ -30,13 +34,14 @@ export interface Overview extends OverviewView {
 
 export function indexOverview(view: OverviewView): Overview {
   const cards = new Map(view.cards.map((card) => [foldForSearch(card.name), card]));
-  const disputed = new Set(
-    view.cards.flatMap(({ name, disagreements }) =>
-      disagreements.flatMap((each) => [name, each.winner].map((group) => `${each.function} ${group}`)),
-    ),
-  );
+  const { outline } = view;
+  if (!outline) throw new Error("the overview has no outline");
+  const groups = new Map(outline.groups.map((group) => [foldForSearch(group.name), group]));
+  const disputed = new Set(outline.disputes.map((each) => `${each.function} ${each.group}`));
   return {
     ...view,
+    ...outline,
+    groupOf: (group) => groups.get(foldForSearch(group)),
     cardOf: (group) => cards.get(foldForSearch(group)),
     isDisputed: (group, right) => disputed.has(`${right} ${group}`),
   };

@@ -1,11 +1,11 @@
 // The page "Who may do what": a card for each group, and the trial of a document beside them.
 import { Autocomplete, Button, Checkbox, Group, Skeleton, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
+import { useDebouncedValue } from "@mantine/hooks";
 import { IconPlus } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo, useState } from "react";
 import type { OverviewView } from "../../../../daemon/features/limits/routes/overview.ts";
-import { foldForSearch } from "../../../../daemon/words/index.ts";
 import { callApi } from "../../../shared/api.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords } from "../../../shared/words.tsx";
@@ -29,19 +29,36 @@ interface Call {
 /** On a large site the overview follows the reader's own changes at once, and those of others at this interval. */
 const costlyRefetchMs = 30_000;
 const isCostly = (view: OverviewView | undefined): boolean =>
-  view !== undefined && (view.cards.length > 200 || (view.cards.at(-1)?.people ?? 0) > 5_000);
+  view !== undefined &&
+  ((view.outline?.groups.length ?? 0) > 200 || (view.cards.at(-1)?.people ?? 0) > 5_000);
+
+/** A search field appears above `searchThreshold` groups, and cards are fetched `pageSize` at a time. */
+const searchThreshold = 12;
+const pageSize = 25;
+
+interface Filter {
+  readonly search: string;
+  readonly warned: boolean;
+  readonly limit: number;
+}
 
 export function CardsPage() {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");
   const [call, setCall] = useState<Call>();
+  const [filter, setFilter] = useState<Filter>({ search: "", warned: false, limit: pageSize });
+  const [search] = useDebouncedValue(filter.search.trim(), 250);
+  const query = { ...filter, search, ...(call ? { include: call.group } : {}) };
   const {
     data: view,
     error,
     refetch,
   } = useQuery({
-    queryKey: ["group-overview"],
-    queryFn: ({ signal }) => callApi("GET /api/v1/limits/overview", { signal }),
+    queryKey: ["group-overview", query],
+    queryFn: ({ signal }) => callApi("GET /api/v1/limits/overview", { query, signal }),
+    placeholderData: keepPreviousData,
+    // A cached answer would show settings that were changed since.
+    gcTime: 0,
     meta: { isCostly },
     refetchInterval: ({ state }) => isCostly(state.data) && costlyRefetchMs,
   });
@@ -66,7 +83,7 @@ export function CardsPage() {
       </PageHead>
       {data ? (
         <div className={classes.columns}>
-          <CardList call={call} />
+          <CardList call={call} filter={filter} change={(part) => setFilter({ ...filter, ...part })} />
           <Trial show={show} />
         </div>
       ) : (
@@ -76,25 +93,17 @@ export function CardsPage() {
   );
 }
 
-/** A search field appears above `searchThreshold` groups, and cards are drawn `pageSize` at a time. */
-const searchThreshold = 12;
-const pageSize = 50;
+interface CardListProps {
+  readonly call: Call | undefined;
+  readonly filter: Filter;
+  readonly change: (part: Partial<Filter>) => void;
+}
 
-function CardList({ call }: { readonly call: Call | undefined }) {
+function CardList({ call, filter: { search, warned: onlyWarned, limit }, change }: CardListProps) {
   const { say } = useWords();
-  const { cards, cardOf } = useOverview();
-  const [search, setSearch] = useState("");
-  const [onlyWarned, setOnlyWarned] = useState(false);
-  const [limit, setLimit] = useState(pageSize);
+  const { cards: shown, cardOf, groups, found, warned } = useOverview();
   const called = call && cardOf(call.group);
-  const wanted = foldForSearch(search.trim());
-  const groups = cards.filter(({ name }) => name !== everybody);
-  const warned = groups.filter(({ obstacle, disagreementCount }) => obstacle || disagreementCount > 0);
-  const found = (onlyWarned ? warned : groups).filter(({ name, title }) =>
-    foldForSearch(`${title} ${name}`).includes(wanted),
-  );
-  const first = new Set(found.slice(0, limit));
-  const shown = cards.filter((card) => first.has(card) || card === called || card.name === everybody);
+  const groupCount = groups.filter(({ name }) => name !== everybody).length;
   const toCard = (card: Card, index: number): ReactNode => (
     <GroupCard
       key={card.name}
@@ -105,7 +114,7 @@ function CardList({ call }: { readonly call: Call | undefined }) {
   );
   return (
     <div className={classes.cards}>
-      {groups.length > searchThreshold && (
+      {groupCount > searchThreshold && (
         <Group gap="sm">
           <TextInput
             type="search"
@@ -113,22 +122,23 @@ function CardList({ call }: { readonly call: Call | undefined }) {
             aria-label={say("may.search")}
             placeholder={say("may.search")}
             value={search}
-            onChange={(event) => setSearch(event.currentTarget.value)}
+            onChange={(event) => change({ search: event.currentTarget.value })}
+            maxLength={100}
           />
-          {(onlyWarned || warned.length > 0) && (
+          {(onlyWarned || warned > 0) && (
             <Checkbox
-              label={say("may.warned", { n: warned.length })}
+              label={say("may.warned", { n: warned })}
               checked={onlyWarned}
-              onChange={() => setOnlyWarned(!onlyWarned)}
+              onChange={() => change({ warned: !onlyWarned })}
             />
           )}
         </Group>
       )}
       {shown.slice(0, -1).map(toCard)}
-      {groups.length > 0 && found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
-      {found.length > limit && (
-        <Button variant="default" onClick={() => setLimit(limit + pageSize)}>
-          {say("may.more", { n: found.length - limit })}
+      {groupCount > 0 && found === 0 && <Text size="sm">{say("table.none")}</Text>}
+      {found > limit && (
+        <Button variant="default" onClick={() => change({ limit: limit + pageSize })}>
+          {say("may.more", { n: found - limit })}
         </Button>
       )}
       {shown.slice(-1).map(toCard)}
@@ -138,7 +148,7 @@ function CardList({ call }: { readonly call: Call | undefined }) {
 
 function AddGroupForm({ added }: { readonly added: (group: string) => void }) {
   const { say } = useWords();
-  const groups = useOverview().cards.filter(({ name }) => name !== everybody);
+  const groups = useOverview().groups.filter(({ name }) => name !== everybody);
   const form = useForm({ initialValues: { name: "", parent: "" } });
   const { name, parent } = form.values;
   const { choices, departmentOf } = useClassChoices(true);

@@ -77,10 +77,10 @@ export function RightSentences({ card }: CardProps) {
 /** Says at how many printers a group may print, unless that is so for its first parent too, or for all printers. */
 export function PrintersSentence({ card }: CardProps) {
   const { say } = useWords();
-  const { cardOf, printers } = useOverview();
+  const { groupOf, printers } = useOverview();
   const [parent] = card.parents;
   const n = card.openPrinters;
-  if (n === ((parent === undefined ? undefined : cardOf(parent))?.openPrinters ?? printers.length))
+  if (n === ((parent === undefined ? undefined : groupOf(parent))?.openPrinters ?? printers.length))
     return null;
   const label = say("may.printers.some", { n, total: printers.length });
   const word = (

@@ -130,12 +130,14 @@ function Answer({ answer, show }: Props & { readonly answer: TrialView }) {
 
 function Steps({ steps, show }: Props & Pick<TrialView, "steps">) {
   const { say } = useWords();
-  const { cardOf, cards } = useOverview();
+  const { groupOf, groups } = useOverview();
   return (
     <ol className={classes.steps}>
       {steps.map(({ outcome, title, sentence, code, facts: { group, rule } }) => {
         const Icon = { passed: IconCheck, asks: IconQuestionMark, refused: IconX }[outcome];
-        const card = group ? cardOf(String(group)) : cards.find(({ rules }) => rules.includes(String(rule)));
+        const card = group
+          ? groupOf(String(group))
+          : groups.find(({ rules }) => rules.includes(String(rule)));
         return (
           <li key={`${code} ${rule} ${sentence}`}>
             <span

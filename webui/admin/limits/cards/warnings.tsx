@@ -1,11 +1,15 @@
 // The warnings at the foot of a card, with the buttons that mend them.
+import { Skeleton } from "@mantine/core";
 import { IconAlertTriangle, IconBan } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
+import { callApi } from "../../../shared/api.ts";
+import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { Allowed } from "../../parts/permissions.tsx";
 import classes from "./cards.module.css";
-import { type CardProps, type Disagreement, everybody, useOverview } from "./overview.ts";
+import { type CardProps, type Disagreement, everybody, indexOverview, useOverview } from "./overview.ts";
 import { EmptyBudgetForm, PayerWordForm } from "./payer.tsx";
 import { ShareWordForm } from "./prices.tsx";
 import { QuotaWordForm } from "./quota.tsx";
@@ -118,7 +122,7 @@ function ObstacleButtons({ card }: CardProps) {
 
 function DisagreementWarning({ card, found }: CardProps & { readonly found: Disagreement }) {
   const { say } = useWords();
-  const winner = useOverview().cardOf(found.winner);
+  const winner = useOverview().groupOf(found.winner);
   if (!winner) return null;
   const { about, function: name = "print", never, freesOnlyThem, people: n } = found;
   const change = say("may.mend.change", { name: winner.title });
@@ -138,19 +142,37 @@ function DisagreementWarning({ card, found }: CardProps & { readonly found: Disa
         </Edit>
       ) : (
         <Edit about={about} of={winner.title} label={freesOnlyThem ? say("may.mend.allow", { n }) : change}>
-          {about === "right" && (
-            <RightWordForm
-              card={winner}
-              name={name}
-              mark={freesOnlyThem ? "no" : "never"}
-              place={listPlaces(winner, name, "never")[0]}
-            />
-          )}
-          {about === "quota" && <QuotaWordForm card={winner} />}
-          {about === "payer" && <PayerWordForm card={winner} />}
-          {about === "price" && <ShareWordForm card={winner} />}
+          <WinnerForm found={found} />
         </Edit>
       )}
     </Warning>
+  );
+}
+
+/** Changes the setting that wins a disagreement. Fetches its group's card if the page does not show it. */
+function WinnerForm({ found }: { readonly found: Disagreement }) {
+  const { about, function: name = "print", freesOnlyThem, winner } = found;
+  const shown = useOverview().cardOf(winner);
+  const { data, error } = useQuery({
+    queryKey: ["group-overview", "card", winner],
+    queryFn: ({ signal }) =>
+      callApi("GET /api/v1/limits/overview", { query: { limit: 0, include: winner }, signal }),
+    enabled: !shown,
+    // A form keeps the values with which it opened, so they must not come from the cache.
+    gcTime: 0,
+    meta: { isCostly: () => true },
+  });
+  const card = shown ?? (data && indexOverview(data).cardOf(winner));
+  if (!card) return error ? <ProblemNotice error={error} /> : <Skeleton h={120} />;
+  if (about === "quota") return <QuotaWordForm card={card} />;
+  if (about === "payer") return <PayerWordForm card={card} />;
+  if (about === "price") return <ShareWordForm card={card} />;
+  return (
+    <RightWordForm
+      card={card}
+      name={name}
+      mark={freesOnlyThem ? "no" : "never"}
+      place={listPlaces(card, name, "never")[0]}
+    />
   );
 }
