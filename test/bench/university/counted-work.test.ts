@@ -73,9 +73,10 @@ async function compareWork(
   let judged = 0;
   const findExcess = async (each: Case): Promise<string | undefined> => {
     const more = await count(each, large);
+    // Cases leave jobs and other records behind, so both universities go through all of them.
+    const less = await count(each, small);
     if (more.work < minJudgedWork) return undefined;
     judged++;
-    const less = await count(each, small);
     const allowed = maxGrowth * Math.max(1, more.lines / less.lines / scale);
     return more.work > allowed * less.work ? `${less.work} reads, then ${more.work}` : undefined;
   };

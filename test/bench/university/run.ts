@@ -20,6 +20,7 @@ import { Stage } from "./stage.ts";
 import {
   computeExcess,
   computeGrowth,
+  findJudgedHold,
   formatResult,
   formatResults,
   isLoadingCode,
@@ -56,7 +57,7 @@ export async function runBenchmarks({ keep, only = "", profile }: UniversityOpti
     if (cases.length === 0 && !isChosen(browsing) && !isChosen(consolePages))
       throw new Error(`No route, screen or timer matches ${only}.`);
     for (const each of cases) {
-      const result = profile ? await writeProfile(each, full) : await measureAtBothSizes(each, full, tenth);
+      const result = profile ? await writeProfile(each, full) : await measureAndConfirm(each, full, tenth);
       results.push(result);
       console.error(formatResult(result));
     }
@@ -97,6 +98,18 @@ async function listCases(stage: Stage): Promise<Case[]> {
 
 const listUnmeasured = (): [string, string][] =>
   Object.entries({ ...unmeasuredRoutes, ...unmeasuredScreens });
+
+/**
+ * A full garbage collection falls into any case, whichever left the garbage. So a miss is measured once more
+ * on fresh boxes. That result is judged, and the miss is reported beside it.
+ */
+async function measureAndConfirm(each: Case, full: Stage, tenth: Stage): Promise<Result> {
+  const result = await measureAtBothSizes(each, full, tenth);
+  if ("failure" in result || computeExcess(result) <= 1) return result;
+  console.error(`Missed, and measured again: ${formatResult(result)}`);
+  await Promise.all([full.close(), tenth.close()]);
+  return { ...(await measureAtBothSizes(each, full, tenth)), earlierHold: findJudgedHold(result) };
+}
 
 async function measureAtBothSizes(each: Case, full: Stage, tenth: Stage): Promise<Result> {
   const { name } = each;

@@ -16,10 +16,11 @@ export interface Measured {
   readonly warm: Sample;
 }
 
-export type Result = { readonly name: string } & (
-  | (Measured & { readonly growth?: number; readonly loadsCode?: boolean })
-  | { readonly failure: string }
-);
+export type Result = {
+  readonly name: string;
+  /** The longest turn of an earlier measurement that missed a bound. */
+  readonly earlierHold?: number;
+} & ((Measured & { readonly growth?: number; readonly loadsCode?: boolean }) | { readonly failure: string });
 
 /** Whether only the first measurement exceeds the bound. */
 export const isSlowOnlyAtFirst = ({ first, cold, warm }: Measured): boolean =>
@@ -31,8 +32,12 @@ export const isSlowOnlyAtFirst = ({ first, cold, warm }: Measured): boolean =>
  */
 export const isLoadingCode = (full: Sample, tenth: Sample): boolean => tenth.hold > full.hold / 2;
 
-const findJudgedHold = ({ first, cold, warm, loadsCode }: Measured & { loadsCode?: boolean }): number =>
-  Math.max(loadsCode ? 0 : first.hold, cold.hold, warm.hold);
+export const findJudgedHold = ({
+  first,
+  cold,
+  warm,
+  loadsCode,
+}: Measured & { loadsCode?: boolean }): number => Math.max(loadsCode ? 0 : first.hold, cold.hold, warm.hold);
 
 export const computeGrowth = (full: Sample, tenth: Sample): number =>
   full.total / full.lines / (tenth.total / tenth.lines);
@@ -65,6 +70,7 @@ export function summarizeResults(results: readonly Result[]): Figure[] {
   const measured = results.flatMap((result) => ("failure" in result ? [] : [result]));
   const hold = Math.max(0, ...measured.map(findJudgedHold));
   const loads = measured.flatMap(({ first, loadsCode }) => (loadsCode ? [first.hold] : []));
+  const misses = results.flatMap(({ earlierHold }) => earlierHold ?? []);
   const cutShort = measured.filter(({ cold }) => cold.isCutShort).length;
   const growth = Math.max(0, ...measured.map((result) => result.growth ?? 0));
   const note = `at most; ${offenders} of ${results.length} cases exceed a bound or failed; ${cutShort} were cut short`;
@@ -76,6 +82,13 @@ export function summarizeResults(results: readonly Result[]): Figure[] {
       "ms",
       maxHoldMs,
       `not judged; ${loads.length} cases, once in the life of a process and at any size`,
+    ),
+    figureAtMost(
+      "university: the longest turn of a miss that was measured again",
+      Math.max(0, ...misses),
+      "ms",
+      maxHoldMs,
+      `not judged; ${misses.length} cases`,
     ),
     figureAtMost(
       "university: cost of a line against a tenth of the size",

@@ -45,7 +45,7 @@ const joinGroup: Recipe = async (campus) => ({
 });
 /** Requests slips for one person in a hundred at once. */
 const slips: Recipe = ({ size }) => ({
-  body: { logins: countTo(size.people / 100).map((n) => loginOf(n + 10)), again: true },
+  body: { logins: countTo(Math.ceil(size.people / 100)).map((n) => loginOf(n + 10)), again: true },
 });
 
 async function giveCard(campus: Campus): Promise<{ login: string; number: string; card: string }> {
