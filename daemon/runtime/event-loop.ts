@@ -87,3 +87,21 @@ export const mapInTurns = <Item, Result>(
   convert: (item: Item) => Result,
   signal?: AbortSignal,
 ): Promise<Result[]> => finishInTurns(mapInSteps(items, convert), signal);
+
+/** Like `Array.flatMap`, in turns. */
+export async function flatMapInTurns<Item, Result>(
+  items: Iterable<Item>,
+  convert: (item: Item) => Result | readonly Result[],
+): Promise<Result[]> {
+  return (await mapInTurns(items, convert)).flat() as Result[];
+}
+
+/** Like `Array.filter`, in turns. */
+export async function filterInTurns<Item>(
+  items: Iterable<Item>,
+  fits: (item: Item) => boolean,
+): Promise<Item[]> {
+  const found: Item[] = [];
+  await mapInTurns(items, (item) => fits(item) && found.push(item));
+  return found;
+}

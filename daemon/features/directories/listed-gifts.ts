@@ -3,6 +3,7 @@ import type { Core } from "../../core.ts";
 import { findGrantPlan, yearlyAmount } from "../../domain/grant-plan.ts";
 import type { Membership } from "../../domain/group-nesting.ts";
 import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 
 type Terms = Membership & { readonly limited?: boolean | undefined };
 
@@ -13,15 +14,18 @@ export interface TermsChange {
 }
 
 /** Adds up `credits` and what the changes give by regular grants, and notes whether one lifts a credit limit. */
-export function measureGifts(
+export async function measureGifts(
   { accounting }: Pick<Core, "accounting">,
   changes: readonly TermsChange[],
   credits: readonly number[],
-): Required<Pick<ActSize, "amount">> & Pick<ActSize, "unlimited"> {
+): Promise<Required<Pick<ActSize, "amount">> & Pick<ActSize, "unlimited">> {
   const plans = accounting.query({ name: "grant-plans" });
   const yearly = (member: Terms | undefined): number =>
     yearlyAmount(findGrantPlan(plans, accounting.query({ name: "groups-of", member })));
-  const raises = changes.map(({ before, after }) => yearly(inheritTerms(after, before)) - yearly(before));
+  const raises = await mapInTurns(
+    changes,
+    ({ before, after }) => yearly(inheritTerms(after, before)) - yearly(before),
+  );
   const isUnlimited = changes.some(
     ({ before, after }) => after.limited === false && before?.limited !== false,
   );

@@ -21,7 +21,7 @@ export interface Sample extends Cost {
  * The benchmark stops waiting for an action after this much processor time in total, or `maxHoldMs` in one
  * turn.
  */
-const maxTotalMs = 1000 * Number(process.env["QUOIN_BENCH_SECONDS"] ?? 15);
+const maxTotalMs = 1000 * Number(process.env["QUOIN_BENCH_SECONDS"] ?? 300);
 const maxHoldMs = 5_000;
 const watchEveryMs = 500;
 

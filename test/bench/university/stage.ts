@@ -1,16 +1,21 @@
 // Runs a probed box on a copy of the furnished data, and measures cases on it.
 import { errorMessage } from "../../../daemon/domain/error-message.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
 import { type Campus, changeSomething, openCampus } from "./campus.ts";
 import type { Case } from "./case.ts";
 import { copyFurnished } from "./furnished-data.ts";
 import { askProbe, measureAct, type Sample, startProbedBox } from "./probe.ts";
 import { prepareSettings } from "./settings.ts";
+import { leaveTerminal } from "./recipes/props.ts";
 import type { Size } from "./size.ts";
 import { type Measured, maxHoldMs, minJudgedMs } from "./verdict.ts";
 
 /** An act that costs more than this is measured once. */
 const longMs = 1_500;
+
+/** By then a terminal has begun to list its jobs again after a change. That work is not the case's. */
+const relistMs = 120;
 
 const takeLesser = (a: Sample, b: Sample): Sample => ({
   ...b,
@@ -50,8 +55,13 @@ export class Stage {
 
   async sample(each: Case, state: "cold" | "warm", profile?: string): Promise<Sample> {
     const { box, campus } = await this.open();
+    // A terminal at which an earlier case has signed in would list its jobs again after every change.
+    await leaveTerminal(campus, { willShowCard: false });
     const act = await each.prepare(campus);
-    if (state === "cold") await changeSomething(campus);
+    if (state === "cold") {
+      await changeSomething(campus);
+      await systemClock.sleep(relistMs);
+    }
     if (profile) await askProbe(box, "profile");
     const sample = await measureAct(box, act);
     if (profile) await askProbe(box, "save", profile);

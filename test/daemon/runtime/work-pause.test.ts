@@ -1,7 +1,6 @@
 // Tests that long work waits for a release, and that no number of releases starves it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setImmediate } from "node:timers/promises";
 import { maxPauseMs, WorkPause } from "../../../daemon/runtime/work-pause.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
@@ -9,7 +8,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 async function measureWait(clock: ManualClock, pause: WorkPause): Promise<number> {
   const start = clock.monotonic();
   const isOver = pause.wait().then(() => true);
-  while (!(await Promise.race([isOver, setImmediate(false)]))) clock.advance(1);
+  while (!(await Promise.race([isOver, new Promise(setImmediate)]))) clock.advance(1);
   return clock.monotonic() - start;
 }
 

@@ -10,7 +10,11 @@ import type { YearPreview } from "./school-year.ts";
 import type { ImportRecord } from "./undo-records.ts";
 
 /** `increase` is the net change of all balances. Debts in the list must not hide the credit that it gives. */
-function measurePlan(core: Core, { plan }: ImportPreview, increase: number): Omit<ActSize, "kind"> {
+async function measurePlan(
+  core: Core,
+  { plan }: ImportPreview,
+  increase: number,
+): Promise<Omit<ActSize, "kind">> {
   const debts = -sumMoney(plan.credited.map(({ credit = 0 }) => Math.min(0, credit)));
   const changes = [
     ...plan.added.map((after) => ({ after })),
@@ -19,7 +23,7 @@ function measurePlan(core: Core, { plan }: ImportPreview, increase: number): Omi
   const needsProof = debts > maxWithoutProof || plan.changed.some(({ user, to }) => changesSignIn(user, to));
   return {
     people: changes.length,
-    ...measureGifts(core, changes, [increase + debts]),
+    ...(await measureGifts(core, changes, [increase + debts])),
     ...(needsProof ? { needsProof } : {}),
   };
 }
@@ -27,26 +31,26 @@ function measurePlan(core: Core, { plan }: ImportPreview, increase: number): Omi
 const changesSignIn = (user: User, { email, logins = [] }: Pick<User, "email" | "logins">): boolean =>
   (email !== undefined && email !== user.email) || logins.some((login) => !user.logins?.includes(login));
 
-export function measureImport(core: Core, preview: ImportPreview): ActSize {
+export async function measureImport(core: Core, preview: ImportPreview): Promise<ActSize> {
   const { before = 0, after = 0 } = preview.credit ?? {};
-  return { kind: "import", ...measurePlan(core, preview, after - before) };
+  return { kind: "import", ...(await measurePlan(core, preview, after - before)) };
 }
 
-export function measureSchoolYear(core: Core, preview: YearPreview): ActSize {
-  const size = measurePlan(core, preview, preview.after.credit - preview.before.credit);
+export async function measureSchoolYear(core: Core, preview: YearPreview): Promise<ActSize> {
+  const size = await measurePlan(core, preview, preview.after.credit - preview.before.credit);
   return { kind: "school-year", ...size, people: size.people + preview.leavers.length };
 }
 
 /** Measures what undoing an import gives back: imported debts, former groups and unlimited credit. */
-export function measureUndo(core: Core, { changed, credits = [] }: ImportRecord): ActSize {
+export async function measureUndo(core: Core, { changed, credits = [] }: ImportRecord): Promise<ActSize> {
   const changes = changed.map(({ before, after }) => ({ before: after, after: before }));
   return {
     kind: "import",
     people: 0,
-    ...measureGifts(
+    ...(await measureGifts(
       core,
       changes,
       credits.map(({ amount }) => -amount),
-    ),
+    )),
   };
 }

@@ -13,6 +13,7 @@ import {
 } from "../../../domain/person-fields.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/user.ts";
+import { flatMapInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { type Random, uuidv7 } from "../../../runtime/random.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
@@ -129,7 +130,7 @@ export class PeopleImporter {
     const plan = refuseUnfitCredit(planned.plan, terms);
     if (plan.credited.length > 0) await this.#deps.caughtUp();
     const credit =
-      plan.credited.length === 0 ? {} : { credit: this.#credits.sums(plan.credited, choices.from) };
+      plan.credited.length === 0 ? {} : { credit: await this.#credits.sums(plan.credited, choices.from) };
     return { ...planned, plan, terms, ...credit };
   }
 
@@ -142,14 +143,18 @@ export class PeopleImporter {
     if (isRefusal(preview)) return preview;
     const { plan, terms, reading } = preview;
     if (reading.needsColumns) return refuse("bad-input", { field: "file", detail: "list-no-login" });
-    const keySteps = this.#planKeys(plan);
+    const keySteps = await this.#planKeys(plan);
     const steps = [
-      ...plan.added.map((row) => this.#planAddition(row)),
-      ...plan.changed.map(({ user, to }) => this.#planChange(user, to)),
+      ...(await mapInTurns(plan.added, (row) => this.#planAddition(row))),
+      ...(await mapInTurns(plan.changed, ({ user, to }) => this.#planChange(user, to))),
     ];
     const id = uuidv7(this.#deps.clock.now(), this.#deps.random);
-    const credits = this.#creditsOf(plan, steps, choices.from);
-    const record = { ...recordOf([...steps, ...keySteps]), credits: credits.map(({ due }) => due), terms };
+    const credits = await this.#creditsOf(plan, steps, choices.from);
+    const record = {
+      ...(await recordOf([...steps, ...keySteps])),
+      credits: credits.map(({ due }) => due),
+      terms,
+    };
     return this.#deps.records.during(id, record, async () => {
       const refused = [...plan.refused];
       const newcomers: PersonRow[] = [];
@@ -182,7 +187,7 @@ export class PeopleImporter {
         if (refusal) refused.push({ row: row.row, why, what: row.login });
       });
       const { unchanged } = plan;
-      const after = this.#credits.sums(plan.credited, choices.from).before;
+      const { before: after } = await this.#credits.sums(plan.credited, choices.from);
       const credit = preview.credit ? { credit: { ...preview.credit, after } } : {};
       return {
         ...credit,
@@ -252,8 +257,8 @@ export class PeopleImporter {
   }
 
   /** Plans to store the keys of people who are otherwise up to date, so that a later list finds them. */
-  #planKeys({ same }: ImportPlan): readonly PersonStep[] {
-    return same.flatMap((row) => {
+  #planKeys({ same }: ImportPlan): Promise<readonly PersonStep[]> {
+    return flatMapInTurns(same, (row) => {
       const user = row.listKeys && this.#deps.accounting.query({ name: "user-by-login", login: row.login });
       return user && String(user.listKeys) !== String(row.listKeys) ? [this.#planChange(user, row)] : [];
     });
@@ -261,7 +266,7 @@ export class PeopleImporter {
 
   #creditsOf({ credited }: ImportPlan, steps: readonly PersonStep[], from: string) {
     const people = new Map(steps.map(({ row, user }) => [row.login, user]));
-    return credited.flatMap((row) => {
+    return flatMapInTurns(credited, (row) => {
       const user =
         people.get(row.login) ?? this.#deps.accounting.query({ name: "user-by-login", login: row.login })?.id;
       const due = user && this.#credits.due(user, row, from);
@@ -423,14 +428,14 @@ export class PeopleImporter {
   }
 }
 
-const recordOf = (steps: readonly PersonStep[]): ImportRecord => ({
-  added: steps.flatMap(({ isNew, user }) => (isNew ? [user] : [])),
-  changed: steps.flatMap(({ profile }) => (profile ? [profile] : [])),
-  cards: steps.flatMap(({ isNew, user, cards }) =>
+const recordOf = async (steps: readonly PersonStep[]): Promise<ImportRecord> => ({
+  added: await flatMapInTurns(steps, ({ isNew, user }) => (isNew ? [user] : [])),
+  changed: await flatMapInTurns(steps, ({ profile }) => (profile ? [profile] : [])),
+  cards: await flatMapInTurns(steps, ({ isNew, user, cards }) =>
     isNew ? [] : cards.map(({ index }) => ({ user, index })),
   ),
-  codes: steps.flatMap(({ isNew, code }) => (isNew || !code ? [] : [code])),
-  pins: steps.flatMap(({ isNew, pin, user }) => (isNew || !pin ? [] : [user])),
+  codes: await flatMapInTurns(steps, ({ isNew, code }) => (isNew || !code ? [] : [code])),
+  pins: await flatMapInTurns(steps, ({ isNew, pin, user }) => (isNew || !pin ? [] : [user])),
 });
 
 const partOf = (user: ProfilePart, keys: ProfilePart): ProfilePart =>

@@ -1,6 +1,7 @@
-// Extends an import plan so that everyone in the list, new or existing, joins a given group. Pure.
+// Extends an import plan so that everyone in the list, new or existing, joins a given group.
 import { includesGroup, type Membership } from "../../../domain/group-nesting.ts";
 import type { User } from "../../../domain/user.ts";
+import { flatMapInTurns, inTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import { type ImportPlan, isChange, type KnownPeople, type PersonRow } from "./user-import-plan.ts";
 
 interface Joining {
@@ -14,11 +15,11 @@ interface Joining {
  * Puts the users of a planned import into `group`, except those who have left, those who come from a directory, and
  * those whose class is in the group already.
  */
-export function addGroupToPlan(
+export async function addGroupToPlan(
   plan: ImportPlan,
   { group, isForAll, people }: Joining,
   groupsOf: (member: Membership) => readonly string[],
-): ImportPlan {
+): Promise<ImportPlan> {
   const isOutside = (row: PersonRow, { groups, department, sources = [] }: Partial<User>): boolean =>
     !row.isOff &&
     (isForAll || row.groups === undefined) &&
@@ -29,22 +30,23 @@ export function addGroupToPlan(
     );
   const withGroup = (row: PersonRow, user: Partial<User>): PersonRow =>
     isOutside(row, user) ? { ...row, groups: [...(row.groups ?? user.groups ?? []), group] } : row;
-  const joiners = plan.same.flatMap((row) => {
+  const joiners = await flatMapInTurns(plan.same, (row) => {
     const user = people.byLogin(row.login);
     return user && isOutside(row, user) ? [{ user, to: withGroup(row, user) }] : [];
   });
   const moved = new Set(joiners.map(({ to }) => to.row));
-  const changes = plan.changed.map(({ user, to }) => ({ user, to: withGroup(to, user) }));
-  // A row that names its groups differed from an account that had only joined the group before.
-  const changed = [...changes.filter(({ user, to }) => isChange(user, to, people)), ...joiners];
-  const same = [
-    ...plan.same.filter(({ row }) => !moved.has(row)),
-    ...changes.flatMap(({ user, to }) => (isChange(user, to, people) ? [] : [to])),
-  ];
+  const changed: ImportPlan["changed"][number][] = [];
+  const same = plan.same.filter(({ row }) => !moved.has(row));
+  for await (const { user, to: listed } of inTurns(plan.changed)) {
+    const to = withGroup(listed, user);
+    // A row that names its groups differed from an account that had only joined the group before.
+    if (isChange(user, to, people)) changed.push({ user, to });
+    else same.push(to);
+  }
   return {
     ...plan,
-    added: plan.added.map((row) => withGroup(row, {})),
-    changed,
+    added: await mapInTurns(plan.added, (row) => withGroup(row, {})),
+    changed: [...changed, ...joiners],
     same,
     unchanged: same.length,
   };

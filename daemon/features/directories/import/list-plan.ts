@@ -2,6 +2,7 @@
 import type { Accounting } from "../../../accounting.ts";
 import { normalizeLogin } from "../../../domain/login.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { flatMapInTurns } from "../../../runtime/event-loop.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
@@ -79,7 +80,8 @@ export async function planList(
     people,
   };
   const endsBy = keepsListedGroups ? Number.POSITIVE_INFINITY : clock.now();
-  const keptEnds = [...plan.changed.map(({ to }) => to), ...plan.same].flatMap(({ login, endsAt, isOff }) => {
+  const knownRows = [...plan.changed.map(({ to }) => to), ...plan.same];
+  const keptEnds = await flatMapInTurns(knownRows, ({ login, endsAt, isOff }) => {
     const end = people.byLogin(login)?.endsAt;
     return !isOff && endsAt === undefined && end !== undefined && end <= endsBy ? [login] : [];
   });
@@ -91,7 +93,7 @@ export async function planList(
     plan:
       group === ""
         ? plan
-        : addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member })),
+        : await addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member })),
     reading: {
       sheets,
       sheet,

@@ -5,6 +5,7 @@ import { type CommandId, undoIdOf, type UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { type Money, money } from "../../../domain/money.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import { inTurns } from "../../../runtime/event-loop.ts";
 import { bookCredit, type CreditTerms, undoCredit } from "../../credit/index.ts";
 import { type CreditChoice, canBook } from "../credit-choice.ts";
 import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
@@ -48,11 +49,11 @@ export class OpeningCredits {
   }
 
   /** Computes the totals for the rows in `people`. Credit that was already imported is not counted again. */
-  sums(people: readonly PersonRow[], from: string): CreditSums {
+  async sums(people: readonly PersonRow[], from: string): Promise<CreditSums> {
     let listed = 0;
     let before = 0;
     let toBook = 0;
-    for (const { login, credit = 0 } of people) {
+    for await (const { login, credit = 0 } of inTurns(people)) {
       const user = this.#deps.accounting.query({ name: "user-by-login", login });
       listed += credit;
       before += user ? this.#balance(user.id) : 0;

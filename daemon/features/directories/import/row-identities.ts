@@ -6,7 +6,7 @@ import { includesGroup } from "../../../domain/group-nesting.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import { normalizeLogin } from "../../../domain/login.ts";
 import type { PersonSource, User } from "../../../domain/user.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
+import { inTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
 import { cellsOfField } from "../../../runtime/sheets/table.ts";
 import { listKeysFrom } from "../../../state/feature-levels.ts";
@@ -163,7 +163,7 @@ async function findOrMakeLogins(
   const matches = await matchPeople([...wanted.keys()], {
     accounts,
     decided: new Map([
-      ...listDecided(named, choices, byLogin),
+      ...(await listDecided(named, choices, byLogin)),
       ...listAlreadyAdded(wanted.keys(), choices, accounts),
     ]),
     byWantedLogin: (person) =>
@@ -259,14 +259,12 @@ function listDecided(
   named: ReadRows["named"],
   { same }: IdentityChoices,
   byLogin: ByLogin,
-): Map<number, Match> {
+): Promise<readonly (readonly [number, Match])[]> {
   const logins = [...(same ?? []), ...[...named].map(([{ row }, login]) => [row, login] as const)];
-  return new Map(
-    logins.map(([row, login]) => {
-      const user = byLogin(login);
-      return [row, user ? { kind: "chosen", user } : { kind: "new" }];
-    }),
-  );
+  return mapInTurns(logins, ([row, login]): [number, Match] => {
+    const user = byLogin(login);
+    return [row, user ? { kind: "chosen", user } : { kind: "new" }];
+  });
 }
 
 /** The answer "a new person" adds them once: a second import finds their name with their birth date or number. */

@@ -10,6 +10,7 @@ import type { Quota } from "../../../domain/quota.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { foldForSearch } from "../../../domain/search-text.ts";
 import { isUserActive, type User } from "../../../domain/user.ts";
+import { filterInTurns, flatMapInTurns, inTurns, yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { readUploadBytes } from "../../../runtime/sheets/sheet-reader.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import type {
@@ -61,7 +62,7 @@ interface SchoolYearDeps extends OpeningCreditDeps {
 }
 
 /** Users read per query. */
-const usersPerPage = 1_000;
+const usersPerPage = 200;
 
 export class SchoolYear {
   readonly #deps: SchoolYearDeps;
@@ -80,19 +81,24 @@ export class SchoolYear {
     const rows = rowsOf(preview);
     const { mentioned, needsColumns } = preview.reading;
     const listed = new Set([...listAllRows(preview).map(({ login }) => login), ...mentioned]);
-    const members = this.#members(group);
+    const members = await this.#members(group);
     const leavers =
       leaveAt === undefined || needsColumns
         ? []
         : members.filter((user) => mayLeave(user) && !listed.has(user.login));
-    const before = this.#sums(members, rows);
+    const before = await this.#sums(members, rows);
     const opening = (preview.credit?.after ?? 0) - (preview.credit?.before ?? 0);
     const memberLogins = new Set(members.map(({ login }) => login));
-    const joining = rows.filter((row) => !memberLogins.has(row.login) && this.#isIn(group, row)).length;
+    const joining = await filterInTurns(
+      rows,
+      (row) => !memberLogins.has(row.login) && this.#isIn(group, row),
+    );
     const ended = preview.plan.changed.filter(({ to }) => to.isOff && memberLogins.has(to.login)).length;
-    const people = before.people + joining - leavers.length - ended;
+    const people = before.people + joining.length - leavers.length - ended;
     if (grant) await this.#deps.caughtUp();
-    const granted = grant ? rows.filter(({ login }) => this.#isDue(login, grant.until)).length : 0;
+    const granted = grant
+      ? (await filterInTurns(rows, ({ login }) => this.#isDue(login, grant.until))).length
+      : 0;
     const after = { people, credit: before.credit + opening + granted * (grant?.amount ?? 0) };
     return { ...preview, leavers, granted, before, after };
   }
@@ -105,7 +111,7 @@ export class SchoolYear {
     if (isRefusal(preview)) return preview;
     const imported = await importer.run(asSingleChunk(bytes), by, { ...choices, keepsListedGroups: true });
     if (isRefusal(imported)) return imported;
-    const year = this.#recordOf(preview, choices);
+    const year = await this.#recordOf(preview, choices);
     await records.extend(imported.id, { year });
     let left = 0;
     let granted = 0;
@@ -125,12 +131,11 @@ export class SchoolYear {
     });
     if (year.quota)
       await accounting.execute({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
-    const stays = this.#members(choices.group).filter(
-      ({ endsAt }) => endsAt === undefined || endsAt !== choices.leaveAt,
-    );
+    const members = await this.#members(choices.group);
+    const stays = members.filter(({ endsAt }) => endsAt === undefined || endsAt !== choices.leaveAt);
     const after = {
       people: stays.length,
-      credit: this.#sums(this.#members(choices.group), rowsOf(preview)).credit,
+      credit: (await this.#sums(members, rowsOf(preview))).credit,
     };
     return { ...imported, left, granted, before: preview.before, after };
   }
@@ -189,11 +194,12 @@ export class SchoolYear {
   #grantIdFor = (user: UserId, until: string): string | undefined =>
     nextCreditCommandId(this.#deps.isBooked, `year.${until}.${user}`);
 
-  #recordOf(preview: YearPreview, { group, leaveAt = 0, grant, quota }: YearChoices): YearRecord {
-    const { accounting, zone } = this.#deps;
-    const people = rowsOf(preview).flatMap(
-      ({ login }) => accounting.query({ name: "user-by-login", login }) ?? [],
-    );
+  async #recordOf(
+    preview: YearPreview,
+    { group, leaveAt = 0, grant, quota }: YearChoices,
+  ): Promise<YearRecord> {
+    const { zone } = this.#deps;
+    const people = await this.#findUserIds(rowsOf(preview));
     const before = this.#quotaOf(group);
     const after: Quota | undefined = quota && {
       owner: { kind: "group", name: group },
@@ -206,7 +212,7 @@ export class SchoolYear {
       leaveAt,
       leavers: preview.leavers.map(({ id: user, endsAt }) => ({ user, ...defined({ endsAt }) })),
       grants: grant
-        ? people.flatMap(({ id: user }) => {
+        ? await flatMapInTurns(people, (user) => {
             const id = this.#grantIdFor(user, grant.until);
             return id === undefined
               ? []
@@ -225,7 +231,7 @@ export class SchoolYear {
   #isIn = (group: string, member: Membership): boolean =>
     includesGroup(this.#deps.accounting.query({ name: "groups-of", member }), group);
 
-  #members(group: string): readonly User[] {
+  async #members(group: string): Promise<readonly User[]> {
     const { accounting, now } = this.#deps;
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
@@ -237,17 +243,24 @@ export class SchoolYear {
       );
       after = page.at(-1)?.id;
       if (page.length < usersPerPage) return found;
+      await yieldToEventLoop();
     }
   }
 
-  #sums(members: readonly User[], rows: readonly PersonRow[]): YearSums {
-    const { accounting } = this.#deps;
-    const listed = rows.flatMap(({ login }) => accounting.query({ name: "user-by-login", login })?.id ?? []);
-    const people = new Set([...members.map(({ id }) => id), ...listed]);
-    const credit = [...people].reduce(
-      (sum, user) => sum + (accounting.query({ name: "user-credit", user })?.balance ?? 0),
-      0,
+  #findUserIds = (rows: readonly PersonRow[]): Promise<UserId[]> =>
+    flatMapInTurns(
+      rows,
+      ({ login }) => this.#deps.accounting.query({ name: "user-by-login", login })?.id ?? [],
     );
+
+  async #sums(members: readonly User[], rows: readonly PersonRow[]): Promise<YearSums> {
+    const { accounting } = this.#deps;
+    const listed = await this.#findUserIds(rows);
+    const people = new Set<UserId>();
+    for await (const user of inTurns([...members.map(({ id }) => id), ...listed])) people.add(user);
+    let credit = 0;
+    for await (const user of inTurns(people))
+      credit += accounting.query({ name: "user-credit", user })?.balance ?? 0;
     return { people: members.length, credit };
   }
 }

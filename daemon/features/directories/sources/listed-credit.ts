@@ -52,10 +52,10 @@ export async function measureUploadedList(
 
 type DueGifts = Awaited<ReturnType<DirectoriesContext["sources"]["dueGifts"]>>;
 
-function sizeOf(context: DirectoriesContext, due: readonly DueGifts[]): ActSize | undefined {
+async function sizeOf(context: DirectoriesContext, due: readonly DueGifts[]): Promise<ActSize | undefined> {
   const credits = due.flatMap((each) => each.credits);
   const changes = due.flatMap((each) => each.changes);
-  const gifts = measureGifts(context, changes, credits);
+  const gifts = await measureGifts(context, changes, credits);
   return gifts.amount > 0 || gifts.unlimited
     ? { kind: "import", people: credits.length, ...gifts }
     : undefined;

@@ -2,6 +2,7 @@
 // changed or gone, and whether suspiciously many have left. Pure.
 
 import type { UserId } from "../../../domain/ids.ts";
+import type { LongWork } from "../../../domain/long-work.ts";
 import type { SourceRun } from "../../../domain/user-source.ts";
 import type { CheckedPerson, FoundPerson, PersonProblem } from "./source-person.ts";
 
@@ -93,13 +94,14 @@ export class SourceComparison {
    * Lists the users who have disappeared from the source or are disabled in it. A disappearance can be
    * detected only if the whole source was read (`full`).
    */
-  leavers(full: boolean): readonly KnownPerson[] {
+  *leavers(full: boolean): LongWork<readonly KnownPerson[]> {
     const isMissing = (id: string): boolean => !this.#seenIds.has(id) && !this.#staying.has(id);
-    return this.#known
-      .entries()
-      .filter(([id, { isGone }]) => !isGone && (this.#disabled.has(id) || (full && isMissing(id))))
-      .map(([, person]) => person)
-      .toArray();
+    const leavers: KnownPerson[] = [];
+    for (const [id, person] of this.#known) {
+      if (!person.isGone && (this.#disabled.has(id) || (full && isMissing(id)))) leavers.push(person);
+      yield;
+    }
+    return leavers;
   }
 }
 

@@ -14,7 +14,7 @@ import {
   type Source,
   type SourceRun,
 } from "../../../domain/user-source.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
+import { finishInTurns, inTurns } from "../../../runtime/event-loop.ts";
 import type { Log } from "../../../runtime/log.ts";
 import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
@@ -149,7 +149,7 @@ export class SourceRuns {
     const compared = await this.#compare(source, true).finally(() => this.#progress.delete(source.name));
     if (isSourceProblem(compared)) return compared;
     const { comparison, known } = compared;
-    const left = comparison.leavers(listsEverybody(source));
+    const left = await finishInTurns(comparison.leavers(listsEverybody(source)));
     const run = this.#deps.accounting.query({ name: "run", source: source.name });
     return {
       read: comparison.read,
@@ -317,7 +317,9 @@ export class SourceRuns {
     const { comparison, known, units, titles, sender: by = requester } = compared;
     const problems = comparison.problems.slice(0, maxProblems);
     this.#problems.set(source.name, problems);
-    const leaving = comparison.leavers((full || compared.isWhole) && listsEverybody(source));
+    const leaving = await finishInTurns(
+      comparison.leavers((full || compared.isWhole) && listsEverybody(source)),
+    );
     const needsConfirmation =
       leaving.length > leavers && hasTooManyLeavers(leaving.length, countPresent(known), run.left);
     const changed = needsConfirmation ? withoutReplacements(comparison.changed, leaving) : comparison.changed;
