@@ -74,6 +74,8 @@ export class Copiers {
   readonly #sessions = new Set<TerminalSession>();
   #isClosed = false;
   readonly #unfollow: () => void;
+  /** Stay open while a copier restarts, because a file with everybody's codes takes long to read. */
+  readonly #files = new Map<CopierName, CopierFile>();
 
   constructor(parts: CopiersParts) {
     this.#parts = parts;
@@ -226,14 +228,19 @@ export class Copiers {
   /** Stops a copier, then restarts it with its latest configuration if it still has one. */
   async #restart(name: CopierName, running: RunningCopier, isStillCounted: boolean): Promise<void> {
     await stopCopier(running);
-    if (!isStillCounted) await running.point.bookRest().catch(() => undefined);
+    if (!isStillCounted) {
+      await running.point.bookRest().catch(() => undefined);
+      this.#files.delete(name);
+    }
     this.#stopping.delete(name);
     if (!this.#isClosed) this.#sync();
   }
 
   #start(copier: Copier): void {
     const { data, accounting, box, log } = this.#parts;
-    const file = CopierFile.open(join(data, "copiers", `${copier.name}.json`));
+    const file =
+      this.#files.get(copier.name) ?? CopierFile.open(join(data, "copiers", `${copier.name}.json`));
+    this.#files.set(copier.name, file);
     const { meter, ...devices } = this.#createMeter(copier, file);
     const point = new CopierPoint({
       ...this.#parts,
