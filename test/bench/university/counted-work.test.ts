@@ -21,6 +21,8 @@ import { unmeasuredRoutes } from "./unmeasured.ts";
 const scale = 4;
 /** Work in proportion to the size grows fourfold, and work that pairs two things sixteenfold. */
 const maxGrowth = 7;
+/** This answer itself pairs two things: it has the price of each job at each printer. */
+const listsPairs = "GET /me/jobs";
 /** Smaller counts are not judged, because they depend on what a cache happens to hold. */
 const minJudgedWork = 150;
 
@@ -77,8 +79,11 @@ async function compareWork(
     const less = await count(each, small);
     if (more.work < minJudgedWork) return undefined;
     judged++;
-    const allowed = maxGrowth * Math.max(1, more.lines / less.lines / scale);
-    return more.work > allowed * less.work ? `${less.work} reads, then ${more.work}` : undefined;
+    const allowed =
+      each.name === listsPairs ? scale ** 2 : maxGrowth * Math.max(1, more.lines / less.lines / scale);
+    return more.work > allowed * less.work
+      ? `${less.work} reads for ${less.lines} lines, then ${more.work} for ${more.lines}`
+      : undefined;
   };
   const problems: string[] = [];
   for (const each of listCases(large)) {
