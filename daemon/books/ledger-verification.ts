@@ -41,7 +41,7 @@ const rowsPerSlice = 50;
  * Number of legs (a ledger row's amounts, one per account) summed in SQL before yielding to other work: about
  * 5 ms.
  */
-const legsPerSlice = 20_000;
+const legsPerSlice = 5_000;
 /**
  * Seeking the next account takes about as long as summing this many legs (a ledger row's amounts, one per
  * account).
