@@ -68,6 +68,8 @@ export interface Core {
    * clients. The HTTP server calls it before every handler.
    */
   readonly catchUp: CatchUp;
+  /** Resolves once the people are indexed after a start. A query that comes earlier finishes that in one turn. */
+  readonly indexed: Promise<void>;
   /** Tells whether this box is cut off from its cluster. */
   readonly cutOff: CutOff;
   readonly secrets: Pick<

@@ -88,7 +88,6 @@ export function startLedgerMaintenance(parts: MaintenanceParts): { keeper: Keepe
     log,
   });
   shutdown.add("trimming", () => trimming.stop());
-  void accounting.learnPeople(() => clock.sleep(0));
   return { keeper, verifier };
 }
 

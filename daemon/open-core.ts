@@ -1,5 +1,6 @@
 // Opens the core of a box for `daemon/box.ts`, and registers each part for the shutdown.
 import { ProxyWatch } from "./runtime/proxy-watch.ts";
+import { yieldToEventLoop } from "./runtime/event-loop.ts";
 import { join } from "node:path";
 import type { Config } from "../config/index.ts";
 import about from "../package.json" with { type: "json" };
@@ -113,6 +114,7 @@ export async function openCore(parts: CoreParts) {
     currency,
     zone: zoneOf(config),
     accounting,
+    indexed: accounting.learnPeople(yieldToEventLoop),
     books: createLedgerReader({ ...ledger, reporting, accounting, clock }),
     cutOff: createCutOffStatus(access),
     secrets,

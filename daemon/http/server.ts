@@ -218,7 +218,9 @@ function mountRoute(
       const scopedContext = restrictToCaller(callerContext, principal, permissionOf(request));
       const fullCall = { ...call, ...document, ...passphrase } as unknown as Call<Route>;
       noteRequest(request, { isScoped: scopedContext.scope !== undefined });
-      if (method === "GET" && route.who === "operator") await longWorkPause.wait();
+      // The console gives way to printing, after a start and during a release.
+      if (method === "GET" && route.who === "operator" && principal.kind === "person")
+        await Promise.all([context.indexed, longWorkPause.wait()]);
       await context.catchUp();
       const handle = (_: Core, admitted: Call<Route>) =>
         watchRequest(context, request).serve(() =>

@@ -381,6 +381,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     books: fakeBooks(world, readers),
     proxyWatch: new ProxyWatch(clock),
     catchUp: () => Promise.resolve(),
+    indexed: Promise.resolve(),
     release: async ({ id, job, printer, shown, by }) => {
       const reserved = await propose({
         name: "reserve",
