@@ -8,7 +8,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 async function measureWait(clock: ManualClock, pause: WorkPause): Promise<number> {
   const start = clock.monotonic();
   const isOver = pause.wait().then(() => true);
-  while (!(await Promise.race([isOver, new Promise(setImmediate)]))) clock.advance(1);
+  while ((await Promise.race([isOver, new Promise(setImmediate)])) !== true) clock.advance(1);
   return clock.monotonic() - start;
 }
 
