@@ -1,5 +1,5 @@
 // Finds one moment at which the state and the ledger agree, for a backup of this box or its whole cluster.
-import { dumpStore, type StateStore } from "../../cluster/index.ts";
+import { dumpStore, type StateStore, RevisionCompacted } from "../../cluster/index.ts";
 import type { Books } from "../books/index.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
@@ -87,3 +87,6 @@ async function readJournalPositions(
     return { box: key.slice(prefix.length) as BoxId, held: drained, safe: held };
   });
 }
+
+/** An erasure discards the store's history, and with it the revision that a backup is reading. */
+export const isSnapshotGone = (error: unknown): boolean => error instanceof RevisionCompacted;

@@ -5,9 +5,8 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { RevisionCompacted } from "../../../cluster/index.ts";
 import type { Books } from "../../books/index.ts";
-import type { BackupSnapshot, JournalPosition } from "../../boxes/backup-moment.ts";
+import { type BackupSnapshot, isSnapshotGone, type JournalPosition } from "../../boxes/backup-moment.ts";
 import { clusterCaFiles } from "../../boxes/identity-files.ts";
 import { recoveryKeyPath } from "../../domain/backup.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -103,8 +102,7 @@ export async function backupBox(
       try {
         return await writeSnapshot(file, parts, passphrase);
       } catch (error) {
-        // An erasure discards the store's history, and with it the revision that is being read.
-        if (!(error instanceof RevisionCompacted)) throw error;
+        if (!isSnapshotGone(error)) throw error;
         if (attempt === maxAttempts)
           throw new Fault("store-unavailable", "the store's history was discarded during the backup", {
             retry: "later",
