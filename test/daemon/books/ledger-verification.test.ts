@@ -156,7 +156,7 @@ describe("verifying names the first break", () => {
     let breaths = 0;
     const { verdict, ends } = await books.verifyGently(async () => void breaths++);
     assert.deepEqual([verdict.ok, [...ends.values()]], [true, [{ n: 45_000, balance: 45_000 }]]);
-    assert.equal(breaths, 900 + 4, "cash and Ann have 45 000 legs each");
+    assert.equal(breaths, 900 + 18, "cash and Ann have 45 000 legs each, summed 5 000 at a time");
     if (isSweep) {
       books.file.database.exec("UPDATE leg SET amount = 2 WHERE account = 'cash' AND seq = 44000");
       assert.match(
