@@ -1,6 +1,5 @@
 // Synchronises users from directories and list files: on schedule, on request, or as a preview. Users are
 // written in small batches, so that printing and web requests are not held up.
-import { Readable } from "node:stream";
 import type { ErasedPeople } from "../../../books/index.ts";
 import type { Actor } from "../../../domain/actor.ts";
 import { defined } from "../../../domain/defined.ts";
@@ -16,18 +15,16 @@ import {
 } from "../../../domain/user-source.ts";
 import { finishInTurns, inTurns } from "../../../runtime/event-loop.ts";
 import type { Log } from "../../../runtime/log.ts";
-import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
 import { closeUser } from "../../people/index.ts";
 import { forEachConcurrently } from "../import/concurrency.ts";
 import { lacksRight, rowProblemOf } from "../import/refused-rows.ts";
 import type { TermsChange } from "../listed-gifts.ts";
-import { hasUnappliedPushes, openPushed } from "../scim/scim-reader.ts";
+import { hasUnappliedPushes } from "../scim/scim-reader.ts";
 import { isSupann } from "./affiliations.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
-import { withAliasesFor } from "./ldap-aliases.ts";
-import type { DirectorySample, ReadEnd, ReadPage, SheetChoice } from "./ldap-reader.ts";
+import type { DirectorySample, SheetChoice } from "./ldap-reader.ts";
 import { type DirectoryOptions, directoryOptions } from "./ldap-settings.ts";
 import { creditTermsOf } from "../credit-choice.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
@@ -35,9 +32,16 @@ import { ListEraser } from "./list-eraser.ts";
 import { ListFiles } from "./list-files.ts";
 import { type ListToRead, readList } from "./list-reader.ts";
 import { keepRunAlive } from "./run-heartbeat.ts";
+import {
+  loadCloudReader,
+  loadDirectoryReader,
+  type OpeningDeps,
+  type OpenSource,
+  openList,
+  openSource,
+} from "./source-opening.ts";
 import type { PersonProblem } from "./source-person.ts";
 import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
-import { unsealSource } from "./source-secrets.ts";
 import {
   countPresent,
   displayNameOf,
@@ -48,18 +52,14 @@ import {
   withoutReplacements,
 } from "./sync-plan.ts";
 import { type DueRun, dueRun } from "./sync-schedule.ts";
-import { creditId, type RunContext, type SyncWriteDeps, setUnitTitles, syncPerson } from "./sync-writes.ts";
-import { recallSender, rememberSender } from "../waiting-sender.ts";
+import { creditId, type RunContext, setUnitTitles, syncPerson } from "./sync-writes.ts";
+import { rememberSender } from "../waiting-sender.ts";
 
-export interface SourceRunsDeps extends SyncWriteDeps {
+export interface SourceRunsDeps extends OpeningDeps {
   readonly box: BoxId;
   readonly log: Log;
-  readonly http: HttpClient;
   /** The folder of the list files that serve as sources. */
   readonly folder: string;
-  /** Time zone of the site. */
-  readonly zone: string;
-  readonly currency: string;
   /** False on non-voting boxes, which run no scheduled synchronisations. */
   readonly mayRead: boolean;
 }
@@ -192,7 +192,7 @@ export class SourceRuns {
     const { known } = await loadKnownUsers(this.#deps, source);
     const pages = document
       ? readList(this.#deps, { ...list, known }, document)
-      : await this.#openList({ ...list, known }).then((opened) =>
+      : await openList(this.#deps, this.#files, { ...list, known }).then((opened) =>
           isSourceProblem(opened) ? [] : opened.pages,
         );
     const due: Money[] = [];
@@ -381,13 +381,18 @@ export class SourceRuns {
     const comparison = new SourceComparison(known, (person) => digestPerson(this.#deps.secrets, person));
     const opened =
       source.kind === "list"
-        ? await this.#openList({
+        ? await openList(this.#deps, this.#files, {
             source: source.name,
             options: listOptions.parse(source.options),
             known,
             same,
           })
-        : await this.#open(source, known, full ? undefined : since);
+        : await openSource(
+            { ...this.#deps, signal: this.#stopping.signal },
+            source,
+            known,
+            full ? undefined : since,
+          );
     if (isSourceProblem(opened)) return opened;
     const { pages, sender } = opened;
     for (;;) {
@@ -410,38 +415,6 @@ export class SourceRuns {
       this.#progress.set(source.name, { read: comparison.read, done: 0 });
       if (this.#isStopped) return { problem: "broken-off" };
     }
-  }
-
-  async #open(
-    source: Source,
-    known: KnownUsers["known"],
-    since?: string,
-  ): Promise<OpenSource | SourceProblem> {
-    const { accounting, clock, secrets } = this.#deps;
-    const { name, kind, options } = source;
-    const { password, clientKey } = unsealSource(secrets, source);
-    if (kind === "scim") return openPushed(this.#deps, source, known);
-    if (kind === "cloud") {
-      const parts = { ...this.#deps, signal: this.#stopping.signal, source: name, known, since };
-      return {
-        pages: (await loadCloudReader()).readCloud({
-          ...parts,
-          findUser: (login) => accounting.query({ name: "user-by-login", login }),
-          options: cloudOptions.parse(options),
-          secret: password,
-        }),
-      };
-    }
-    const { readDirectory } = await loadDirectoryReader();
-    const readable = withAliasesFor(accounting.query({ name: "level" }), directoryOptions.parse(options));
-    return { pages: readDirectory({ options: readable, password, clientKey, clock, since }) };
-  }
-
-  async #openList(list: ListToRead): Promise<OpenSource | SourceProblem> {
-    const file = await this.#files.read(list.options.file);
-    if (isSourceProblem(file)) return file;
-    const pages = readList(this.#deps, list, Readable.from([file.bytes]), file.marker);
-    return { pages, sender: file.sender && recallSender(this.#deps.accounting, file.sender) };
   }
 
   async #leave(
@@ -469,12 +442,6 @@ export class SourceRuns {
   }
 }
 
-interface OpenSource {
-  readonly pages: AsyncGenerator<ReadPage, ReadEnd>;
-  /** Who uploaded the list, or made the SCIM token. The changes are made in their name, whoever starts the run. */
-  readonly sender?: Actor | undefined;
-}
-
 interface RunComparison extends KnownUsers, Pick<OpenSource, "sender"> {
   readonly comparison: SourceComparison;
   readonly marker: string | undefined;
@@ -491,10 +458,6 @@ interface RunResult {
   readonly marker?: string;
   readonly confirmed?: boolean;
 }
-
-/** Loaded lazily, so that a box without a directory never loads the LDAP library. */
-const loadDirectoryReader = () => import("./ldap-reader.ts");
-const loadCloudReader = () => import("./clouds/cloud-reader.ts");
 
 const noCounts = { read: 0, added: 0, changed: 0, left: 0, refused: 0 };
 

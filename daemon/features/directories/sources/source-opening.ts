@@ -1,0 +1,72 @@
+// Opens a source of users for reading, page by page.
+import { Readable } from "node:stream";
+import type { Actor } from "../../../domain/actor.ts";
+import type { Source } from "../../../domain/user-source.ts";
+import type { HttpClient } from "../../../runtime/outgoing/http-client.ts";
+import { openPushed } from "../scim/scim-reader.ts";
+import { recallSender } from "../waiting-sender.ts";
+import { cloudOptions } from "./clouds/cloud-settings.ts";
+import type { KnownUsers } from "./known-users.ts";
+import { withAliasesFor } from "./ldap-aliases.ts";
+import type { ReadEnd, ReadPage } from "./ldap-reader.ts";
+import { directoryOptions } from "./ldap-settings.ts";
+import type { ListFiles } from "./list-files.ts";
+import { type ListToRead, readList } from "./list-reader.ts";
+import { isSourceProblem, type SourceProblem } from "./source-problem.ts";
+import { unsealSource } from "./source-secrets.ts";
+import type { SyncWriteDeps } from "./sync-writes.ts";
+
+export interface OpeningDeps extends SyncWriteDeps {
+  readonly http: HttpClient;
+  /** Time zone of the site. */
+  readonly zone: string;
+  readonly currency: string;
+}
+
+export interface OpenSource {
+  readonly pages: AsyncGenerator<ReadPage, ReadEnd>;
+  /** Who uploaded the list, or made the SCIM token. The changes are made in their name, whoever starts the run. */
+  readonly sender?: Actor | undefined;
+}
+
+/** Opens a directory, a cloud or what SCIM pushed. With `since`, only the changes are read. */
+export async function openSource(
+  deps: OpeningDeps & { readonly signal: AbortSignal },
+  source: Source,
+  known: KnownUsers["known"],
+  since?: string,
+): Promise<OpenSource | SourceProblem> {
+  const { accounting, clock, secrets } = deps;
+  const { name, kind, options } = source;
+  const { password, clientKey } = unsealSource(secrets, source);
+  if (kind === "scim") return openPushed(deps, source, known);
+  if (kind === "cloud") {
+    const parts = { ...deps, source: name, known, since };
+    return {
+      pages: (await loadCloudReader()).readCloud({
+        ...parts,
+        findUser: (login) => accounting.query({ name: "user-by-login", login }),
+        options: cloudOptions.parse(options),
+        secret: password,
+      }),
+    };
+  }
+  const { readDirectory } = await loadDirectoryReader();
+  const readable = withAliasesFor(accounting.query({ name: "level" }), directoryOptions.parse(options));
+  return { pages: readDirectory({ options: readable, password, clientKey, clock, since }) };
+}
+
+export async function openList(
+  deps: OpeningDeps,
+  files: ListFiles,
+  list: ListToRead,
+): Promise<OpenSource | SourceProblem> {
+  const file = await files.read(list.options.file);
+  if (isSourceProblem(file)) return file;
+  const pages = readList(deps, list, Readable.from([file.bytes]), file.marker);
+  return { pages, sender: file.sender && recallSender(deps.accounting, file.sender) };
+}
+
+/** Loaded lazily, so that a box without a directory never loads the LDAP library. */
+export const loadDirectoryReader = () => import("./ldap-reader.ts");
+export const loadCloudReader = () => import("./clouds/cloud-reader.ts");
