@@ -8,6 +8,7 @@ import { routes as directories } from "./features/directories/routes.ts";
 import { routes as integrations } from "./features/integrations/routes.ts";
 import { routes as jobs } from "./features/jobs/routes.ts";
 import { routes as limits } from "./features/limits/routes.ts";
+import { routes as meters } from "./features/meters/routes.ts";
 import { routes as network } from "./features/network/routes.ts";
 import { routes as notifications } from "./features/notifications/routes.ts";
 import { routes as payments } from "./features/payments/routes.ts";
@@ -37,6 +38,7 @@ export const contract = {
   ...payments,
   ...printRoom,
   ...copiers,
+  ...meters,
   ...terminals,
   ...scans,
   ...jobs,

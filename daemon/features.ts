@@ -15,6 +15,7 @@ import * as directories from "./features/directories/index.ts";
 import * as integrations from "./features/integrations/index.ts";
 import * as jobs from "./features/jobs/index.ts";
 import * as limits from "./features/limits/index.ts";
+import * as meters from "./features/meters/index.ts";
 import * as network from "./features/network/index.ts";
 import * as notifications from "./features/notifications/index.ts";
 import * as payments from "./features/payments/index.ts";
@@ -133,6 +134,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     documentFormats: printing.reads,
   });
   credit.start(core);
+  meters.start(core, printersService);
   return {
     network: networkService,
     signIn: signInService,
@@ -278,6 +280,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(payments.handlers, services.payments),
   ...printRoom.handlers,
   ...withService(copiers.handlers, services.copiers),
+  ...meters.handlers,
   ...withService(terminals.handlers, services.terminals),
   ...withService(scans.handlers, services.scans),
   ...withService(jobs.handlers, services.jobs),

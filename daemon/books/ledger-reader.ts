@@ -138,6 +138,8 @@ export function createLedgerReader({
     lastPrints: (...args) => reporting.query("lastPrints", ...args),
     lateJobs: (...args) => reporting.query("lateJobs", ...args),
     lateMovements: (...args) => reporting.query("lateMovements", ...args),
+    meterPeriods: (...args) => reporting.query("meterPeriods", ...args),
+    meterReadings: (...args) => reading.query("meterReadings", ...args),
     ruleTrial: (...args) => reporting.query("ruleTrial", ...args),
     takings: (...args) => reading.query("takings", ...args),
     printed: (...args) => reading.query("printed", ...args),

@@ -17,6 +17,7 @@ import { findChanges } from "./change-search.ts";
 import { readClosedMonth } from "./closed-months.ts";
 import { computePeriodSums, listBudgetLines } from "./cost-queries.ts";
 import { BooksFile } from "./ledger-database.ts";
+import { listMeterReadings, sumMeterPeriods } from "./meter-readings.ts";
 import { listPrintedPaper, sumTakings } from "./period-totals.ts";
 import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./person-rows.ts";
 import { findArchiveSpan, findEndedJobs, sumUserUsage } from "./queries.ts";
@@ -57,6 +58,8 @@ const queries = {
   lastPrints: findLastPrintTimes,
   lateJobs: sumLateJobs,
   lateMovements: sumLateTransactions,
+  meterPeriods: sumMeterPeriods,
+  meterReadings: listMeterReadings,
   periodSums,
   personRows: listPersonRows,
   printed: listPrintedPaper,

@@ -66,6 +66,10 @@ export const isMovedChargeSql = "(kind = 'charge' AND json_extract(json, '$.move
 /** SQL condition for the rows that can be somebody's change: audit rows, and rows that name an operator. */
 export const mayBeChangeSql = `kind = 'audit' OR instr(json, '"kind":"operator"') > 0`;
 
+/** The device and the day of a meter reading, as its indexes have them. */
+export const meterPrinterSql = "json_extract(json, '$.reading.printer')";
+export const meterDaySql = "json_extract(json, '$.reading.day')";
+
 /**
  * Creates the tables for reports and alerts. Jobs that ended before feature level 2 was activated have no
  * report data. The tables are created outside the numbered schema migrations, because until that level is
@@ -95,6 +99,8 @@ export function prepareReports(database: DatabaseSync): void {
    CREATE INDEX IF NOT EXISTS job_report_user ON job_report (user, at);
    CREATE INDEX IF NOT EXISTS job_report_department ON job_report (department, at);
    CREATE INDEX IF NOT EXISTS row_change ON row (seq) WHERE ${mayBeChangeSql};
+   CREATE INDEX IF NOT EXISTS row_meter ON row (${meterPrinterSql}, ${meterDaySql}) WHERE kind = 'meter';
+   CREATE INDEX IF NOT EXISTS row_meter_day ON row (${meterDaySql}) WHERE kind = 'meter';
    CREATE INDEX IF NOT EXISTS row_refund ON row (at) WHERE kind = 'refund';
    CREATE INDEX IF NOT EXISTS row_order_charge ON row (json_extract(json, '$.job')) WHERE ${isOrderChargeSql};
    CREATE INDEX IF NOT EXISTS row_standalone_charge ON row (at) WHERE ${mayBeStandaloneChargeSql};

@@ -4,6 +4,7 @@ import yargs from "yargs";
 import { backupCommands, nightlyBackupCommand } from "../features/backup/cli.ts";
 import { clusterCommands } from "../features/cluster/cli.ts";
 import { copierCommands } from "../features/copiers/cli.ts";
+import { meterCommands } from "../features/meters/cli.ts";
 import {
   debtCommands,
   grantCommands,
@@ -109,6 +110,7 @@ const commandGroups: readonly ((cli: Cli, run: RunCommand, language: Language) =
   jobCommands,
   terminalCommands,
   copierCommands,
+  meterCommands,
   readerCommands,
   scanCommands,
   displayCommand,

@@ -185,6 +185,12 @@ async function scheduleReports({ box }: Today): Promise<void> {
     as: "xlsx",
     to: ["maintenance@lycee.example"],
   });
+  await box.call("POST /report-mails", {
+    report: "meters",
+    span: "month",
+    as: "pdf",
+    to: ["releves@loueur.example"],
+  });
   await box.call("POST /mail/trial", { to: "bernard@lycee.example" });
 }
 

@@ -9,6 +9,7 @@ import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 import { type DemoEvent, generateDemoEvents } from "./events.ts";
 import { float, playEvents } from "./history.ts";
 import { schoolRules, setPupilGrantPlan } from "./limits.ts";
+import { planMeterReadings } from "./meter-readings.ts";
 import { schoolPrices, schoolZone as zone } from "./school.ts";
 import {
   enrolMembers,
@@ -54,8 +55,10 @@ export async function playWholeHistory(parts: HistoryParts): Promise<void> {
   const events = [...generateDemoEvents(school, parts), ...listRecentEvents(parts)].sort(
     (a, b) => a.at - b.at,
   );
+  const readMeters = planMeterReadings(parts, events);
   let isCheaper = false;
   playEvents(parts, userOf, events, (morning) => {
+    readMeters(events.find(({ at }) => at >= morning + dayMs)?.at ?? parts.now);
     if (isCheaper || morning < midnight - 100 * dayMs) return;
     isCheaper = true;
     setColorPrice(morning + 18 * hourMs, operator, prices.color);

@@ -22,6 +22,7 @@ import type {
 } from "./ids.ts";
 import type { IdentityStrength, JobSource } from "./job.ts";
 import type { JobFieldValues } from "./job-field.ts";
+import type { MeterReading } from "./meter-reading.ts";
 import type { Money } from "./money.ts";
 import { findMovement, type MoneyRowKind, type MovementName, type PaymentMeans } from "./movement.ts";
 import type { Evidence } from "./page-count-evidence.ts";
@@ -322,7 +323,14 @@ export interface AlertRow extends RowBase, Alert {
   readonly legs: readonly [];
 }
 
-export type Row = MoneyRow | TillRow | JobRow | AuditRow | AttemptRow | AlertRow;
+/** Records a device's own counters and supplies of one day. */
+export interface MeterRow extends RowBase {
+  readonly kind: "meter";
+  readonly reading: MeterReading;
+  readonly legs: readonly [];
+}
+
+export type Row = MoneyRow | TillRow | JobRow | AuditRow | AttemptRow | AlertRow | MeterRow;
 
 const moneyKinds: ReadonlySet<Row["kind"]> = new Set<MoneyRow["kind"]>([
   "charge",

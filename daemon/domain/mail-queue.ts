@@ -2,6 +2,7 @@
 // queued message is sent by exactly one box of the cluster.
 import type { BoxId, UserId } from "./ids.ts";
 import { dayMs } from "./time-units.ts";
+import type { TonerForecast } from "./toner-forecast.ts";
 import type { Message } from "./user-notification.ts";
 
 /** An incident's description and remedy, by language. */
@@ -19,6 +20,11 @@ export type MailOrder = {
       readonly texts: IncidentTexts;
       readonly since: number;
       readonly isOver: boolean;
+    }
+  | {
+      readonly kind: "toner";
+      readonly device: { readonly label: string; readonly model?: string; readonly serial?: string };
+      readonly supplies: readonly TonerForecast[];
     }
 );
 

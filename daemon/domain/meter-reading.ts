@@ -1,6 +1,8 @@
 // A device's own counters as they stood on one day, and the clicks that a series of such readings proves.
 import { daysBetween } from "./calendar.ts";
+import type { CopierName } from "./ids.ts";
 import type { Supply } from "./printer-supply.ts";
+import { dayMs } from "./time-units.ts";
 
 /**
  * The counters besides the total, which only some makes tell. `blackLarge` and `colorLarge` count A3 and
@@ -32,6 +34,25 @@ export interface MeterReading extends MeterValues {
   /** When the device was read, in ms since 1970. */
   readonly at: number;
 }
+
+/** The part of a reading by which it is compared with another. */
+export type DatedCounters = Omit<MeterReading, "printer" | "at" | "model" | "supplies">;
+
+const copierPrefix = "copier:";
+export const copierMeterName = (copier: CopierName): string => `${copierPrefix}${copier}`;
+export const copierOfMeter = (name: string): CopierName | undefined =>
+  name.startsWith(copierPrefix) ? (name.slice(copierPrefix.length) as CopierName) : undefined;
+
+const maxReadingLength = 12_000;
+
+/** Whether a reading may enter the ledger: whole counters, a day that fits its time, and a bounded size. */
+export const isSoundReading = (reading: MeterReading): boolean =>
+  [reading.total, ...detailCounters.map((name) => reading[name] ?? 0)].every(
+    (count) => Number.isSafeInteger(count) && count >= 0,
+  ) &&
+  /^\d{4}-\d\d-\d\d$/.test(reading.day) &&
+  Math.abs(daysBetween("1970-01-01", reading.day) - reading.at / dayMs) < 2 &&
+  JSON.stringify(reading).length <= maxReadingLength;
 
 /** A reading with the number and the hash (in hex) of its row in the ledger's chain. */
 export interface ChainedReading extends MeterReading {
@@ -80,7 +101,7 @@ function subtractCounter(before: number, after: number, max: number): number {
   return after + (wrap ?? 0) - before;
 }
 
-function subtractReadings(before: MeterReading, after: MeterReading): MeterCounters | MeterBreakCause {
+function subtractReadings(before: DatedCounters, after: DatedCounters): MeterCounters | MeterBreakCause {
   if (before.source !== after.source || before.unit !== after.unit) return "other-counters";
   const max = maxClicksPerDay * Math.max(1, daysBetween(before.day, after.day));
   const clicks: { -readonly [Name in keyof MeterCounters]: number } = {
@@ -94,7 +115,7 @@ function subtractReadings(before: MeterReading, after: MeterReading): MeterCount
 }
 
 /** Compares each reading of one device with the one before it. `readings` are sorted oldest first. */
-export function listMeterSteps<Reading extends MeterReading>(
+export function listMeterSteps<Reading extends DatedCounters>(
   readings: readonly Reading[],
 ): MeterStep<Reading>[] {
   const steps: MeterStep<Reading>[] = [];

@@ -21,6 +21,8 @@ export const mailedRoles = [
 export interface ReportMail {
   readonly id: string;
   readonly report: (typeof mailedReports)[number];
+  /** For meter readings: the only device to report, since each lessor has its own. */
+  readonly printer?: string;
   readonly span: MailSpan;
   readonly as: ReportFormat;
   /** The recipients' mail addresses. */

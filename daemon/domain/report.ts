@@ -199,7 +199,7 @@ export const jobReports = [
 ] as const;
 export type JobReportName = (typeof jobReports)[number];
 /** The reports about printers and boxes. They contain no personal data. */
-export const deviceReports = ["operations", "alerts"] as const;
+export const deviceReports = ["operations", "alerts", "meters"] as const;
 export type DeviceReportName = (typeof deviceReports)[number];
 export const reportNames = [...jobReports, "transactions", "statement", ...deviceReports, "costs"] as const;
 export type ReportName = (typeof reportNames)[number];

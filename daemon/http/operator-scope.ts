@@ -4,6 +4,8 @@
 import { isBudgetInScope } from "../state/queries/budgets.ts";
 import { isCopierInScope } from "../state/queries/copiers.ts";
 import type { Accounting } from "../accounting.ts";
+import type { MeterQuery } from "../books/meter-readings.ts";
+import { copierMeterName } from "../domain/meter-reading.ts";
 import type { Core } from "../core.ts";
 import type { AlertDevice } from "../domain/alert.ts";
 import { assert } from "../domain/bug.ts";
@@ -199,6 +201,8 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
     alerts: (query, limit) => books.alerts({ ...query, among: listDevices(accounting, scope) }, limit),
     deviceAlerts: (query, now) =>
       books.deviceAlerts({ ...query, among: listDevices(accounting, scope) }, now),
+    meterReadings: (query, limit) => books.meterReadings(narrowMeters(accounting, scope, query), limit),
+    meterPeriods: (query, limit) => books.meterPeriods(narrowMeters(accounting, scope, query), limit),
     lastPrints: (printers) => books.lastPrints(printers.filter(includesPrinter)),
     printed: (printers, ...period) =>
       books.printed(
@@ -244,3 +248,14 @@ const listDevices = (accounting: Accounting, scope: OperatorScope): AlertDevice[
     .query({ name: "boxes" })
     .flatMap(({ id }) => (scope.includesBox(id) ? [{ kind: "box", name: id } as const] : [])),
 ];
+
+/** Narrows a search of meter readings to the operator's devices. A removed device has no site, and is left out. */
+function narrowMeters(accounting: Accounting, scope: OperatorScope, query: MeterQuery): MeterQuery {
+  const isAsked = (name: string): boolean => query.printers?.includes(name) ?? true;
+  const printers = accounting.query({ name: "printers" }).map(({ name }) => name);
+  const copiers = accounting
+    .query({ name: "copiers" })
+    .filter((copier) => isAsked(copierMeterName(copier.name)) && isCopierInScope(copier, scope))
+    .map(({ name }) => copierMeterName(name));
+  return { ...query, printers: [...printers.filter(isAsked).filter(scope.includesPrinter), ...copiers] };
+}

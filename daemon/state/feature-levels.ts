@@ -190,6 +190,8 @@ export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number =>
 
 /** From this level on, the cost report can be mailed. An older box could not build it. */
 export const costMailsFrom = 3;
+/** From this level on, meter readings can be mailed, also those of one printer. */
+export const meterMailsFrom = 3;
 
 /**
  * From this feature level on, a box's record says that it was declared dead and when it returned, and a token

@@ -4,6 +4,7 @@ import type { Rights } from "../domain/access-right.ts";
 import type { RecentActs } from "../domain/account-control.ts";
 import type { Account } from "../domain/account.ts";
 import type { AlertDevice, OpenAlert } from "../domain/alert.ts";
+import type { MeterRecord } from "../domain/toner-forecast.ts";
 import type { ApiKey } from "../domain/api-key.ts";
 import type { ApprovalRule, LargeAct } from "../domain/approval.ts";
 import type { BoxRecord } from "../domain/box.ts";
@@ -214,6 +215,7 @@ export const keys = {
   mailOrder: (way: MailWay, id: string) => `/q/mail-order/${way}/${toKeyPart(id)}` as const,
   incidents: "/q/incidents",
   alerts: ({ kind, name }: AlertDevice) => `/q/alert/${kind}/${name}` as const,
+  meter: (printer: string) => `/q/meter/${printer}` as const,
   receivedMails: "/q/received-mails",
   receivedMail: (id: string) => `/q/received-mail/${toKeyPart(id)}` as const,
   rules: "/q/rules",
@@ -355,6 +357,7 @@ export interface Records extends TableRecords {
   "/q/incidents": Readonly<Record<string, Incident>>;
   /** Alerts of a printer or a box that have not ended. */
   "/q/alert/": readonly OpenAlert[];
+  "/q/meter/": MeterRecord;
   "/q/rules": StoredRuleBook;
   "/q/rules-before/": StoredRuleBook;
   "/q/rule-part/": RuleBook;

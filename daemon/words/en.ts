@@ -8,6 +8,7 @@ import { words as directories } from "../features/directories/words.en.ts";
 import { words as integrations } from "../features/integrations/words.en.ts";
 import { words as jobs } from "../features/jobs/words.en.ts";
 import { limits } from "../features/limits/words.en.ts";
+import { meters } from "../features/meters/words.en.ts";
 import { words as network } from "../features/network/words.en.ts";
 import { words as notifications } from "../features/notifications/words.en.ts";
 import { payments } from "../features/payments/words.en.ts";
@@ -69,6 +70,7 @@ export const en = {
   ...signIn,
   ...orders,
   ...copiers,
+  ...meters,
   ...scans,
 } as const;
 

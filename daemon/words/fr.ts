@@ -8,6 +8,7 @@ import { words as directories } from "../features/directories/words.fr.ts";
 import { words as integrations } from "../features/integrations/words.fr.ts";
 import { words as jobs } from "../features/jobs/words.fr.ts";
 import { limits } from "../features/limits/words.fr.ts";
+import { meters } from "../features/meters/words.fr.ts";
 import { words as network } from "../features/network/words.fr.ts";
 import { words as notifications } from "../features/notifications/words.fr.ts";
 import { payments } from "../features/payments/words.fr.ts";
@@ -71,5 +72,6 @@ export const fr: Translation<Words> = {
   ...signIn,
   ...orders,
   ...copiers,
+  ...meters,
   ...scans,
 };

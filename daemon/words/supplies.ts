@@ -29,3 +29,7 @@ export function supplyName(language: Language, name: string): string {
   const key = `supply.${kind}-${color}`;
   return isKey(key) && words.every((word) => plainWords.has(word)) ? fill(language, key, {}) : name;
 }
+
+/** Says how long a supply lasts, as in "about 9 days". */
+export const tonerDaysText = (language: Language, days: number): string =>
+  fill(language, days === 0 ? "toner.days.none" : days > 365 ? "toner.days.many" : "toner.days", { n: days });

@@ -2,6 +2,7 @@
 
 import { createChangeFilter } from "../../daemon/books/change-search.ts";
 import { readClosedMonth } from "../../daemon/books/closed-months.ts";
+import { listMeterReadings, sumMeterPeriods } from "../../daemon/books/meter-readings.ts";
 import { BooksFile } from "../../daemon/books/ledger-database.ts";
 import { noAmounts, sumAmounts } from "../../daemon/domain/till.ts";
 import { BookReview } from "../../daemon/books/index.ts";
@@ -132,6 +133,7 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
         .flatMap(([i, row]) =>
           row.kind === "audit" ||
           row.kind === "alert" ||
+          row.kind === "meter" ||
           row.kind === "till" ||
           row.kind === "charge" ||
           row.user !== user
@@ -164,13 +166,9 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     transactions: async () => ({ lines: [], total: noSums, unknown: noSums, upTo: world.rows.length }),
     alerts: async () => ({ alerts: [], count: 0, upTo: world.rows.length, at: 0 }),
     deviceAlerts: async () => ({ devices: [], upTo: world.rows.length, at: 0 }),
-    closedMonth: async (query) => {
-      const file = new BooksFile(":memory:");
-      file.append(world.rows, { incarnation: "i", revision: 1 });
-      const found = readClosedMonth(file, query);
-      file.close();
-      return found;
-    },
+    closedMonth: async (query) => readFromLedger(world, (file) => readClosedMonth(file, query)),
+    meterReadings: async (...args) => readFromLedger(world, (file) => listMeterReadings(file, ...args)),
+    meterPeriods: async (...args) => readFromLedger(world, (file) => sumMeterPeriods(file, ...args)),
     periodSums: async ({ periods }) => ({ sums: periods.map(() => noSums) }),
     budgetSpending: async () => [],
     lastPrints: async () => ({}),
@@ -259,4 +257,12 @@ export function fakePaymentBooks(world: Pick<World, "rows">): RecordParts["books
         .reverse()
         .slice(0, limit),
   };
+}
+
+function readFromLedger<Found>({ rows }: World, read: (file: BooksFile) => Found): Found {
+  const file = new BooksFile(":memory:");
+  file.append(rows, { incarnation: "i", revision: 1 });
+  const found = read(file);
+  file.close();
+  return found;
 }

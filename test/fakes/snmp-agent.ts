@@ -44,6 +44,7 @@ export interface FakeTray {
 
 export interface FakePrinterMib {
   readonly model?: string;
+  readonly serial?: string;
   /** The printer's location, served as SNMP's sysLocation. */
   readonly place?: string;
   /** hrDeviceStatus: 2 running, 3 warning, 5 down. */
@@ -127,6 +128,7 @@ export function mibOf(state: FakePrinterMib): Record<string, MibValue> {
     mib[row(7)] = ["integer", code];
     mib[row(8)] = ["string", description];
   });
+  if (state.serial !== undefined) mib[`${printer}.5.1.1.17.1`] = ["string", state.serial];
   if (state.brotherRecords !== undefined)
     mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", state.brotherRecords];
   return { ...mib, ...trayRows(state.trays ?? []) };

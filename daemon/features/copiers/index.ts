@@ -9,6 +9,7 @@ import { Copiers } from "./copiers.ts";
 
 export type { Copiers } from "./copiers.ts";
 export { handlers } from "./handlers.ts";
+export { readMakerTotals } from "./meters/totals.ts";
 export { counterSupportOf } from "./profiles.ts";
 export type { CopiersService } from "./service.ts";
 

@@ -15,6 +15,7 @@ import { publicOrigin } from "../network/index.ts";
 import { findRecipientsByRole, mailLanguageOf } from "./mail-recipients.ts";
 import { createPushSender, type PushSender, sendPush } from "./push/sender.ts";
 import type { NotificationsContext } from "./service.ts";
+import { buildTonerMail } from "./toner-mail.ts";
 
 /**
  * How often to look for mails to send. A box claims a mail (reserves it, so that no other box sends it) only
@@ -103,6 +104,11 @@ const formatMessage = (
 
 async function buildMails(context: NotificationsContext, order: MailOrder): Promise<readonly Mail[]> {
   if (order.kind === "incident") return buildIncidentMails(context, order);
+  if (order.kind === "toner")
+    return findIncidentRecipients(context, order.id).map((recipient) => ({
+      ...recipient,
+      ...buildTonerMail(recipient.language, order),
+    }));
   const user = context.accounting.query({ name: "user", id: order.user });
   if (!user?.email || user.closed) return [];
   const language = mailLanguageOf(context, user);

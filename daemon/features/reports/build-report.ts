@@ -25,6 +25,7 @@ import { jobDetailsOf, toStatementRows } from "../credit/index.ts";
 import { buildCostTable } from "./cost-report.ts";
 import { buildDeviceReport, type DeviceReportQuery } from "./device-reports.ts";
 import { jobReportDefinitions } from "./job-report-definitions.ts";
+import { buildMeterReport } from "./meter-report.ts";
 import { statementTable, transactionsTable } from "./money-tables.ts";
 import { toTimeRange } from "./report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
@@ -139,6 +140,7 @@ async function buildDeviceTable(
   const { from: _from, to: _to, limit, upTo, printer, box, cause, skip: _skip, ...others } = query;
   const [field] = Object.keys(others);
   if (field !== undefined) return refuse("bad-input", { field });
+  if (parts.name === "meters") return truncateTable(await buildMeterReport(core, parts, query, upTo), limit);
   const range = { ...toTimeRange(core, parts.period), ...defined({ upTo }) };
   return truncateTable(await buildDeviceReport(core, parts, defined({ printer, box, cause }), range), limit);
 }

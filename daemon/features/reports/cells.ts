@@ -30,10 +30,11 @@ export function formatReportCell(
 export const formatReportRow = (
   language: Language,
   { columns, currency }: ReportTable,
-  { name, values }: ReportTableRow,
+  { name, values, texts = [] }: ReportTableRow,
 ): string[] => [
   name,
   ...values.map((value, i) => formatReportCell(language, value, columns[i + 1]?.kind, currency)),
+  ...texts,
 ];
 
 /**

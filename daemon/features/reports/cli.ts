@@ -5,6 +5,7 @@ import { extname } from "node:path";
 import type { Cli, Context, Output, RunCommand } from "../../cli/context.ts";
 import { splitList } from "../../cli/input.ts";
 import { formatTable } from "../../cli/text-columns.ts";
+import { defined } from "../../domain/defined.ts";
 import {
   mailedReports,
   type ReportFormat,
@@ -48,6 +49,11 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
           requiresArg: true,
           describe: say(language, "cli.option.report-department"),
         })
+        .option("printer", {
+          type: "string",
+          requiresArg: true,
+          describe: say(language, "cli.option.meter-printer"),
+        })
         .option("below", {
           type: "string",
           requiresArg: true,
@@ -57,7 +63,7 @@ const showCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
         .option("out", { type: "string", requiresArg: true, describe: say(language, "cli.option.out") }),
     run(async (context, { name, as, out, ...filters }) => {
       const query = Object.fromEntries(
-        (["from", "to", "by", "user", "department", "below"] as const).flatMap((key) =>
+        (["from", "to", "by", "user", "department", "printer", "below"] as const).flatMap((key) =>
           filters[key] === undefined ? [] : [[key, filters[key]]],
         ),
       );
@@ -117,6 +123,11 @@ const mailCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
             default: "",
             describe: say(language, "cli.option.mail-to"),
           })
+          .option("printer", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.meter-printer"),
+          })
           .option("heads", {
             type: "boolean",
             default: false,
@@ -132,8 +143,8 @@ const mailCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
             default: "xlsx" as const,
             describe: say(language, "cli.option.as"),
           }),
-      run(async (context, { name, to, heads, every, as }) => {
-        const body = { report: name, to: splitList(to), heads, span: every, as };
+      run(async (context, { name, to, heads, every, as, printer }) => {
+        const body = { report: name, to: splitList(to), heads, span: every, as, ...defined({ printer }) };
         const mail = await context.client.call("POST /api/v1/report-mails", { body });
         return { value: mail, lines: formatMailTable(context, [mail]) };
       }),
@@ -166,9 +177,9 @@ const formatMailTable = ({ language }: Context, mails: readonly ReportMailView[]
       say(language, "report.mail.as"),
       say(language, "report.mail.to"),
     ],
-    mails.map(({ id, report, span, as, to, heads }) => [
+    mails.map(({ id, report, span, as, to, heads, printer }) => [
       id,
-      say(language, `report.${report}`),
+      [say(language, `report.${report}`), printer].filter(Boolean).join(" · "),
       say(language, `report.mail.span.${span}`),
       say(language, `report.file.${as}`),
       [...to, ...(heads ? [say(language, "report.mail.heads")] : [])].join(", "),

@@ -23,7 +23,7 @@ export async function renderReportPdf(
     formatReportRow(language, table, row).map((text, i) => ({
       text,
       bold,
-      ...(i === 0 ? {} : { alignment: "right" as const }),
+      ...(i === 0 || i > row.values.length ? {} : { alignment: "right" as const }),
     }));
   const day = (date: string): string => formatDay(language, parseTimestamp(date), "UTC");
   const content: Content[] = [

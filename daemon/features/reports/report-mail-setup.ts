@@ -6,16 +6,19 @@ import { mailedRoles, type ReportMail } from "../../domain/report-mail.ts";
 import type { Call } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import type { Language } from "../../words/index.ts";
+import { checkMeterName } from "../meters/index.ts";
 import type { reportMailRoutes } from "./routes/report-mails.ts";
 
 type ReportMailRequest = Call<(typeof reportMailRoutes)["POST /api/v1/report-mails"]>["body"];
 
 /** Adds a report mail. The roles among its recipients are stored apart from the addresses. */
-export function addReportMail(
+export async function addReportMail(
   core: Core,
   request: ReportMailRequest,
   { by, language }: { readonly by: Actor; readonly language: Language },
 ): Promise<ReportMail | Refusal> {
+  const unknown = await checkMeterName(core, request.printer);
+  if (unknown) return unknown;
   const recipients = {
     to: request.to.filter((each) => !isRole(each)),
     roles: mailedRoles.filter((role) => request.to.includes(role)),

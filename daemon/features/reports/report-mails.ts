@@ -189,14 +189,14 @@ interface ContentQuery extends MailedPeriod {
 
 async function buildMailContent(
   context: ReportSources,
-  { report, span, as }: ReportMail,
+  { report, span, as, printer }: ReportMail,
   { first, after, department, language, site }: ContentQuery,
 ): Promise<{ readonly content: Omit<Mail, "to">; readonly upTo: number } | Refusal> {
   const period = { from: first, to: lastDayOfSpan(span, first) };
   const found = await buildLongReport(
     context,
     report,
-    { ...period, ...(department === "" ? {} : { department }) },
+    { ...period, ...defined({ printer }), ...(department === "" ? {} : { department }) },
     language,
     after,
   );

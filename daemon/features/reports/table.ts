@@ -32,7 +32,7 @@ export interface ReportTable {
   readonly from: string;
   readonly to: string;
   /** What each line stands for. */
-  readonly by: ReportKey | "device" | "alert" | "transaction" | "entry";
+  readonly by: ReportKey | "device" | "alert" | "meter" | "transaction" | "entry";
   readonly columns: readonly ReportTableColumn[];
   /**
    * Money is in ten-thousandths of the currency unit and percentages are fractions of 1. Dates and times are
@@ -57,7 +57,7 @@ export interface ReportTable {
 export type Sheet = Pick<ReportTable, "columns" | "notes"> & { readonly total?: SheetRow };
 
 /** A row of such a file: its name, its numbers, then any further texts. */
-export type SheetRow = Pick<ReportTableRow, "name" | "values"> & { readonly texts?: readonly string[] };
+export type SheetRow = Pick<ReportTableRow, "name" | "values" | "texts">;
 
 export interface ReportTableColumn {
   readonly head: string;
@@ -81,6 +81,8 @@ export interface ReportTableRow {
   readonly name: string;
   /** The row's values. `null` is an empty cell. */
   readonly values: readonly (number | null)[];
+  /** The cells of the text columns that follow the values. */
+  readonly texts?: readonly string[];
   /** The day when the row's budget will run out at its current rate. */
   readonly runsOut?: string;
 }

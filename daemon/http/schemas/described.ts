@@ -4,6 +4,7 @@ import { z } from "zod";
 import { alertCauses } from "../../domain/alert.ts";
 import { layouts } from "../../domain/document.ts";
 import { finishings } from "../../domain/finishings.ts";
+import { meterReading } from "./meter-reading.ts";
 import { paymentMeans } from "../../domain/movement.ts";
 import { omittedOptions } from "../../domain/ticket-adaptation.ts";
 import { closingSpans, tillActs } from "../../domain/till.ts";
@@ -180,6 +181,13 @@ const alertRow = z.object({
   keywords: optionalString,
   since: time,
   until: time.exactOptional(),
+  legs: z.array(leg),
+});
+
+const meterRow = z.object({
+  ...rowBase,
+  kind: z.literal("meter"),
+  reading: meterReading,
   legs: z.array(leg),
 });
 
@@ -458,6 +466,6 @@ const anyRow = {
 
 /** The schemas, by their names in the OpenAPI description. */
 export const documentedSchemas = {
-  Row: z.union([moneyRow, tillRow, jobRow, auditRow, attemptRow, alertRow]).meta(anyRow),
+  Row: z.union([moneyRow, tillRow, jobRow, auditRow, attemptRow, alertRow, meterRow]).meta(anyRow),
   KioskScreen: z.union([...plainScreens, countdown]),
 } as const;

@@ -31,6 +31,7 @@ import { type JobFieldCommands, jobFieldCommands } from "./job-fields.ts";
 import { type JobCommands, jobCommands } from "./jobs.ts";
 import { type LeaverCommands, leaverCommands } from "./leavers.ts";
 import { type MailOrderCommands, mailOrderCommands } from "./mail-queue.ts";
+import { type MeterCommands, meterCommands } from "./meters.ts";
 import { type MonthClosingCommands, monthClosingCommands } from "./month-closing.ts";
 import { type NotificationCommands, notificationCommands } from "./notifications.ts";
 import { type DrainCommands, drainCommands } from "./offline-journal-booking.ts";
@@ -83,6 +84,7 @@ export interface AllCommands
     QueueCommands,
     PriceCommands,
     AlertCommands,
+    MeterCommands,
     TerminalCommands,
     PeopleCommands,
     UnitCommands,
@@ -158,6 +160,7 @@ const commands: CommandTable<AllCommands> = {
   ...queueCommands,
   ...priceCommands,
   ...alertCommands,
+  ...meterCommands,
   // Terminals
   ...terminalCommands,
   // People

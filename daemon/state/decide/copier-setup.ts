@@ -2,6 +2,7 @@
 import type { Copier, FoundCounters } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import { type CopierName, isName, type UserId } from "../../domain/ids.ts";
+import { copierMeterName } from "../../domain/meter-reading.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { featureLevelOf, fullCopierTrialFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
@@ -147,6 +148,7 @@ function reportCopier(
 function removeCopier(command: Command<"remove-copier">, view: View): { done: true } | Refusal {
   if (!view.get(keys.copier(command.copier))) return refuseUnknown("copier", command.copier);
   view.delete(keys.copier(command.copier));
+  view.delete(keys.meter(copierMeterName(command.copier)));
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   appendAuditRow(view, command, "copier removed", command.copier);
   return { done: true };

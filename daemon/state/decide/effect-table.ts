@@ -87,6 +87,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/received-mails": "none",
   "/q/incidents": "none",
   "/q/alert/": "none",
+  "/q/meter/": "none",
   "/q/rules": "none",
   "/q/rules-before/": "none",
   "/q/rule-part/": "none",

@@ -205,6 +205,7 @@ function removePrinter(command: Command<"remove-printer">, view: View): { done: 
       return refuse("still-in-use", { kind: "queue", name });
   }
   view.delete(keys.printer(command.printer));
+  view.delete(keys.meter(command.printer));
   endAlerts(view, { kind: "printer", name: command.printer });
   return auditChange(view, command, "printer removed", command.printer);
 }

@@ -2,7 +2,7 @@
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { firstDayOfLastEndedSpan, isReportMailDue, type ReportMail } from "../../domain/report-mail.ts";
-import { costMailsFrom, featureLevelOf } from "../feature-levels.ts";
+import { costMailsFrom, featureLevelOf, meterMailsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
@@ -61,6 +61,11 @@ const findReportMail = (mails: Readonly<Record<string, ReportMail>>, id: string)
 function setReportMail(command: Command<"set-report-mail">, view: View, stamp: Stamp): ReportMail | Refusal {
   if (command.mail.report === "costs" && featureLevelOf(view.get(keys.meta)) < costMailsFrom)
     return refuse("upgrade-under-way");
+  if (command.mail.report === "meters" && featureLevelOf(view.get(keys.meta)) < meterMailsFrom)
+    return refuse("upgrade-under-way");
+  if (command.mail.report !== "meters" && command.mail.printer !== undefined)
+    return refuse("bad-input", { field: "printer" });
+  if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });
   const mails = listReportMails(view);
   const before = findReportMail(mails, command.mail.id);
   if (!before && Object.keys(mails).length >= maxReportMails)

@@ -10,6 +10,7 @@ import { type EstablishmentQueries, establishmentQueries } from "./establishment
 import { type IntegrationQueries, integrationQueries } from "./integrations.ts";
 import { type JobQueries, jobQueries } from "./jobs.ts";
 import { type LimitQueries, limitQueries } from "./limits.ts";
+import { type MeterQueries, meterQueries } from "./meters.ts";
 import { type NotificationQueries, notificationQueries } from "./notifications.ts";
 import { type OperatorQueries, operatorQueries } from "./operators.ts";
 import { type PaymentQueries, paymentQueries } from "./payments.ts";
@@ -51,6 +52,7 @@ export interface AllQueries
     VoucherQueries,
     PaymentQueries,
     CopierQueries,
+    MeterQueries,
     ScanQueries,
     PrintRoomQueries,
     ReportQueries,
@@ -83,6 +85,7 @@ export const queries: QueryTable<AllQueries> = {
   ...voucherQueries,
   ...paymentQueries,
   ...copierQueries,
+  ...meterQueries,
   ...scanQueries,
   ...printRoomQueries,
   ...reportQueries,

@@ -301,6 +301,8 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/overview/month": "mlhuts",
   "GET /api/v1/printer-states": "mlonts",
   "GET /api/v1/printers/{printer}/history": "mlonts",
+  "GET /api/v1/meter-readings": "mlonuts",
+  "GET /api/v1/toner": "mlonuts",
   "GET /api/v1/overview": "mlhuts",
   "GET /api/v1/payment-contracts": "mts",
   "PUT /api/v1/payment-contracts/{contract}": "mts",

@@ -142,6 +142,13 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
       since: 1,
     },
   ],
+  "record-meter": [
+    "the box",
+    {
+      box: otherBox,
+      reading: { printer: "hall", day: "1970-01-01", at: 1, total: 1, source: "standard", supplies: [] },
+    },
+  ],
   "add-push": [
     "the person",
     { ...person, push: { endpoint: "https://push.example/1", key: "k", auth: "a" } },

@@ -1,4 +1,5 @@
 // Sample commands for `kept-fields.test.ts`. A new command without one does not compile.
+import { addDays } from "../../../daemon/domain/calendar.ts";
 import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
 import type {
   CommandId,
@@ -140,6 +141,19 @@ export const samples: Samples<CommandName> = {
     cause: "jam",
     since: n,
     ...(n % 2 ? { until: n + 1 } : {}),
+  }),
+  "record-meter": (_, n) => ({
+    by,
+    box,
+    ordersToner: true,
+    reading: {
+      printer: hall,
+      day: addDays("1970-01-01", n),
+      at: n * 86_400_000,
+      total: 100 * n,
+      source: "standard",
+      supplies: [{ name: "Black", level: Math.max(0, 90 - n), colors: [] }],
+    },
   }),
   "claim-received-mail": (_, n) => ({ by, mail: `m${n % 3}`, ...(n % 2 ? { isOver: true as const } : {}) }),
   "add-push": (_, n) => ({

@@ -9,16 +9,17 @@ import { formatDuration } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Facts } from "../parts/facts.tsx";
+import { readingsQuery, tonerQuery } from "../meters/queries.ts";
+import { TonerOrder } from "../meters/toner-order.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { printerUrl } from "../parts/urls.ts";
+import { PrinterCounters } from "./printer-counters.tsx";
 import { PrinterDrawing } from "./printer-drawing.tsx";
 import classes from "./printer-page.module.css";
 import { describeAlert, describeStopReasons, toneOfAlert } from "./printer-state.tsx";
 import { PaperLevels, Supplies } from "./supplies.tsx";
-import { UnexplainedPages } from "./unexplained.tsx";
 
 export function PrinterCondition({ printer }: { readonly printer: PrinterView }) {
   const words = useWords();
@@ -27,6 +28,8 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
     queryKey: ["printers", printer.name, "history"],
     queryFn: () => callApi("GET /api/v1/printers/{printer}/history", { params: { printer: printer.name } }),
   });
+  const { data: toners = [] } = useQuery(tonerQuery(printer.name));
+  const reading = useQuery(readingsQuery({ printer: printer.name, limit: 1 })).data?.readings[0];
   const { counter, waiting = 0, recentJams = 0 } = history ?? {};
   const jams = recentJams > 0 && say("printer.history.jams", { n: recentJams });
   return (
@@ -63,26 +66,14 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
       </div>
       <div className={classes.sections}>
         <div className={classes.levels}>
-          <Supplies supplies={printer.supplies} />
+          <Supplies
+            supplies={printer.supplies}
+            toners={toners}
+            aside={reading && <TonerOrder toners={toners} reading={reading} />}
+          />
           <PaperLevels trays={printer.paperLevels} />
         </div>
-        {history && (
-          <Section title={say("printer.counter")}>
-            <Facts
-              facts={[
-                [
-                  say(`printer.counter.${counter?.unit ?? "impressions"}`),
-                  counter ? count(counter.count) : say("printer.counter.unknown"),
-                ],
-                [
-                  say("printer.counter.color"),
-                  counter?.color === undefined ? undefined : count(counter.color),
-                ],
-              ]}
-            />
-            <UnexplainedPages printer={printer.name} />
-          </Section>
-        )}
+        {history && <PrinterCounters printer={printer.name} reading={reading} counter={counter} />}
         <Section title={say("printer.history")} beside={jams}>
           {!history && (error ? <ProblemNotice error={error} /> : <Skeleton h={96} />)}
           {history?.total === 0 && <Text c="dimmed">{say("printer.history.none")}</Text>}

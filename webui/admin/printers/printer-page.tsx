@@ -8,6 +8,7 @@ import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PrinterRules } from "../limits/printer-rules.tsx";
 import { RightsTable } from "../limits/rights.tsx";
+import { PrinterReadings } from "../meters/readings.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { RecordHead } from "../parts/record.tsx";
@@ -77,6 +78,7 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
         name={title}
         tabs={[
           { key: "state", label: say("printer.tab.state"), panel: <PrinterCondition printer={printer} /> },
+          { key: "readings", label: say("meter.tab"), panel: <PrinterReadings printer={name} /> },
           {
             key: "settings",
             label: say("printer.tab.settings"),

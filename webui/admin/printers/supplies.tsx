@@ -2,20 +2,49 @@
 // low.
 import { Text } from "@mantine/core";
 import type { ReactNode } from "react";
+import type { TonerView } from "../../../daemon/features/meters/routes.ts";
 import type { PrinterView, SupplyView } from "../../../daemon/features/printers/routes/printers.ts";
 import { paperLevelText, trayName } from "../../../daemon/words/paper-levels.ts";
-import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
+import { supplyLevelText, supplyName, tonerDaysText } from "../../../daemon/words/supplies.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { tonerColorOf } from "./printer-state.tsx";
 import classes from "./supplies.module.css";
 
+interface SuppliesProps extends Pick<PrinterView, "supplies"> {
+  readonly toners?: readonly TonerView[];
+  readonly aside?: ReactNode;
+}
+
+/** A level that is further than this from the day's reading has left its forecast behind: a new cartridge. */
+const maxLevelDrift = 15;
+
+/** Finds a supply's forecast. A printer may name a supply differently over IPP and over SNMP. */
+function findForecast(
+  toners: readonly TonerView[],
+  { name, colors, level }: SupplyView,
+): TonerView | undefined {
+  const near = toners.filter((each) => level !== undefined && Math.abs(each.level - level) < maxLevelDrift);
+  const [found, another] = toners.some((each) => each.name === name)
+    ? near.filter((each) => each.name === name)
+    : near.filter((each) => colors.length > 0 && each.colors.join() === colors.join());
+  return another || found?.days === undefined || level === 0 ? undefined : found;
+}
+
+function TonerDays({ toner: { days = 0, toOrder } }: { readonly toner: TonerView }) {
+  const text = tonerDaysText(useWords().language, days);
+  return (
+    <span className={classes.days}>{toOrder ? <StatusBadge tone="waiting">{text}</StatusBadge> : text}</span>
+  );
+}
+
 /** Section with a level bar for each of a printer's supplies, such as toner or ink. */
-export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
+export function Supplies({ supplies, toners = [], aside }: SuppliesProps) {
+  const forecasts = supplies.map((supply) => findForecast(toners, supply));
   const { say, language } = useWords();
   return (
-    <Section title={say("supplies.head")} isBare>
+    <Section title={say("supplies.head")} aside={aside} isBare>
       {supplies.length === 0 && <Text c="dimmed">{say("supplies.none")}</Text>}
       {supplies.length > 0 && (
         <ul className={classes.levels} aria-label={say("supplies.head")}>
@@ -26,8 +55,9 @@ export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
               name={supplyName(language, supply.name)}
               level={supply.level}
               colors={supply.colors}
+              toner={forecasts[i]}
             >
-              {supply.low && (
+              {supply.low && !forecasts[i]?.toOrder && (
                 <StatusBadge tone="waiting">
                   {say(
                     supply.waste ? "supply.nearly-full" : supply.level === 0 ? "supply.empty" : "supply.low",
@@ -69,10 +99,11 @@ interface LevelRowProps {
   readonly name: string;
   readonly level: number | undefined;
   readonly colors: readonly string[];
+  readonly toner?: TonerView | undefined;
   readonly children: ReactNode;
 }
 
-const LevelRow = ({ name, level, colors, children }: LevelRowProps) => (
+const LevelRow = ({ name, level, colors, toner, children }: LevelRowProps) => (
   <li>
     <span dir="auto">{name}</span>
     {level !== undefined && (
@@ -81,6 +112,7 @@ const LevelRow = ({ name, level, colors, children }: LevelRowProps) => (
       </span>
     )}
     <span className={classes.level}>{children}</span>
+    {toner && <TonerDays toner={toner} />}
   </li>
 );
 

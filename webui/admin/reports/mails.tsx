@@ -66,7 +66,7 @@ export function ScheduledMailsPage() {
 }
 
 function MailLine({ mail }: { readonly mail: ReportMailView }) {
-  const { say } = useWords();
+  const { say, printerName } = useWords();
   const params = { mail: mail.id };
   const send = useAction(() => callApi("POST /api/v1/report-mails/{mail}/send", { params }));
   const stop = useAction(() => callApi("DELETE /api/v1/report-mails/{mail}", { params }));
@@ -77,6 +77,7 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
       <Text size="sm" style={{ overflowWrap: "anywhere" }}>
         <b>{say(`report.${mail.report}`)}</b> · {say(`report.mail.span.${mail.span}`)} ·{" "}
         {say(`report.file.${mail.as}`)} · {to}
+        {mail.printer !== undefined && ` · ${printerName(mail.printer)}`}
       </Text>
       <Group gap="xs">
         <Button size="xs" variant="default" loading={send.isPending} onClick={() => send.mutate()}>
@@ -97,16 +98,30 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
 }
 
 function MailForm() {
-  const { say } = useWords();
+  const { say, printerName } = useWords();
   const [search] = useSearchParams();
   const { names, recipientOf } = useRoleLabels();
   const report = mailedReports.find((name) => name === search.get("add")) ?? "costs";
   const form = useForm<Omit<ReportMailView, "id" | "sent">>({
     initialValues: { report, span: "month", as: report === "costs" ? "pdf" : "xlsx", to: [], heads: false },
-    validate: { to: (to, { heads }) => (to.length === 0 && !heads ? say("report.mail.to.missing") : null) },
+    validate: {
+      to: (to, values) =>
+        to.length === 0 && (!values.heads || values.report === "meters")
+          ? say("report.mail.to.missing")
+          : null,
+    },
   });
+  const isMeters = form.values.report === "meters";
+  const printer = isMeters ? search.get("printer") : null;
   const add = useAction((values: typeof form.values) =>
-    callApi("POST /api/v1/report-mails", { body: { ...values, to: values.to.map(recipientOf) } }),
+    callApi("POST /api/v1/report-mails", {
+      body: {
+        ...values,
+        to: values.to.map(recipientOf),
+        heads: values.heads && !isMeters,
+        ...(printer && { printer }),
+      },
+    }),
   );
   return (
     <form onSubmit={form.onSubmit((values) => add.mutate(values, { onSuccess: form.reset }))}>
@@ -138,7 +153,10 @@ function MailForm() {
           comboboxProps={{ position: "top" }}
           {...form.getInputProps("to")}
         />
-        <Switch label={say("report.mail.heads")} {...form.getInputProps("heads", { type: "checkbox" })} />
+        {printer && <Text size="sm">{say("report.only", { name: printerName(printer) })}</Text>}
+        {!isMeters && (
+          <Switch label={say("report.mail.heads")} {...form.getInputProps("heads", { type: "checkbox" })} />
+        )}
         <Group>
           <Button type="submit" loading={add.isPending}>
             {say("report.mail.add")}

@@ -17,7 +17,10 @@ export const reportTabs = {
     by: "department",
     reports: ["costs", "departments", "comparison", "formats", "sources", "transactions"],
   },
-  printers: { by: "printer", reports: ["costs", "printers", "rarely-used", "operations", "alerts"] },
+  printers: {
+    by: "printer",
+    reports: ["costs", "printers", "rarely-used", "operations", "alerts", "meters"],
+  },
   people: { by: "user", reports: ["costs", "users", "largest-users", "groups", "statement"] },
   activities: { by: "activity", reports: ["costs", "activities"] },
   savings: { by: "department", reports: ["savings", "environment"] },
@@ -28,7 +31,8 @@ export const tabNames = Object.keys(reportTabs) as readonly ReportTab[];
 export const listReportsOf = (tab: ReportTab): readonly ReportName[] => reportTabs[tab].reports;
 
 /** Says whether a report is about printers and boxes, which technicians may see. */
-export const isAboutDevices = (name: ReportName): boolean => name === "operations" || name === "alerts";
+export const isAboutDevices = (name: ReportName): boolean =>
+  name === "operations" || name === "alerts" || name === "meters";
 
 /** Returns the address of a report with these filters. */
 export function reportUrl(name: ReportName, query: Readonly<Record<string, string>> = {}): string {

@@ -60,6 +60,7 @@ export function ReportTable({ report, query, isByPages, isLongestFirst }: Report
   const barAt = bars.length > 1 ? Math.max(...bars) + 1 : bars[0];
   const hasBar = (at: number): boolean => at === barAt || (trend !== undefined && at === costColumnAt.spent);
   const shown = listShownColumns(report);
+  const textColumns = columns.slice(1 + total.values.length);
   const format = (value: number | null, at: number): string => {
     const kind = columns[at + 1]?.kind;
     if (trend && value !== null && kind === "percent")
@@ -115,6 +116,9 @@ export function ReportTable({ report, query, isByPages, isLongestFirst }: Report
           </Fragment>
         );
       })}
+      {textColumns.map(({ head }, at) => (
+        <td key={head}>{row.texts?.[at]}</td>
+      ))}
     </tr>
   );
   /** One delegated click handler, instead of one for each of thousands of links. */
@@ -136,6 +140,11 @@ export function ReportTable({ report, query, isByPages, isLongestFirst }: Report
                 <th scope="col">{columns[at + 1]?.head}</th>
                 {hasBar(at) && <td className={classes.barCell} />}
               </Fragment>
+            ))}
+            {textColumns.map(({ head }) => (
+              <th key={head} scope="col">
+                {head}
+              </th>
             ))}
           </tr>
         </thead>

@@ -40,12 +40,11 @@ const maxRows = 1_000;
  * Returns the translation key of the message for a report without rows. Some reports need their own message,
  * because for them no rows does not mean that nothing was printed.
  */
-const emptyTextKeyOf = (name: ReportName) =>
-  name === "alerts"
-    ? "report.alert.none"
-    : name === "rarely-used"
-      ? "report.rarely-used.none"
-      : "report.empty";
+function emptyTextKeyOf(name: ReportName) {
+  if (name === "alerts") return "report.alert.none";
+  if (name === "meters") return "meter.none";
+  return name === "rarely-used" ? "report.rarely-used.none" : "report.empty";
+}
 
 export function ReportPage() {
   const [path] = useLocation();

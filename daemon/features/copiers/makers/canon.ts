@@ -89,4 +89,31 @@ export const canon: CopierMaker = {
     namedLayout,
     totalsLayout,
   ],
+  totals: async (source) => {
+    for (const table of [allCounters, panelCounters]) {
+      const select = async (...numbers: number[]) => {
+        const instances = numbers.map((number) => `${table}.${number}`);
+        return (await source.has(instances)) ? instances : undefined;
+      };
+      // 112 and 113 are black on large and small paper, 122 and 123 colour. 101 and 108 count large paper once.
+      const total = await select(101);
+      const black = (await select(108)) ?? (await select(112, 113));
+      if (total || black)
+        return {
+          total,
+          black,
+          color: await select(122, 123),
+          blackLarge: [`${table}.112`],
+          colorLarge: [`${table}.122`],
+        };
+    }
+    const rows = await source.rows([`${namedCounters}.2`]);
+    const select = (pattern: RegExp) => selectRowsByName(rows, `${namedCounters}.3`, pattern);
+    return {
+      total: select(/^total1$/),
+      black: select(/^total\(black1\)$/) ?? select(/^total\(black\/(large|small)\)$/),
+      blackLarge: select(/^total\(black\/large\)$/),
+      colorLarge: select(/^total\(fullcolou?r\+singlecolou?r\/large\)$/),
+    };
+  },
 };

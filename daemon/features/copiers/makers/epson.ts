@@ -5,6 +5,7 @@ import { normalizeCounterName, parsePaperSizeName, selectRows } from "./tables.t
 
 const functions = `${enterprisesOid}.1248.1.2.2.27.6.1`;
 const papers = `${enterprisesOid}.1248.1.2.2.6.1.1`;
+const markers = `${enterprisesOid}.1248.1.2.2.27.1.1`;
 const columns = { name: 2, total: 4, color: 5 } as const;
 
 const layout: CounterLayout = {
@@ -47,4 +48,5 @@ export const epson: CopierMaker = {
   objects: `${enterprisesOid}.1248`,
   lateMs: 10_000,
   layouts: [layout],
+  totals: () => ({ black: [`${markers}.3.1.1`], color: [`${markers}.4.1.1`] }),
 };

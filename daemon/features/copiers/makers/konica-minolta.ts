@@ -30,4 +30,14 @@ export const konicaMinolta: CopierMaker = {
   objects: `${enterprisesOid}.18334`,
   lateMs: 5_000,
   layouts: [layout],
+  totals: () => {
+    const copiesAndPrints = (column: string, rows: readonly number[]) =>
+      rows.flatMap((row) => [`${column}.${row}.1`, `${column}.${row}.2`]);
+    return {
+      black: copiesAndPrints(allSizes, [1]),
+      color: copiesAndPrints(allSizes, colors),
+      blackLarge: copiesAndPrints(largeSize, [1]),
+      colorLarge: copiesAndPrints(largeSize, colors),
+    };
+  },
 };

@@ -8,10 +8,11 @@ import {
   type CounterSource,
   enterprisesOid,
 } from "./maker-interface.ts";
-import { parsePaperSizeName, selectRows } from "./tables.ts";
+import { isDoubleSize, parsePaperSizeName, selectRows } from "./tables.ts";
 
 const counters = `${enterprisesOid}.1347.42.3.1`;
-const paperNames = `${enterprisesOid}.1347.42.2.1.1.1.2.1`;
+const paperTable = `${enterprisesOid}.1347.42.2.1.1.1`;
+const paperNames = `${paperTable}.2.1`;
 
 /**
  * OID prefix of the copy counters by size; append the size's index. `color` is 1 for any, 2 black, 3 full
@@ -77,4 +78,18 @@ export const kyocera: CopierMaker = {
   objects: `${enterprisesOid}.1347`,
   lateMs: 5_000,
   layouts: [byColor, blackOnly],
+  totals: async (source) => {
+    const papers = await source.rows([paperNames]);
+    // The columns of the papers are 7 for black and 8 for full colour.
+    const large = (column: number) =>
+      selectRows(papers, `${paperTable}.${column}.1`, ([name]) => isDoubleSize(name));
+    // The functions are 1 for prints, 2 for copies and 4 for faxes.
+    const ofAllFunctions = (color: number) => [1, 2, 4].map((kind) => `${counters}.2.1.1.${kind}.${color}`);
+    return {
+      black: ofAllFunctions(1),
+      color: [2, 3].flatMap(ofAllFunctions),
+      blackLarge: large(7),
+      colorLarge: large(8),
+    };
+  },
 };

@@ -64,4 +64,12 @@ export const lexmark: CopierMaker = {
   objects: `${enterprisesOid}.641`,
   lateMs: 10_000,
   layouts: [layout],
+  totals: async (source) => {
+    const rows = await source.freshRows([`${sides}.2`]);
+    if (rows.size === 0) return {};
+    const all = (column: number) => selectRows(rows, `${sides}.${column}`, () => true);
+    const large = (column: number) =>
+      selectRows(rows, `${sides}.${column}`, ([size]) => size === papers.a3 || size === papers.ledger) ?? [];
+    return { black: all(6), color: all(7), blackLarge: large(6), colorLarge: large(7) };
+  },
 };

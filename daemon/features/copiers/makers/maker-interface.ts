@@ -1,6 +1,7 @@
 // Describes where a manufacturer's copiers expose their copy, scan and fax counters over SNMP, and how well
 // that has been verified.
 import type { CounterFeature, LargeSteps, ProfileProof } from "../../../domain/copier.ts";
+import type { MeterCounters } from "../../../domain/meter-reading.ts";
 import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
 import type { AnyCounter, CounterName } from "../counts.ts";
 
@@ -15,6 +16,9 @@ export type MakerCounter = AnyCounter | "copies";
  * 0 if the list is empty.
  */
 export type CounterOids = Readonly<Partial<Record<MakerCounter, readonly string[] | undefined>>>;
+
+/** Like `CounterOids`, for the counters of a meter reading. Black or colour may be left to follow from the total. */
+export type TotalOids = Readonly<Partial<Record<keyof MeterCounters, readonly string[] | undefined>>>;
 
 /** The SNMP queries available for finding a copier's counters. Results are cached between readings. */
 export interface CounterSource {
@@ -78,6 +82,8 @@ export interface CopierMaker {
   readonly layouts: readonly [CounterLayout, ...CounterLayout[]];
   /** The arrangement of SNMP counters that most models have. Defaults to the first in `layouts`. */
   readonly usual?: CounterLayout;
+  /** Finds the counters of all functions together, by which a lessor bills. */
+  totals?(source: CounterSource): TotalOids | Promise<TotalOids>;
 }
 
 export const enterprisesOid = "1.3.6.1.4.1";

@@ -55,4 +55,20 @@ export const ricoh: CopierMaker = {
   objects: `${enterprisesOid}.367`,
   lateMs: 8_000,
   layouts: [layout],
+  totals: async (source) => {
+    const types = await source.rows([`${counters}.5.1.2`]);
+    const names = await source.rows([`${counters}.5.1.5`]);
+    const selectByType = (...typeNumbers: number[]) => selectRowsByType(types, values, typeNumbers);
+    const selectByName = (pattern: RegExp) => selectRowsByName(names, values, pattern);
+    return {
+      total: selectByType(10) ?? selectByName(/^counter:machinetotal$/),
+      // Without the colour of prints, that of copies alone would pass for the machine's.
+      color:
+        (selectByType(403) && selectByType(202, 203, 402, 403)) ??
+        (selectByName(/^counter:print:fullcolor$/) &&
+          selectByName(/^counter:(copy|print):(fullcolor|single\/two-col.*|singlecolor|two-color)$/)),
+      blackLarge: selectByType(672),
+      colorLarge: selectByType(671),
+    };
+  },
 };

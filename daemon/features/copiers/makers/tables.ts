@@ -71,3 +71,7 @@ export function parsePaperSizeName(value: SnmpValue): CountedSize | undefined {
   if (name === "" || name.startsWith("a4")) return undefined;
   return sizeNames.find(([, pattern]) => pattern.test(name))?.[0] ?? "other";
 }
+
+/** Whether a paper name is A3 or ledger, which leases bill apart. */
+export const isDoubleSize = (name: SnmpValue): boolean =>
+  ["a3", "ledger"].includes(parsePaperSizeName(name) ?? "");

@@ -2,7 +2,15 @@
 // colour.
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 
-const columns = { copies: 4, faxesPrinted: 7, networkScans: 8, faxScans: 10, largeCopies: 211 } as const;
+const columns = {
+  all: 2,
+  allLarge: 207,
+  copies: 4,
+  faxesPrinted: 7,
+  networkScans: 8,
+  faxScans: 10,
+  largeCopies: 211,
+} as const;
 const black = [3];
 /** The rows for full colour and two colours. */
 const colors = [1, 2];
@@ -40,4 +48,10 @@ export const toshiba: CopierMaker = {
   objects: `${enterprisesOid}.1129`,
   lateMs: 8_000,
   layouts: [layout],
+  totals: () => ({
+    black: instances(columns.all, black),
+    color: instances(columns.all, colors),
+    blackLarge: instances(columns.allLarge, black),
+    colorLarge: instances(columns.allLarge, colors),
+  }),
 };

@@ -62,6 +62,13 @@ export const xerox: CopierMaker = {
   objects: `${enterprisesOid}.253`,
   lateMs: 10_000,
   layouts: [byFunction, totals],
+  totals: () => ({
+    total: instances(engine, 1),
+    black: instances(engine, 34),
+    color: instances(engine, 33),
+    blackLarge: instances(engine, 44),
+    colorLarge: instances(engine, 43),
+  }),
 };
 
 /**

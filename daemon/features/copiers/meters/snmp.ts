@@ -58,9 +58,13 @@ export function createSnmpMeter(
 export const proposeMaker = (address: string, context: SnmpDeps, signal: AbortSignal): Promise<CopierMaker> =>
   new CopierAgent(address, context).look(signal, findMaker);
 
-async function findMaker(reader: AgentReader): Promise<CopierMaker> {
+export async function readReportedMaker(reader: AgentReader): Promise<CopierMaker> {
   const [id] = [...(await reader.rows([objectId])).values()].flat();
-  const reportedMaker = findMakerByObjectId(typeof id === "string" ? id : "");
+  return findMakerByObjectId(typeof id === "string" ? id : "");
+}
+
+async function findMaker(reader: AgentReader): Promise<CopierMaker> {
+  const reportedMaker = await readReportedMaker(reader);
   const layoutsOf = (maker: CopierMaker, areTotals: boolean) =>
     maker.layouts
       .filter(({ countsPrints = false }) => countsPrints === areTotals)
@@ -78,21 +82,26 @@ async function findMaker(reader: AgentReader): Promise<CopierMaker> {
  * not have that arrangement.
  */
 async function readLayout(reader: AgentReader, layout: CounterLayout): Promise<Counts | undefined> {
-  const places = Object.entries(await layout.locate(reader)) as [
-    MakerCounter,
-    readonly string[] | undefined,
-  ][];
-  if (!places.some(([counter, instances]) => (counter === "copy" || counter === "copies") && instances))
-    return undefined;
+  const oids = await layout.locate(reader);
+  if (!oids.copy && !oids.copies) return undefined;
+  const { copies, ...counts } = await sumCounters<MakerCounter>(reader, oids);
+  const copy =
+    counts.copy ?? (copies === undefined ? undefined : Math.max(0, copies - (counts["copy-color"] ?? 0)));
+  return copy === undefined ? undefined : { ...counts, copy, layout: layout.name };
+}
+
+/** Adds up the OIDs of each counter. A counter is absent if none of them responds, and 0 if it has none. */
+export async function sumCounters<Name extends string>(
+  reader: AgentReader,
+  oids: Readonly<Partial<Record<Name, readonly string[] | undefined>>>,
+): Promise<Partial<Record<Name, number>>> {
+  const places = Object.entries(oids) as [Name, readonly string[] | undefined][];
   const values = await reader.counters([...new Set(places.flatMap(([, instances = []]) => instances))]);
-  const sums: Partial<Record<MakerCounter, number>> = {};
+  const sums: Partial<Record<Name, number>> = {};
   for (const [counter, instances] of places) {
     const answers = instances?.flatMap((instance) => values.get(instance) ?? []) ?? [];
     if (answers.length > 0 || instances?.length === 0)
       sums[counter] = answers.reduce((sum, each) => sum + each, 0);
   }
-  const { copies, ...counts } = sums;
-  const copy =
-    counts.copy ?? (copies === undefined ? undefined : Math.max(0, copies - (counts["copy-color"] ?? 0)));
-  return copy === undefined ? undefined : { ...counts, copy, layout: layout.name };
+  return sums;
 }

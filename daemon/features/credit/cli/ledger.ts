@@ -158,6 +158,7 @@ interface DumpedRow {
   readonly login?: string;
   readonly named?: string;
   readonly purse?: string;
+  readonly reading?: { readonly printer: string; readonly total: number };
   readonly by: { readonly name: string };
   readonly legs?: readonly { readonly account: string; readonly amount: number; readonly n?: number }[];
   readonly charged?: number;
@@ -181,7 +182,9 @@ function formatRow(context: Context, row: DumpedRow): string {
       ? say(language, "cli.row-job", { n: row.impressions ?? 0, charged: context.money(row.charged ?? 0) })
       : row.kind === "audit"
         ? `${row.act ?? ""} ${row.subject ?? ""}`
-        : context.money(moved ?? 0);
+        : row.reading
+          ? `${row.reading.printer} ${row.reading.total}`
+          : context.money(moved ?? 0);
   return [
     context.date(row.at),
     rowLabel(language, row.kind).padEnd(kindColumnWidth),

@@ -1,4 +1,5 @@
 // Handlers that set which reports are mailed to whom.
+import { defined } from "../../../domain/defined.ts";
 import { isRefusal, refuse } from "../../../domain/refusal.ts";
 import type { ReportMail } from "../../../domain/report-mail.ts";
 import type { Handlers } from "../../../http/handler.ts";
@@ -37,6 +38,7 @@ const toReportMailView = ({
   roles: roleRecipients = [],
   heads = false,
   sent,
+  printer,
 }: ReportMail): ReportMailView => ({
   id,
   report,
@@ -45,4 +47,5 @@ const toReportMailView = ({
   to: [...to, ...roleRecipients],
   heads,
   sent,
+  ...defined({ printer }),
 });

@@ -12,6 +12,8 @@ const params = z.object({ mail: z.string().max(100) });
 const recipient = z.union([z.email().max(254), z.enum(mailedRoles)]);
 const fields = {
   report: z.enum(mailedReports),
+  /** For meter readings: the only device to report. */
+  printer: z.string().min(1).max(200).exactOptional(),
   span: z.enum(mailSpans),
   as: z.enum(reportFormats),
   to: z.array(recipient).max(maxRecipients),

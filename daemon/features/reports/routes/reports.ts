@@ -50,6 +50,8 @@ const row = z.object({
   isRest: z.literal(true).exactOptional(),
   name: z.string(),
   values: z.array(z.number().nullable()),
+  /** The cells of the text columns that follow the values. */
+  texts: z.array(z.string()).exactOptional(),
   /** The day when the row's budget will run out at its current rate. Only the cost report has it. */
   runsOut: z.iso.date().exactOptional(),
 });
@@ -95,7 +97,7 @@ export const reportView = z
     from: z.iso.date(),
     to: z.iso.date(),
     /** What each row stands for. */
-    by: z.enum([...reportKeys, "device", "alert", "transaction", "entry"]),
+    by: z.enum([...reportKeys, "device", "alert", "meter", "transaction", "entry"]),
     /**
      * The columns. Money is in ten-thousandths of the currency unit, percentages are fractions of 1, and
      * dates and times are in ms since 1970.

@@ -108,7 +108,7 @@ function applyUriFeatures(capabilities: Capabilities, query: URLSearchParams): C
   };
 }
 
-const suppliesOf = (query: URLSearchParams): Supply[] =>
+export const suppliesOf = (query: URLSearchParams): Supply[] =>
   Object.entries(toners)
     .filter(([name]) => name === "black" || query.get("color") !== "no")
     .map(([name, [color, defaultLevel]]) => {

@@ -21,6 +21,10 @@ export const mibColumns = {
   state: [`${device}.3`, `${device}.5`, `${printer}.1`, `${printer}.2`],
   /** The columns prtMarkerCounterUnit and prtMarkerLifeCount. */
   counters: [`${marker}.3`, `${marker}.4`],
+  /** The column prtMarkerProcessColorants: 1 on a machine that has only black. */
+  inks: [`${marker}.6`],
+  /** The column prtGeneralSerialNumber. */
+  serial: ["1.3.6.1.2.1.43.5.1.1.17"],
   /** sysObjectID, which identifies the maker. */
   maker: ["1.3.6.1.2.1.1.2"],
   /** The prtMarkerSuppliesTable columns ColorantIndex, Class, Description, MaxCapacity and Level. */
@@ -192,7 +196,7 @@ export function readAlerts(rows: SnmpRows): string[] {
 
 const lenientDecoder = new TextDecoder();
 /** Decodes a text value, truncating it first because the printer controls its length. */
-const decodeText = (value: SnmpValue, octets: number): string =>
+export const decodeText = (value: SnmpValue, octets: number): string =>
   value instanceof Uint8Array
     ? truncateToBytes(toPrintableLine(lenientDecoder.decode(value.subarray(0, octets))), octets)
     : "";

@@ -6,10 +6,11 @@ import type { Supply } from "../../../domain/printer-supply.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
-import { maxSupplies } from "../drivers/supply.ts";
+import { maxSupplies, namedColors } from "../drivers/supply.ts";
 import { brotherMaintenanceOid, lacksTonerLevel, readBrotherLevels, withTonerLevels } from "./brother.ts";
 import type { SnmpConnection } from "./connection.ts";
 import {
+  decodeText,
   mibColumns,
   type PrinterState,
   readAlerts,
@@ -113,16 +114,50 @@ export async function readComplement(
 async function completeLevels(line: SnmpConnection, known: Levels): Promise<Levels> {
   let { supplies, paperLevels } = known;
   try {
-    const toner = readBrotherLevels(
-      lacksTonerLevel(supplies) ? (await line.values([brotherMaintenanceOid]))[0] : undefined,
-    );
-    if (toner.size > 0) supplies = withTonerLevels(supplies, toner);
+    supplies = await withBrotherLevels(line, supplies);
     const trays = hasKnownLevel(paperLevels) ? [] : readTrays(await line.rows(mibColumns.trays, maxTrays));
     if (hasKnownLevel(trays) || (trays.length > 0 && paperLevels === undefined)) paperLevels = trays;
   } catch (error) {
     if (!isFault(error)) throw error;
   }
   return { supplies, ...defined({ paperLevels }) };
+}
+
+export interface SnmpInventory extends SnmpComplement {
+  readonly serial?: string;
+  readonly model?: string;
+  readonly isBlackOnly: boolean;
+}
+
+/** Reads what the Printer MIB has for a meter reading. It fails as a whole if the agent stops answering. */
+export async function readInventory(line: SnmpConnection): Promise<SnmpInventory> {
+  const count = await readCounters(line);
+  const [serial] = [...(await line.rows(mibColumns.serial, 1)).values()].flat();
+  const state = readState(await line.rows(mibColumns.state, maxDeviceRows));
+  const inks = [...(await line.rows(mibColumns.inks, maxMarkers)).values()].flat();
+  const supplies = readSupplies(
+    await line.rows(mibColumns.supplies, maxSupplies),
+    await line.rows(mibColumns.colorants, maxColorants),
+  );
+  const hasColor = supplies.some(({ colors }) => colors.some((color) => color !== namedColors["black"]));
+  return {
+    ...defined({
+      count,
+      serial: decodeText(serial, 64).trim() || undefined,
+      model: state?.model || undefined,
+    }),
+    supplies: await withBrotherLevels(line, supplies),
+    isBlackOnly: inks.length === 1 && inks[0] === 1 && !hasColor,
+  };
+}
+
+async function withBrotherLevels(
+  line: SnmpConnection,
+  supplies: readonly Supply[],
+): Promise<readonly Supply[]> {
+  if (!lacksTonerLevel(supplies)) return supplies;
+  const toner = readBrotherLevels((await line.values([brotherMaintenanceOid]))[0]);
+  return toner.size > 0 ? withTonerLevels(supplies, toner) : supplies;
 }
 
 interface VendorProfile {

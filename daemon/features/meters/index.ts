@@ -1,0 +1,21 @@
+// Meter readings: each device's own counters and supplies, once a day in the ledger; and toner in days.
+import type { StartupCore } from "../../core.ts";
+import { runEvery } from "../../runtime/periodic-tasks.ts";
+import type { PrintersService } from "../printers/index.ts";
+import { MeterRounds } from "./meter-rounds.ts";
+import { createMeterReader } from "./snmp-meter.ts";
+
+export { handlers } from "./handlers.ts";
+export { checkMeterName, listDevices, readMeterPeriods, readMeterReadings } from "./readings.ts";
+
+/** How soon a new printer has its first reading. A round with nothing to read sends nothing. */
+const roundEveryMs = 5_000;
+
+export function start(core: StartupCore, { printers }: Pick<PrintersService, "printers">): void {
+  const rounds = new MeterRounds({ ...core, printers, read: createMeterReader(core) });
+  const task = runEvery(roundEveryMs, "meter readings", () => rounds.run(), core);
+  core.shutdown.add("meter readings", () => {
+    rounds.close();
+    return task.stop();
+  });
+}

@@ -1,0 +1,164 @@
+// Reads each device that has no reading of today, and has the cluster record it.
+import type { Core } from "../../core.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import type { MeterReading } from "../../domain/meter-reading.ts";
+import type { MeteredDevice } from "../../domain/metered-device.ts";
+import { isRefusal } from "../../domain/refusal.ts";
+import { minuteMs } from "../../domain/time-units.ts";
+import { dayAt } from "../../runtime/days.ts";
+import { filterInTurns } from "../../runtime/event-loop.ts";
+import { isFault } from "../../runtime/faults.ts";
+import { levelOfCommand } from "../../state/commands.ts";
+import type { PrintersService } from "../printers/index.ts";
+import { listDevices } from "./readings.ts";
+import type { ReadMeter } from "./snmp-meter.ts";
+import { loadWaitingReadings, maxWaitingReadings, saveWaitingReadings } from "./waiting-readings.ts";
+
+interface RoundParts extends Core {
+  readonly printers: Pick<PrintersService["printers"], "condition">;
+  readonly read: ReadMeter;
+}
+
+const maxConcurrentReads = 4;
+const readTimeoutMs = minuteMs;
+/** A round begins no further device after this, so that a new printer never waits behind silent ones. */
+const maxRoundMs = 10_000;
+/** The pause after a device did not answer doubles from the first to the longest. */
+const firstPauseMs = 10_000;
+const longestPauseMs = 10 * minuteMs;
+
+interface Silence {
+  /** The device's address, credentials and reachability then. A change of them ends the pause. */
+  readonly situation: string;
+  readonly pauseMs: number;
+  /** By the monotonic clock. */
+  readonly until: number;
+}
+
+export class MeterRounds {
+  readonly #parts: RoundParts;
+  readonly #closing = new AbortController();
+  readonly #silences = new Map<string, Silence>();
+  /** The devices that are known to have a reading of `#day`. */
+  #done = new Set<string>();
+  #day = "";
+  #waiting: MeterReading[] = [];
+  /** The readings in the file. Undefined until the file is read. */
+  #saved: readonly MeterReading[] | undefined;
+
+  constructor(parts: RoundParts) {
+    this.#parts = parts;
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  async run(): Promise<void> {
+    const { accounting, clock, time } = this.#parts;
+    if (accounting.query({ name: "level" }) < levelOfCommand("record-meter")) return;
+    // A clock that is behind would give today's counters to a day that is over.
+    const trust = time.trust();
+    if (!trust.trusted && (trust.byMs ?? 0) < 0) return;
+    if (!this.#saved) {
+      this.#saved = await loadWaitingReadings(this.#parts);
+      this.#waiting = [...this.#saved];
+    }
+    const devices = listDevices(this.#parts).filter(({ host }) => host !== "");
+    const due = (await this.#listDue(devices)).values();
+    const end = clock.monotonic() + maxRoundMs;
+    const readNext = async (): Promise<void> => {
+      for (const device of due)
+        if (clock.monotonic() < end && !this.#closing.signal.aborted) await this.#read(device);
+    };
+    await Promise.all(Array.from({ length: maxConcurrentReads }, readNext));
+    await this.#record(devices);
+    await this.#saveWaiting();
+  }
+
+  /** Lists the devices to read now, those that were not asked yet first. */
+  async #listDue(devices: readonly MeteredDevice[]): Promise<MeteredDevice[]> {
+    const { clock, zone } = this.#parts;
+    const today = dayAt(clock.now(), zone);
+    if (today !== this.#day) {
+      this.#day = today;
+      this.#done = new Set(this.#waiting.filter(({ day }) => day === today).map(({ printer }) => printer));
+      this.#silences.clear();
+    }
+    const dueAt = (device: MeteredDevice): number => {
+      const silence = this.#silences.get(device.name);
+      return silence?.situation === this.#situationOf(device) ? silence.until : 0;
+    };
+    const unread = devices.filter(
+      (device) => !this.#done.has(device.name) && dueAt(device) <= clock.monotonic(),
+    );
+    const due = await filterInTurns(unread, ({ name }) => !this.#isRecorded(name));
+    return due.toSorted((a, b) => dueAt(a) - dueAt(b));
+  }
+
+  #isRecorded(printer: string): boolean {
+    const record = this.#parts.accounting.query({ name: "meter", printer });
+    if (record?.recent.some(({ day }) => day === this.#day)) this.#done.add(printer);
+    return this.#done.has(printer);
+  }
+
+  #situationOf({ name, host, snmp }: MeteredDevice): string {
+    return `${host} ${snmp?.keys} ${this.#parts.printers.condition(name as PrinterName).state === "unreachable"}`;
+  }
+
+  async #read(device: MeteredDevice): Promise<void> {
+    const { clock, zone, read, printers } = this.#parts;
+    const { name } = device;
+    if (this.#waiting.length >= maxWaitingReadings) return;
+    const situation = this.#situationOf(device);
+    const values = await read(device, AbortSignal.any([this.#closing.signal, clock.timeout(readTimeoutMs)]));
+    if (!values) {
+      const before = this.#silences.get(name);
+      const pauseMs =
+        before?.situation === situation ? Math.min(longestPauseMs, 2 * before.pauseMs) : firstPauseMs;
+      this.#silences.set(name, { situation, pauseMs, until: clock.monotonic() + pauseMs });
+      return;
+    }
+    // Some printers tell their levels only over IPP.
+    const supplies = values.supplies.some(({ level }) => level !== undefined)
+      ? values.supplies
+      : (printers.condition(name as PrinterName).supplies ?? values.supplies);
+    const at = clock.now();
+    this.#waiting.push({ ...values, supplies, printer: name, day: dayAt(at, zone), at });
+    this.#done.add(name);
+  }
+
+  /** Sends the waiting readings in order, until the cluster cannot be reached. */
+  async #record(devices: readonly MeteredDevice[]): Promise<void> {
+    const { accounting, box, mailer, cutOff, log } = this.#parts;
+    if (this.#waiting.length === 0 || cutOff.since() !== undefined) return;
+    // A cartridge has one mail, which must not be spent while no box can send it.
+    const canMail = mailer.isSetUp || accounting.query({ name: "boxes" }).length > 1;
+    const firstOfEachHost = new Set(
+      new Map(devices.toReversed().map(({ host, name }) => [host, name])).values(),
+    );
+    for (const reading of [...this.#waiting]) {
+      if (this.#closing.signal.aborted) return;
+      const mail = canMail && firstOfEachHost.has(reading.printer) ? ({ ordersToner: true } as const) : {};
+      try {
+        const by = { kind: "box", name: box } as const;
+        const outcome = await accounting.execute({ name: "record-meter", by, box, reading, ...mail });
+        if (isRefusal(outcome)) {
+          if (outcome.refused !== "no-such-thing" && outcome.refused !== "bad-input") return;
+          log.warn("a meter reading was refused", { printer: reading.printer, refused: outcome.refused });
+        }
+      } catch (error) {
+        if (isFault(error)) return;
+        throw error;
+      }
+      this.#waiting.shift();
+    }
+  }
+
+  async #saveWaiting(): Promise<void> {
+    const waiting = [...this.#waiting];
+    if (waiting.length === this.#saved?.length && waiting[0] === this.#saved[0]) return;
+    await saveWaitingReadings(this.#parts.data, waiting);
+    this.#saved = waiting;
+  }
+}

@@ -1,0 +1,74 @@
+// Routes for the devices' meter readings and for how long their toner lasts.
+import { z } from "zod";
+import { meterBreakCauses } from "../../domain/meter-reading.ts";
+import { defineRoutes } from "../../http/route.ts";
+import { meterReading } from "../../http/schemas/meter-reading.ts";
+
+const maxListedReadings = 5_000;
+
+/** A printer's name, or `copier:NAME`. */
+const printer = z.string().min(1).max(200).exactOptional();
+const day = z.iso.date().exactOptional();
+
+const reading = meterReading
+  .extend({
+    /** The number and the hash of its row in the ledger's chain. */
+    row: z.int(),
+    hash: z.string(),
+    /** The pages since the device's previous reading in the list; or `break`, why they are unknown. */
+    pages: z.int().exactOptional(),
+    break: z.enum(meterBreakCauses).exactOptional(),
+  })
+  .meta({ id: "MeterReading" });
+export type ReadingView = z.output<typeof reading>;
+
+const toner = z
+  .object({
+    printer: z.string(),
+    name: z.string(),
+    colors: z.array(z.string()).readonly(),
+    /** The level in percent on `day`, and the days that it lasts from then. */
+    level: z.int(),
+    day: z.iso.date(),
+    days: z.int().exactOptional(),
+    /** The day on which the cartridge was first seen, and the pages since. */
+    since: z.iso.date(),
+    pages: z.int(),
+    toOrder: z.boolean(),
+    mailedOn: day,
+  })
+  .meta({ id: "TonerForecast" });
+export type TonerView = z.output<typeof toner>;
+
+export const routes = defineRoutes({
+  "GET /api/v1/meter-readings": {
+    summary: { en: "The devices' daily meter readings", fr: "Les relevés quotidiens des compteurs" },
+    subject: "books",
+    who: "operator",
+    permission: "reports.devices",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({
+      printer,
+      from: day,
+      to: day,
+      /** In place of `from` and `to`: each device's last reading up to this day. */
+      day,
+      limit: z.coerce.number().int().min(1).max(maxListedReadings).default(1_000),
+    }),
+    /** The newest `limit` readings, oldest first. `more` says that others were left out. */
+    answer: z.object({ readings: z.array(reading), more: z.boolean() }),
+  },
+  "GET /api/v1/toner": {
+    summary: { en: "How many days each toner lasts", fr: "Le nombre de jours restant à chaque toner" },
+    subject: "books",
+    who: "operator",
+    permission: "reports.devices",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    query: z.strictObject({ printer }),
+    answer: z.object({ supplies: z.array(toner) }),
+  },
+});

@@ -1,0 +1,112 @@
+// The report for a lessor: each device's counters on the last day of a period, and its pages in the period.
+import type { MeterPeriod } from "../../books/meter-readings.ts";
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { detailCounters } from "../../domain/meter-reading.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { parseTimestamp } from "../../runtime/clock.ts";
+import { dayAt } from "../../runtime/days.ts";
+import { flatMapInTurns } from "../../runtime/event-loop.ts";
+import { formatDay } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import { listDevices, readMeterPeriods } from "../meters/index.ts";
+import type { DeviceReportQuery } from "./device-reports.ts";
+import type { ReportTable, TableParts } from "./table.ts";
+
+/** A device's line names its latest breaks. Its list of readings has them all. */
+const maxBreakNotes = 5;
+
+interface MeterLine extends MeterPeriod {
+  readonly title: string;
+}
+
+export async function buildMeterReport(
+  core: Core,
+  { language, currency, period }: TableParts,
+  { printer, box, cause }: DeviceReportQuery,
+  upTo = core.books.rowCount,
+): Promise<ReportTable | Refusal> {
+  if (box !== undefined || cause !== undefined)
+    return refuse("bad-input", { field: box === undefined ? "cause" : "box" });
+  const found = await readMeterPeriods(core, { ...period, upTo, ...defined({ printer }) });
+  if (isRefusal(found)) return found;
+  const { lines, unread } = toLines(core, found, printer);
+  const counters = ["total", ...detailCounters] as const;
+  const today = dayAt(core.clock.now(), core.zone);
+  const [lastDay = today] = [period.to, today].sort();
+  const pages = lines.reduce((sum, { clicks }) => sum + (clicks?.total ?? 0), 0);
+  return {
+    title: say(language, "report.meters"),
+    ...period,
+    currency,
+    upTo,
+    by: "meter",
+    bars: [],
+    columns: [
+      { head: say(language, "meter.device"), kind: "text" },
+      { head: say(language, "meter.day"), kind: "date" },
+      ...counters.map((name) => ({ head: say(language, `meter.${name}`), kind: "count" as const })),
+      { head: say(language, "meter.pages"), kind: "count" },
+      { head: say(language, "meter.since"), kind: "date" },
+      { head: say(language, "meter.serial"), kind: "text" },
+    ],
+    rows: lines.map(({ title, last, since, clicks }) => ({
+      key: last.printer,
+      name: title,
+      values: [
+        parseTimestamp(last.day),
+        ...counters.map((name) => last[name] ?? null),
+        clicks?.total ?? null,
+        clicks ? parseTimestamp(since) : null,
+      ],
+      texts: [last.serial ?? ""],
+    })),
+    total: {
+      key: "",
+      name: say(language, "report.total"),
+      values: [null, ...counters.map(() => null), pages, null],
+      texts: [""],
+    },
+    notes: [
+      ...(await flatMapInTurns(lines, (line) => listNotes(language, line, lastDay))),
+      ...(unread.length > 0 ? [say(language, "meter.note.unread", { names: unread.join(", ") })] : []),
+    ],
+  };
+}
+
+/** Gives each machine one line, also if it is set up as several printers, and names those without a reading. */
+function toLines(
+  core: Core,
+  found: readonly MeterPeriod[],
+  only: string | undefined,
+): { lines: MeterLine[]; unread: string[] } {
+  const devices = new Map(listDevices(core).map((device) => [device.name, device]));
+  const machineOf = (name: string): string => devices.get(name)?.host || `/${name}`;
+  const lines = new Map<string, MeterLine>();
+  for (const period of found) {
+    const { printer } = period.last;
+    const twin = lines.get(machineOf(printer));
+    if (!twin || period.since < twin.since)
+      lines.set(machineOf(printer), { ...period, title: devices.get(printer)?.title ?? printer });
+  }
+  const unread = [...devices.values()].filter(
+    ({ name }) => (only ?? name) === name && !lines.has(machineOf(name)),
+  );
+  return { lines: [...lines.values()], unread: unread.map(({ title }) => title) };
+}
+
+function listNotes(language: Language, { title: name, last, clicks }: MeterLine, lastDay: string): string[] {
+  const format = (day: string): string => formatDay(language, parseTimestamp(day), "UTC");
+  return [
+    ...(clicks?.breaks ?? []).slice(-maxBreakNotes).map(({ cause, before, after }) =>
+      say(language, "meter.note.break", {
+        name,
+        cause: say(language, `meter.break.${cause}`),
+        from: format(before.day),
+        to: format(after.day),
+      }),
+    ),
+    ...(last.day < lastDay ? [say(language, "meter.note.old", { name, day: format(last.day) })] : []),
+    ...(last.unit === "sheets" ? [say(language, "meter.note.sheets", { name })] : []),
+  ];
+}

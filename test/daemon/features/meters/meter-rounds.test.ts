@@ -1,0 +1,174 @@
+// Tests when devices are read, what the ledger keeps of it, and the report for a lessor.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import type { CopierName, PrinterName } from "../../../../daemon/domain/ids.ts";
+import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { dayMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
+import { MeterRounds } from "../../../../daemon/features/meters/meter-rounds.ts";
+import { listReadings, readMeterReadings } from "../../../../daemon/features/meters/readings.ts";
+import { buildReportTable } from "../../../../daemon/features/reports/build-report.ts";
+import { reportToCsv } from "../../../../daemon/features/reports/csv.ts";
+import { newDirectory, removeDirectory } from "../../../e2e/box-process.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { byBox, operator } from "../../state/school.ts";
+import { box } from "../../state/world.ts";
+import { readingOf } from "./readings-fixture.ts";
+
+async function createSite(t: TestContext) {
+  const clock = new ManualClock(Date.UTC(2026, 2, 1, 8));
+  const { deps, world } = fakeBox(clock);
+  const data = await newDirectory();
+  t.after(() => removeDirectory(data));
+  const device = { total: 100, isOn: true, questions: 0 };
+  const read = async () => {
+    device.questions++;
+    return device.isOn ? { total: device.total, source: "standard", supplies: [] } : undefined;
+  };
+  const site = {
+    deps,
+    world,
+    device,
+    addPrinter: (name: string, host: string) =>
+      world.must({
+        name: "set-printer",
+        by: operator,
+        printer: name as PrinterName,
+        uri: `ipp://${host}/${name}`,
+      }),
+    startBox: (parts: Partial<typeof deps> = {}) => new MeterRounds({ ...deps, data, read, ...parts }),
+    pass(ms: number): void {
+      clock.advance(ms);
+      world.now = clock.now();
+    },
+    record: (reading: MeterReading) =>
+      deps.accounting.execute({ name: "record-meter", by: byBox, box, reading }),
+    rows: () =>
+      world.rows.flatMap((row) =>
+        row.kind === "meter" ? `${row.reading.printer} ${row.reading.day} ${row.reading.total}` : [],
+      ),
+  };
+  site.pass(0);
+  site.addPrinter("hall", "192.0.2.5");
+  return site;
+}
+
+test("two boxes that read at once leave one row a day, and ask no more that day", async (t) => {
+  const { startBox, pass, rows, device } = await createSite(t);
+  const boxes = [startBox(), startBox()];
+  for (const ms of [0, minuteMs, dayMs, minuteMs]) {
+    pass(ms);
+    await Promise.all(boxes.map((each) => each.run()));
+    device.total += 10;
+  }
+  const { questions } = device;
+  await startBox().run();
+  assert.deepEqual(rows(), ["hall 2026-03-01 100", "hall 2026-03-02 120"]);
+  assert.ok(questions <= 4);
+  assert.equal(device.questions, questions);
+});
+
+test("a device that is off is asked ever less often, and is read when it returns", async (t) => {
+  const { startBox, pass, rows, device } = await createSite(t);
+  const rounds = startBox();
+  device.isOn = false;
+  for (let minute = 0; minute < 60; minute++) {
+    await rounds.run();
+    pass(minuteMs);
+  }
+  assert.deepEqual([rows(), device.questions], [[], 11]);
+  device.isOn = true;
+  pass(10 * minuteMs);
+  await rounds.run();
+  assert.deepEqual(rows(), ["hall 2026-03-01 100"]);
+});
+
+test("a cut-off box keeps its readings through restarts, and has them recorded when it is back", async (t) => {
+  const { startBox, pass, rows, device, deps } = await createSite(t);
+  for (const ms of [minuteMs, dayMs, dayMs]) {
+    await startBox({ cutOff: { ...deps.cutOff, since: () => 1 } }).run();
+    pass(ms);
+    device.total += 10;
+  }
+  assert.deepEqual(rows(), []);
+  await startBox().run();
+  assert.deepEqual(rows(), ["hall 2026-03-01 100", "hall 2026-03-02 120", "hall 2026-03-03 130"]);
+});
+
+test("a copier is read under its own name unless it is one of the printers", async (t) => {
+  const { startBox, rows, world } = await createSite(t);
+  for (const [name, address] of [
+    ["same", "192.0.2.5"],
+    ["alone", "192.0.2.6"],
+  ] as const)
+    world.must({
+      name: "set-copier",
+      by: operator,
+      copier: { name: name as CopierName, address, interface: "none" },
+    });
+  await startBox().run();
+  assert.deepEqual(rows(), ["hall 2026-03-01 100", "copier:alone 2026-03-01 100"]);
+});
+
+test("a day that a wrong clock recorded is read again when it comes, and the later row counts", async (t) => {
+  const { record, world, deps } = await createSite(t);
+  for (const [day, total] of [
+    [9, 100],
+    [1, 110],
+    [9, 500],
+  ] as const) {
+    const reading = readingOf(day, { total });
+    world.now = reading.at + total;
+    assert.deepEqual(await record(reading), { recorded: true });
+  }
+  const readings = await readMeterReadings(deps, "hall", { from: "2026-03-01", to: "2026-03-31" });
+  assert.deepEqual(
+    readings.map(({ total }) => total),
+    [110, 500],
+  );
+});
+
+test("a reading that cannot be true is refused", async (t) => {
+  const { record, rows } = await createSite(t);
+  const wrongs = [
+    { total: -1 },
+    { color: 0.5 },
+    { day: "2020-01-01" },
+    { printer: "none" },
+    { serial: "x".repeat(20_000) },
+  ];
+  for (const reading of [readingOf(3, {}), ...wrongs.map((wrong) => readingOf(0, wrong))])
+    assert.ok(isRefusal(await record(reading)));
+  assert.deepEqual(rows(), []);
+});
+
+test("the lessor's file has each machine once, and names a changed board and what was not read", async (t) => {
+  const { record, pass, addPrinter, deps, world } = await createSite(t);
+  addPrinter("hall-raw", "192.0.2.5");
+  addPrinter("mute", "192.0.2.7");
+  pass(10 * dayMs);
+  for (const printer of ["hall", "hall-raw"])
+    for (const [day, total] of [900, 950, 3, 10].entries())
+      await record(readingOf(day, { printer, total, serial: day < 2 ? "A1" : "=B2" }));
+  const table = await buildReportTable(deps, "meters", { from: "2026-03-02", to: "2026-03-06" }, "en");
+  assert.ok(!isRefusal(table));
+  assert.deepEqual(
+    table.rows.map(({ key }) => key),
+    ["hall"],
+  );
+  assert.match(reportToCsv(table, "en"), /\nhall,2026-03-04,10,,,,,57,2026-03-01,"?'=B2/);
+  assert.deepEqual(table.notes, [
+    "hall: new serial number. Pages between 2 March 2026 and 3 March 2026 are unknown.",
+    "hall: last read on 4 March 2026.",
+    "No reading: mute.",
+  ]);
+  world.must({ name: "remove-printer", by: operator, printer: "hall-raw" as PrinterName, usedBy: [] });
+  const removed = await listReadings(deps, { printer: "hall-raw", limit: 3 });
+  assert.ok(!isRefusal(removed) && removed.more);
+  assert.deepEqual(
+    removed.readings.map((each) => each.break ?? each.pages),
+    [50, "replaced", 7],
+  );
+  assert.ok(isRefusal(await listReadings(deps, { printer: "none", limit: 3 })));
+});

@@ -1,0 +1,11 @@
+// Builds series of meter readings, one a day.
+import { addDays } from "../../../../daemon/domain/calendar.ts";
+import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
+import type { Supply } from "../../../../daemon/domain/printer-supply.ts";
+
+export function readingOf(days: number, values: Partial<MeterReading>): MeterReading {
+  const day = addDays("2026-03-01", days);
+  return { printer: "hall", day, at: Date.parse(day), total: 0, source: "standard", supplies: [], ...values };
+}
+
+export const yellowAt = (level: number): Supply[] => [{ name: "Yellow toner", level, colors: ["#ffff00"] }];

@@ -1,0 +1,115 @@
+// The tab of a printer's meter readings: the days up to a chosen one, and that day's reading as a file.
+import { Button, Group, Skeleton, Stack, Table, Text, TextInput } from "@mantine/core";
+import { IconMail } from "@tabler/icons-react";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { Link } from "wouter";
+import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
+import { dateFormat } from "../../../daemon/words/format.ts";
+import { EmptyState } from "../../shared/empty.tsx";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { useIsServiceOn } from "../parts/services-on.ts";
+import { ExportMenu } from "../reports/files.tsx";
+import { reportUrl, scheduledMailsUrl } from "../reports/report-address.ts";
+import classes from "../reports/report.module.css";
+import { readingsQuery } from "./queries.ts";
+
+const shownDays = 62;
+const counterNames = ["total", "black", "color", "blackLarge", "colorLarge"] as const;
+
+export function PrinterReadings({ printer }: { readonly printer: string }) {
+  const { say } = useWords();
+  const [day, setDay] = useState<string>();
+  const isMailOn = useIsServiceOn()("mail");
+  const until = day ? { to: day } : {};
+  const { data, error } = useQuery({
+    ...readingsQuery({ printer, ...until, limit: shownDays }),
+    placeholderData: keepPreviousData,
+  });
+  const last = data?.readings.at(-1);
+  return (
+    <Stack>
+      <Group align="flex-end" gap="sm">
+        <TextInput
+          type="date"
+          max="9999-12-31"
+          mr="auto"
+          label={say("meter.up-to")}
+          value={day ?? last?.day ?? ""}
+          onChange={(event) => setDay(event.currentTarget.value)}
+        />
+        <Button component={Link} href={reportUrl("meters", until)} variant="subtle">
+          {say("meter.all")}
+        </Button>
+        {last && <ExportMenu name="meters" query={{ printer, ...until }} isLong={false} />}
+        {last && isMailOn && (
+          <Allowed to="settings.change">
+            <Button
+              component={Link}
+              href={`${scheduledMailsUrl}?${new URLSearchParams({ add: "meters", printer })}`}
+              variant="default"
+              leftSection={<IconMail size={16} aria-hidden />}
+            >
+              {say("report.mail.monthly")}
+            </Button>
+          </Allowed>
+        )}
+      </Group>
+      <ProblemNotice error={error} />
+      {!data && !error && <Skeleton h={320} />}
+      {data && !last && <EmptyState title={say("meter.none")}>{!day && say("meter.none.hint")}</EmptyState>}
+      {data && last && <ReadingsTable readings={data.readings.toReversed()} />}
+      {data?.more && (
+        <Text fz={13} c="dimmed">
+          {say("meter.more")}
+        </Text>
+      )}
+    </Stack>
+  );
+}
+
+function ReadingsTable({ readings }: { readonly readings: readonly ReadingView[] }) {
+  const { say, count, when, language } = useWords();
+  const counters = counterNames.filter((name) => readings.some((reading) => reading[name] !== undefined));
+  const format = (value: number | undefined): string => (value === undefined ? "" : count(value));
+  const days = dateFormat(language, { dateStyle: "medium" }, "UTC");
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard must be able to scroll a wide table.
+    <section className={classes.figures} aria-label={say("report.meters")} tabIndex={0}>
+      <Table aria-label={say("report.meters")}>
+        <thead>
+          <tr>
+            {(["day", ...counters, "pages", "serial", "row"] as const).map((name) => (
+              <th key={name} scope="col">
+                {say(`meter.${name}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {readings.map((reading) => (
+            <tr key={reading.row}>
+              <th scope="row" title={when(reading.at)}>
+                {days.format(Date.parse(reading.day))}
+              </th>
+              {counters.map((name) => (
+                <td key={name}>{format(reading[name])}</td>
+              ))}
+              <td>
+                {reading.break ? (
+                  <StatusBadge tone="waiting">{say(`meter.break.${reading.break}`)}</StatusBadge>
+                ) : (
+                  format(reading.pages)
+                )}
+              </td>
+              <td>{reading.serial}</td>
+              <td title={`${say("meter.hash")} ${reading.hash}`}>{count(reading.row)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+    </section>
+  );
+}
