@@ -51,6 +51,7 @@ import {
 } from "./till-rows.ts";
 import { type NumberedRow, readRowsToReview } from "./review.ts";
 import type { TimelineQuery, TimelineRow } from "./timeline.ts";
+import { findJobByWatermark } from "./watermarks.ts";
 
 export { Keeper, type Outbox } from "./ledger-writer.ts";
 export {
@@ -127,6 +128,7 @@ export interface Books {
   chargesOfJob(id: JobId): readonly MoneyRow[];
   /** Returns up to two jobs to which the box gave this number, newest first. */
   jobsByNumber(box: BoxId, number: number): readonly JobRow[];
+  jobByWatermark(number: string): JobRow | undefined;
   /** The underlying SQLite file, to which `Keeper` appends new ledger rows. */
   readonly file: BooksFile;
   close(): void;
@@ -171,6 +173,7 @@ export function openBooks(
     chargesOfJob: (id) => listJobCharges(file, id),
     hasPrintedSince: (user, since) => hasPrintedSince(file, user, since),
     findJob: (id) => findJob(file, id),
+    jobByWatermark: (number) => findJobByWatermark(file, number),
     jobsByNumber: (box, number) => findJobsByNumber(file, box, number),
     file,
     close: () => file.close(),

@@ -34,6 +34,7 @@ export interface LedgerReader
       | "archiveRows"
       | "entries"
       | "entry"
+      | "jobByWatermark"
       | "jobsByNumber"
       | "rowsAfter"
     > {
@@ -154,6 +155,7 @@ export function createLedgerReader({
       return books.rows;
     },
     endedJob: (id) => books.findJob(id),
+    jobByWatermark: (number) => books.jobByWatermark(number),
     jobsByNumber: (box, number) => books.jobsByNumber(box, number),
     isLookedAt: (job, reservation) =>
       [chargeApprovalId(job), ...(reservation ? [refundCommandId(reservation)] : [])].some(

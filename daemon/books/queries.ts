@@ -30,6 +30,7 @@ import type { BooksFile } from "./ledger-database.ts";
 import { getFieldProof, listStoredActionIds } from "./personal-fields.ts";
 import { isMovedChargeSql, isOrderChargeSql } from "./schema.ts";
 import { jobEndConditions } from "./timeline.ts";
+import { findSearchedWatermark } from "./watermarks.ts";
 
 export interface StatementOptions {
   /** Start of the period in ms since 1970. `from` and `to` are both inclusive. */
@@ -329,7 +330,9 @@ export function findEndedJobs(books: BooksFile, query: EndedJobsQuery): EndedJob
   if (end !== undefined) where.push(jobEndConditions[end]);
   if (printer !== undefined) addCondition("json_extract(json, '$.printer') = ?", printer);
   const words = splitSearchWords(search ?? "");
-  if (words.length > 0) addCondition(...buildSearchCondition(words.join(" "), line, query.titlesOf));
+  const stamped = findSearchedWatermark(books, search);
+  if (stamped) addCondition("id = ?", stamped.id);
+  else if (words.length > 0) addCondition(...buildSearchCondition(words.join(" "), line, query.titlesOf));
   const select = (columns: string, ...extraConditions: string[]): string =>
     `SELECT ${columns} FROM row WHERE ${[...where, ...extraConditions].join(" AND ")}`;
   return books.guard(() => {

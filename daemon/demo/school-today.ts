@@ -11,6 +11,7 @@ import { failureReasonOf } from "./failure.ts";
 import { stripeKey, stripeWebhookSecret } from "./payments/stripe-server.ts";
 import { sendScan } from "./scanner.ts";
 import { listPupils, schoolZone } from "./school.ts";
+import { examPaperTitle } from "./watermarks.ts";
 import { spoiledPrints } from "./whole-history.ts";
 import { wholeSchoolMembers } from "./whole-school.ts";
 
@@ -32,6 +33,8 @@ const steps: Readonly<Record<string, (today: Today) => Promise<unknown>>> = {
   "The vouchers": sellVouchers,
   "The print room's order": placeOrder,
   "The approval of a print": requestApproval,
+  "The exam paper": async ({ box, signIn }) =>
+    upload(box, await signIn("c.martin"), examPaperTitle, 2, false),
   "The guests": ({ box }) =>
     box.call("POST /guests", {
       name: "Jury du baccalauréat",

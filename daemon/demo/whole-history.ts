@@ -21,6 +21,7 @@ import {
   till,
   type UserOf,
 } from "./school-setup.ts";
+import { examPaperRule } from "./watermarks.ts";
 import { departments } from "./whole-school.ts";
 
 const euro = 10_000;
@@ -122,6 +123,7 @@ function addRecentActs({ past, now }: HistoryParts, userOf: UserOf): void {
     zone,
     rules: [
       ...schoolRules,
+      examPaperRule,
       {
         id: "couleur-eleves",
         title: "Plus de 10 pages en couleur : accord d’un professeur",

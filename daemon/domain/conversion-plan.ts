@@ -47,8 +47,8 @@ import {
 } from "./raster.ts";
 import { adaptTicketToPrinter } from "./ticket-adaptation.ts";
 
-/** The converters on a box: the built-in raster and image code, and Ghostscript if installed. */
-export type ConversionEngine = "rasters" | "ghostscript";
+/** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
+export type ConversionEngine = "rasters" | "ghostscript" | "watermarks";
 
 /**
  * Formats that a box can convert documents to, best first. PDF is lossless. The raster formats come next,
@@ -209,7 +209,10 @@ function gainsByConversion(request: PrintRequest): boolean {
   return countEmbeddedCopies(request, format) > 1;
 }
 
-function planConversion(request: PrintRequest, engines: readonly ConversionEngine[]): PrintPlan | undefined {
+export function planConversion(
+  request: PrintRequest,
+  engines: readonly ConversionEngine[],
+): PrintPlan | undefined {
   const { ticket, facts, format, able: capabilities } = request;
   const conversion = buildConversionSpec(request, engines);
   if (!conversion || !listRequiredEngines(conversion, format).every((engine) => engines.includes(engine)))
@@ -223,7 +226,7 @@ function planConversion(request: PrintRequest, engines: readonly ConversionEngin
 }
 
 /** Rejects a plan for uncollated copies that would have to be split into several jobs. */
-function checkCollation(plan: PrintPlan, capabilities: Capabilities): PrintPlan | MissingFeatures {
+export function checkCollation(plan: PrintPlan, capabilities: Capabilities): PrintPlan | MissingFeatures {
   const { told, format } = plan;
   return told.uncollated && told.copies > maxCopiesOf(capabilities, format)
     ? { lacks: ["multiple-document-handling"] }

@@ -8,6 +8,7 @@ export type FaultCode =
   | "device-failed"
   | "disk-full"
   | "document-elsewhere" // the box that stores the document does not deliver it
+  | "watermark-failed" // a document could not be stamped, and so was not sent
   | "engine-failed" // a helper program crashed or exceeded its limits
   | "not-running" // no daemon is running on this data directory
   | "overloaded"

@@ -193,6 +193,8 @@ export interface JobRow extends RowBase {
   readonly uncounted?: true;
   /** Set if the printer holds the job until its owner enters a code at the panel. */
   readonly lockedPrint?: true;
+  /** Set if the pages carry a watermark. */
+  readonly watermarked?: true;
   /** The box that printed a cover sheet for the job. The sheet is not included in the other counts. */
   readonly coverSheetAt?: BoxId;
   readonly charged: Money;

@@ -25,6 +25,7 @@ import { isLarge, largeSizes } from "./paper-size.ts";
 import type { SharedPurse } from "./purse.ts";
 import type { Savings } from "./saving.ts";
 import { foldForSearch } from "./search-text.ts";
+import type { Watermark } from "./watermark.ts";
 
 export interface Prices {
   /** Price of one black A4 impression; `color` is that of a colour one. */
@@ -216,7 +217,7 @@ export interface Quote {
 }
 
 /** A change that a print rule makes to a job's print options. */
-export type RuledChange = "black" | "two-sided" | "confidential";
+export type RuledChange = "black" | "two-sided" | "confidential" | "watermark";
 
 /** The effect of the site's print rules on a print. */
 export interface RuledQuote {
@@ -231,6 +232,7 @@ export interface RuledQuote {
   readonly activity?: string;
   /** A cheaper printer. */
   readonly suggested?: PrinterName;
+  readonly watermark?: Watermark;
 }
 
 /** Prices a whole document with all its copies, as this ticket prints it. */

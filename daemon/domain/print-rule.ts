@@ -9,6 +9,7 @@ import type { Quote } from "./price.ts";
 import { type Approver, isSameApprover } from "./print-approval.ts";
 import type { QuotaUnit } from "./quota.ts";
 import { foldForSearch } from "./search-text.ts";
+import type { Watermark } from "./watermark.ts";
 
 /** A rule's condition. All fields that are present must match. */
 export interface RuleCondition {
@@ -69,6 +70,8 @@ export type RuleAction =
   | { readonly do: "activity"; readonly activity: string }
   /** Multiplies the price by a factor in permille: 500 is half price, 0 is free. */
   | { readonly do: "price"; readonly permille: number }
+  /** Stamps each printed side with the owner's name, the date, the printer and the job's watermark number. */
+  | ({ readonly do: "watermark" } & Watermark)
   /** Sends a mail to this address when the job is printed. */
   | { readonly do: "mail"; readonly to: string };
 
@@ -129,6 +132,7 @@ export interface RuleOutcome {
   readonly suggested?: PrinterName;
   readonly redirected?: PrinterName;
   readonly activity?: string;
+  readonly watermark?: Watermark;
   /** The combined price factor of all price rules, in permille. Full price if absent. */
   readonly permille?: number;
 }
@@ -160,13 +164,14 @@ export function runRules(
   };
   let current = job;
   for (const rule of rules) {
+    // A tracked queue prints in spite of a refusal, so the watermarks of later rules still apply.
+    if (outcome.refused && rule.action.do !== "watermark") continue;
     if (current.ticket !== outcome.ticket) current = { ...job, ticket: outcome.ticket };
     if (rule.off || !matchesCondition(rule.when, current, time, priced)) continue;
     if (!matchesQuotas(rule.when, job, outcome.activity)) continue;
     const after = applyAction(outcome, rule.action, job.printer);
     if (after === outcome || (after.ticket !== outcome.ticket && !can(after.ticket))) continue;
     outcome = { ...after, applied: [...outcome.applied, rule] };
-    if (outcome.refused) break;
   }
   return outcome;
 }
@@ -196,6 +201,10 @@ function applyAction(before: RuleOutcome, action: RuleAction, printer: PrinterNa
       return action.printer === printer ? before : { ...before, redirected: action.printer };
     case "activity":
       return { ...before, activity: action.activity };
+    case "watermark": {
+      const { do: _, ...watermark } = action;
+      return { ...before, watermark: { ...before.watermark, ...watermark } };
+    }
     case "mail":
       return { ...before };
     case "price":

@@ -16,6 +16,8 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   readonly mediaDefault?: string;
   /** The paper currently loaded, if the printer reports it. */
   readonly mediaReady?: readonly string[];
+  /** The widest edge that the printer cannot print on, in hundredths of a mm, if wider than `usualMargin`. */
+  readonly margin?: number;
   /** IPP's print-color-mode-supported. If absent, the box cannot override the printer's colour mode. */
   readonly colorModes?: readonly string[];
   /** IPP's number-up-supported. If absent, only one page per side. */
@@ -46,6 +48,9 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   /** When the printer was last queried. 0 if it has never answered, so these capabilities are assumed. */
   readonly askedAt: number;
 }
+
+/** A quarter of an inch, in hundredths of a mm. Laser printers print at least this close to each edge. */
+export const usualMargin = 635;
 
 /** Lists the finishings that at least one of these printers offers. */
 export const listOfferedFinishings = (

@@ -164,6 +164,10 @@ export type RefusalCode =
   | "job-field-needed" // the required job field `name` has no value
   | "activity-needed" // the user can charge several activities (projects) and chose none
   | "pin-needed" // printer `name` needs a PIN as well as the card
+  | "watermark-format" // the box cannot draw the document, so cannot stamp it
+  | "watermark-options" // stamping would change the price, or the printer could not print the result
+  | "watermark-raw-queue" // a raw queue cannot stamp
+  | "watermark-unavailable" // the box that prints lacks Ghostscript or its fonts
   | "document-unchangeable" // the document can only be printed unchanged
   | "locked-print-lost" // converting the job would drop its PIN protection
   | "printer-not-cleared" // printer `name` is not cleared for confidential documents

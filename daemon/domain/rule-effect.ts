@@ -5,7 +5,7 @@ import type { Purse } from "./purse.ts";
 
 export type RuleEffect = Pick<RuledQuote, "becomes" | "activity">;
 
-const changes: readonly RuledChange[] = ["black", "two-sided", "confidential"];
+const changes: readonly RuledChange[] = ["black", "two-sided", "confidential", "watermark"];
 
 /**
  * Maximum length of the string that encodes what the print rules do to a job: room for all changes plus the

@@ -93,6 +93,10 @@ function hideTitlesInLedger(
       const row = books.endedJob(id);
       return row && hide(row);
     },
+    jobByWatermark: (number) => {
+      const row = books.jobByWatermark(number);
+      return row && hide(row);
+    },
     jobsByNumber: (box, number) => books.jobsByNumber(box, number).map(hide),
     chargesOfJob: (job) => books.chargesOfJob(job).map(hide),
     statement: (account, options) => books.statement(account, options).map(hide),

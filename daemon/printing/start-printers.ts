@@ -8,6 +8,7 @@ import { type Conversion, createConversion } from "./documents/convert/conversio
 import { deliverAsPdf } from "./documents/convert/convert-at-release.ts";
 import { withConversion } from "./documents/convert/convert-before-delivery.ts";
 import { withPdfSupport } from "./documents/convert/test-page-conversion.ts";
+import { withWatermarks } from "./documents/convert/watermark-delivery.ts";
 import type { Inspection } from "./documents/inspect/inspector-pool.ts";
 import { withCopyRounds } from "./jobs/copy-rounds.ts";
 import { createCoverSheets } from "./jobs/cover-sheet.ts";
@@ -150,8 +151,8 @@ function buildDelivery(
 export const madeFor = (
   delivery: Delivery,
   conversion: Conversion,
-  toPdf: Inspection["toPdf"],
-  { accounting, log, mac, unseal }: PrintingParts,
+  { toPdf, stamp }: Pick<Inspection, "toPdf" | "stamp">,
+  { accounting, config, log, mac, unseal }: PrintingParts,
 ): Deliver =>
   deliverOriginals({
     accounting,
@@ -159,7 +160,10 @@ export const madeFor = (
     conversion,
     send: delivery.deliver,
     convert: deliverAsPdf(
-      withConversion({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver),
+      withWatermarks(
+        { accounting, conversion, inspection: { toPdf, stamp }, site: config, send: delivery.deliver },
+        withConversion({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver),
+      ),
       toPdf,
     ),
   });

@@ -81,7 +81,12 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const { conversion, ...printers } = await startPrinters(parts, spool);
   const { monitor, delivery } = printers;
   const documents = createDocuments(parts, spool);
-  const deliver = madeFor(delivery, conversion, (...of) => inspection.toPdf(...of), parts);
+  const deliver = madeFor(
+    delivery,
+    conversion,
+    { toPdf: (...of) => inspection.toPdf(...of), stamp: (...of) => inspection.stamp(...of) },
+    parts,
+  );
   const deletions = new PendingJobDeletions(clock);
   const releases = new Releases({
     accounting,

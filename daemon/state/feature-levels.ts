@@ -157,7 +157,7 @@ export const widerErasureFrom = 3;
 
 /**
  * From this feature level on, print rules can test a job's source, its label and the quota left, and can ask
- * for approval. Older boxes would apply such a rule to every job.
+ * for approval or a watermark. Older boxes would apply such a rule to every job.
  */
 export const widerRulesFrom = 3;
 

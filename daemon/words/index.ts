@@ -1,5 +1,6 @@
 // The public interface of the translation module: the languages and the functions that look up texts.
 
 export { foldForSearch } from "../domain/search-text.ts";
+export { watermarkNumberPattern } from "../domain/watermark.ts";
 export type { Key } from "./en.ts";
 export { fill, isKey, type Language, languageOf, languages, say, type Values } from "./say.ts";

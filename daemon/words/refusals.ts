@@ -371,6 +371,10 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
     reason: "account-info-needed",
   }),
   "pin-needed": entry("pin-needed", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
+  "watermark-format": entry("watermark-format", "client-error-not-possible", 409),
+  "watermark-options": entry("watermark-options", "client-error-not-possible", 409),
+  "watermark-raw-queue": entry("watermark-raw-queue", "client-error-not-possible", 409),
+  "watermark-unavailable": entry("watermark-unavailable", "client-error-not-possible", 409),
   "document-unchangeable": entry("document-unchangeable", "client-error-not-possible", 409),
   "locked-print-lost": entry("locked-print-lost", "client-error-not-possible", 409),
   "printer-not-cleared": entry("printer-not-cleared", "client-error-not-authorized", 403, {

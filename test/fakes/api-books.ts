@@ -25,6 +25,7 @@ import { noSums } from "../../daemon/domain/report.ts";
 import { tryRule } from "../../daemon/domain/rule-trial.ts";
 import { toExplainedPaper } from "../../daemon/domain/unexplained-pages.ts";
 import { listVat } from "../../daemon/domain/vat.ts";
+import { watermarkNumberOf } from "../../daemon/domain/watermark.ts";
 import type { RecordParts } from "../../daemon/features/payments/payment-records.ts";
 import type { World } from "../daemon/state/world.ts";
 import type { BoxParts } from "./api-parts.ts";
@@ -225,6 +226,7 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     },
     chargesOfJob: (job) =>
       world.rows.filter(isMoneyRow).filter((row) => row.kind === "charge" && row.job === job),
+    jobByWatermark: (number) => jobRows().find(({ job }) => watermarkNumberOf(job) === number),
     jobsByNumber: (box, wanted) =>
       jobRows()
         .filter(({ number, spoolBox }) => number === wanted && spoolBox === box)

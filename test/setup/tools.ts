@@ -40,6 +40,7 @@ export const debianPackages = {
   "openprinting-ppds": "openprinting-ppds", // vendors' printer drivers
   pcscd: "pcscd", // the PC/SC card reader service
   pdftoppm: "poppler-utils", // renders large PDFs
+  pdftotext: "poppler-utils",
   pebble: "pebble", // an ACME server
   "pebble-challtestsrv": "pebble", // the DNS server that pebble queries
   prlimit: "util-linux", // sets resource limits on helper programs

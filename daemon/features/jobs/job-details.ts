@@ -8,7 +8,7 @@ import type { Language } from "../../words/index.ts";
 import { summarizeJobMoney } from "../credit/index.ts";
 import { printersForJob } from "./job-printers.ts";
 import { findLiveJob, type JobRef, resolveJobId, unknownJob } from "./job-refs.ts";
-import { buildEndedJobView, buildJobView, buildJustEndedView } from "./job-view.ts";
+import { buildEndedJobView, buildJobView, buildJustEndedView, toWatermarkField } from "./job-view.ts";
 import type { JobsContext } from "./service.ts";
 
 /**
@@ -29,6 +29,8 @@ export async function describeJob(
         : undefined;
     return { ...buildJobView(context, job, language, printer), ...(places ? { places } : {}) };
   }
+  // Only the ledger finds an ended job by its watermark.
+  if ("watermark" in ref) await context.catchUp();
   const id = resolveJobId(context, ref);
   const just = id && context.accounting.query({ name: "ended-job", id });
   // Wait for the ledger to catch up, since the job might have ended after this request arrived. Only the
@@ -40,6 +42,7 @@ export async function describeJob(
     return {
       ...buildJustEndedView(context, just),
       ...defined({ activity: ended?.activity, namedActivity: ended?.namedActivity }),
+      ...toWatermarkField(just.job.id, ended?.watermarked),
       ...money,
     };
   return ended ? { ...buildEndedJobView(context, ended), ...money } : unknownJob(ref);

@@ -9,19 +9,23 @@ import type { JobRow } from "../../domain/ledger.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 import type { User } from "../../domain/user.ts";
+import { jobIdPrefixOf, watermarkNumberOf } from "../../domain/watermark.ts";
 
 /**
- * A job's id, or its number. `box` names the box that numbered the job, if it is another one (see
- * `boxLabelOf`).
+ * A job's id, its number, or the number on its watermark. `box` names the box that numbered the job, if it
+ * is another one (see `boxLabelOf`).
  */
-export type JobRef = { readonly id: JobId } | { readonly number: number; readonly box?: string };
+export type JobRef =
+  | { readonly id: JobId }
+  | { readonly number: number; readonly box?: string }
+  | { readonly watermark: string };
 
 /** Refusal for a job that is neither live nor in the ledger, usually because of a typing error. */
 export const unknownJob = (ref: JobRef): Refusal =>
   refuse("no-such-thing", { kind: "job", name: nameOf(ref) });
 
 const nameOf = (ref: JobRef): string =>
-  "id" in ref ? ref.id : [ref.number, ref.box].filter(Boolean).join("@");
+  "id" in ref ? ref.id : "watermark" in ref ? ref.watermark : [ref.number, ref.box].filter(Boolean).join("@");
 
 /** Returns the label of the box that numbered a job, unless it is this box. */
 export function boxLabelOf({ accounting, box }: Core, spoolBox: BoxId): { box?: string } {
@@ -47,6 +51,12 @@ function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]):
 export function findLiveJob(core: Core, ref: JobRef): Job | undefined {
   const { accounting } = core;
   if ("id" in ref) return accounting.query({ name: "job", id: ref.id });
+  if ("watermark" in ref) {
+    const prefix = jobIdPrefixOf(ref.watermark);
+    return accounting
+      .query({ name: "jobs" })
+      .find(({ id }) => id.startsWith(prefix) && watermarkNumberOf(id) === ref.watermark);
+  }
   const box = findBoxByLabel(core, ref.box);
   if (box === core.box) return accounting.query({ name: "job-by-number", number: ref.number });
   return accounting
@@ -65,8 +75,9 @@ function findBoxByLabel({ accounting, box }: Core, label: string | undefined): B
  * the box has restarted its job numbering.
  */
 export function findEndedByNumber(core: Core, ref: JobRef): readonly JobRow[] {
-  const box = "id" in ref ? undefined : findBoxByLabel(core, ref.box);
-  return "id" in ref || box === undefined ? [] : core.books.jobsByNumber(box, ref.number);
+  if (!("number" in ref)) return [];
+  const box = findBoxByLabel(core, ref.box);
+  return box === undefined ? [] : core.books.jobsByNumber(box, ref.number);
 }
 
 /**
@@ -75,6 +86,7 @@ export function findEndedByNumber(core: Core, ref: JobRef): readonly JobRow[] {
  */
 export function resolveJobId(core: Core, ref: JobRef): JobId | undefined {
   if ("id" in ref) return ref.id;
+  if ("watermark" in ref) return core.books.jobByWatermark(ref.watermark)?.job ?? findLiveJob(core, ref)?.id;
   const justEnded =
     findBoxByLabel(core, ref.box) === core.box
       ? core.accounting.query({ name: "ended-job", number: ref.number })

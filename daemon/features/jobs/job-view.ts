@@ -8,6 +8,7 @@ import type { JobField } from "../../domain/job-field.ts";
 import { type JobRow, stopperOf } from "../../domain/ledger.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Savings } from "../../domain/saving.ts";
+import { watermarkNumberOf } from "../../domain/watermark.ts";
 import { userNameOf, byNameOf } from "../../http/person-names.ts";
 import type { EndedJob } from "../../state/job-index.ts";
 import { type Language, say } from "../../words/index.ts";
@@ -153,10 +154,14 @@ const toEndedJobView = (
     reason: row.reason,
   }),
   ...userNameOf(core, row),
+  ...toWatermarkField(job, row.watermarked),
   ...endedBy(core, { ...row, ended, at }),
   ...(row.verified === false ? { unproven: true } : {}),
   ...pendingReviewOf(core, job, row.reservation, row.review),
 });
+
+export const toWatermarkField = (job: JobId, isStamped: boolean | undefined): Pick<JobView, "watermark"> =>
+  isStamped ? { watermark: watermarkNumberOf(job) } : {};
 
 const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>
   Object.fromEntries(Object.entries(saved).map(([cause, { amount }]) => [cause, amount]));

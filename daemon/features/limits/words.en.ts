@@ -4,6 +4,7 @@ import { budgets } from "./words/budgets.en.ts";
 import { explanations } from "./words/explanations.en.ts";
 import { offeredPages } from "./words/offered-pages.en.ts";
 import { printApprovals } from "./words/print-approvals.en.ts";
+import { watermarks } from "./words/watermarks.en.ts";
 import { whoMayWhat } from "./words/who-may-what.en.ts";
 
 export const limits = {
@@ -11,6 +12,7 @@ export const limits = {
   ...explanations,
   ...offeredPages,
   ...printApprovals,
+  ...watermarks,
   ...whoMayWhat,
   "cli.help.quota": "Quotas",
   "cli.help.quota.set": "Set a quota",
@@ -39,7 +41,7 @@ export const limits = {
   "cli.option.when": "Conditions, like pages>50 group=students source=mail label=confidential left<20",
   "cli.option.job-activity": "What it is for, like P-12",
   "cli.option.then":
-    "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50%, mail=…, or approve=user:…|group:…|class-head|department-head",
+    "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50%, mail=…, watermark[=…], watermark-diagonal[=…], or approve=user:…|group:…|class-head|department-head",
   "cli.usage.who": "“{text}” isn't like user:amelie or department:Physics",
   "cli.usage.count": "“{text}” isn't a number of pages",
   "cli.usage.when": "“{text}” isn't a condition like pages>50 or group=students",

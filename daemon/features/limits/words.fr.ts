@@ -6,6 +6,7 @@ import { budgets } from "./words/budgets.fr.ts";
 import { explanations } from "./words/explanations.fr.ts";
 import { offeredPages } from "./words/offered-pages.fr.ts";
 import { printApprovals } from "./words/print-approvals.fr.ts";
+import { watermarks } from "./words/watermarks.fr.ts";
 import { whoMayWhat } from "./words/who-may-what.fr.ts";
 
 export const limits: Translation<typeof english> = {
@@ -13,6 +14,7 @@ export const limits: Translation<typeof english> = {
   ...explanations,
   ...offeredPages,
   ...printApprovals,
+  ...watermarks,
   ...whoMayWhat,
   "cli.help.quota": "Les quotas",
   "cli.help.quota.set": "Fixer un quota",
@@ -41,7 +43,7 @@ export const limits: Translation<typeof english> = {
   "cli.option.when": "Conditions, comme pages>50 group=eleves source=mail label=confidential left<20",
   "cli.option.job-activity": "L'activité à imputer, comme P-12",
   "cli.option.then":
-    "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50%, mail=…, ou approve=user:…|group:…|class-head|department-head",
+    "black, two-sided, confidential, refuse, ask=…, suggest=hall, redirect=hall, activity=P-12, price=50%, mail=…, watermark[=…], watermark-diagonal[=…], ou approve=user:…|group:…|class-head|department-head",
   "cli.usage.who": "« {text} » ne ressemble pas à user:amelie ou department:Physique",
   "cli.usage.count": "« {text} » n'est pas un nombre de pages",
   "cli.usage.when": "« {text} » n'est pas une condition comme pages>50 ou group=eleves",

@@ -210,7 +210,7 @@ const listedJob = z.object({
   stopped: z.array(z.string()).exactOptional(),
   leavesOut: z.array(z.enum(omittedOptions)).exactOptional(),
   away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
-  ruled: z.array(z.enum(["black", "two-sided", "confidential"])).exactOptional(),
+  ruled: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])).exactOptional(),
   ruledActivity: z.string().exactOptional(),
   nearest: z.object({ printer: z.string(), price: moneyOut, here: z.boolean() }).exactOptional(),
   checking: z.boolean(),
@@ -429,7 +429,7 @@ const plainScreens = [
     total: moneyOut,
     effect: z
       .object({
-        becomes: z.array(z.enum(["black", "two-sided", "confidential"])),
+        becomes: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])),
         activity: z.string().exactOptional(),
       })
       .exactOptional(),

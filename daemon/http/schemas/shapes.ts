@@ -15,6 +15,7 @@ import { maxLoginLength, maxLookupNameLength, normalizeLogin } from "../../domai
 import { type Money, money } from "../../domain/money.ts";
 import { optionNames } from "../../domain/option-choices.ts";
 import type { Purse } from "../../domain/purse.ts";
+import { normalizeWatermarkNumber, watermarkNumberPattern } from "../../domain/watermark.ts";
 import { note } from "../route.ts";
 
 /**
@@ -109,7 +110,8 @@ export const typedLogin = z.string().trim().min(1).max(maxLookupNameLength);
 export const email = z.union([z.literal(""), z.email().max(254)]);
 
 /**
- * A reference to a job: its UUID, its number on this box, or its number on another box, such as `12@north`.
+ * A reference to a job: its UUID, its number on this box, its number on another box, such as `12@north`, or
+ * the number on its watermark.
  */
 export const jobRef = z.union([
   z.uuid().transform((id) => ({ id: id.toLowerCase() as JobId })),
@@ -120,6 +122,10 @@ export const jobRef = z.union([
       const [digits, box] = reference.split("@", 2);
       return { number: Number(digits), ...defined({ box }) };
     }),
+  z
+    .string()
+    .regex(watermarkNumberPattern)
+    .transform((typed) => ({ watermark: normalizeWatermarkNumber(typed) })),
 ]);
 
 /**

@@ -2,7 +2,12 @@
 // Ties such a queue to a driver, chooses between the original and a conversion at each release, and records
 // overruns (jobs that printed more pages than were counted).
 import type { Actor } from "../../domain/actor.ts";
-import { type ConversionEngine, type MissingFeatures, planPrint } from "../../domain/conversion-plan.ts";
+import {
+  type ConversionEngine,
+  type MissingFeatures,
+  type PrintPlan,
+  planPrint,
+} from "../../domain/conversion-plan.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   type DocumentFormat,
@@ -88,13 +93,43 @@ export interface PrintWay {
   readonly lost?: readonly DriverOption[];
 }
 
-interface WayRequest {
+export interface WayRequest {
   readonly job: Job;
   readonly format: DocumentFormat;
   readonly facts: PackedFacts;
   readonly queue: Queue;
   readonly engines: readonly ConversionEngine[];
 }
+
+/** Plans printing the pages alone, without those of the driver's options that the printer does not take. */
+function planConvertedPrint(
+  request: WayRequest,
+  ticket: Ticket,
+  printer: Printer,
+): PrintPlan | MissingFeatures {
+  const { format, facts, engines } = request;
+  const way = planPrint(ticket, facts, toPrintFormat(format), trustedCapabilities(printer), engines);
+  const without =
+    "lacks" in way
+      ? way.lacks.flatMap((feature) => withoutDriverOption(ticket, facts, feature) ?? [])[0]
+      : undefined;
+  return without ? planConvertedPrint(request, without, printer) : way;
+}
+
+const toConvertedWay = (
+  facts: PackedFacts,
+  requested: Ticket,
+  plan: PrintPlan | MissingFeatures,
+): PrintWay | MissingFeatures =>
+  "lacks" in plan ? plan : { ticket: plan.ticket, lost: listLostOptions(facts, requested, plan.ticket) };
+
+/** Plans how a job prints if its original may not pass. */
+export const planConvertedWay = (
+  request: WayRequest,
+  ticket: Ticket,
+  printer: Printer,
+): PrintWay | MissingFeatures =>
+  toConvertedWay(request.facts, ticket, planConvertedPrint(request, ticket, printer));
 
 /** Returns a function that plans how this job prints with a given ticket and printer. */
 export function createPrintPlanner(
@@ -108,21 +143,12 @@ export function createPrintPlanner(
     user !== undefined &&
     readTable(view, "overruns").get(user) !== undefined;
   const canConvert = !passThroughFormats.includes(format) && engines.includes("ghostscript");
-  const convert = (ticket: Ticket, printer: Printer): ReturnType<typeof planPrint> => {
-    const way = planPrint(ticket, facts, toPrintFormat(format), trustedCapabilities(printer), engines);
-    const without =
-      "lacks" in way
-        ? way.lacks.flatMap((feature) => withoutDriverOption(ticket, facts, feature) ?? [])[0]
-        : undefined;
-    return without ? convert(without, printer) : way;
-  };
   return (ticket, printer) => {
     const original = isBarred ? undefined : planOriginal({ ticket, facts, queue, printer, canConvert });
     if (facts.original?.uncounted || (original && !queue.raw)) return original ?? unchangeableDocument;
-    const way = convert(ticket, printer);
+    const way = planConvertedPrint(request, ticket, printer);
     if ("lacks" in way && facts.original && !canConvert && !original) return unchangeableDocument;
-    if (!queue.raw)
-      return "lacks" in way ? way : { ticket: way.ticket, lost: listLostOptions(facts, ticket, way.ticket) };
+    if (!queue.raw) return toConvertedWay(facts, ticket, way);
     // IPP sends the options separately from the document, so they can be applied without changing it.
     const isUntouched =
       !("lacks" in way) && !way.making && toPrintFormat(format) === format && facts.driver === undefined;

@@ -52,6 +52,7 @@ export interface Ending {
     | "blankBacks"
     | "uncounted"
     | "lockedPrint"
+    | "watermarked"
     | "coverSheetAt"
     | "charged"
     | "price"

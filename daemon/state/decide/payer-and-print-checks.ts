@@ -46,6 +46,7 @@ import {
   type PrintCheck,
   toRuledQuote,
 } from "./rights-and-print-rules.ts";
+import { planStampedWay } from "./watermarks.ts";
 
 export interface PricedJob {
   /** The ticket as this printer will print it. A monochrome printer prints and charges in black. */
@@ -103,7 +104,8 @@ export function priceRelease(
   const profile = view.get(keys.price(printer.price));
   if (!profile) return refuse("no-such-thing", { kind: "price", name: printer.price });
   const prices = findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, groupsOf(view, payer));
-  const ways = createPrintPlanner(view, { job, format, facts, queue, engines });
+  const request = { job, format, facts, queue, engines };
+  const ways = createPrintPlanner(view, request);
   const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> => ways(ticket, at);
   const priced = (ticket: Ticket): Quote => {
     const way = waysTo(ticket);
@@ -118,11 +120,13 @@ export function priceRelease(
     ticket: baseTicket,
     at: { priced, can: (ticket) => mayRuleChange(queue, facts, ticket, waysTo(ticket)) },
   });
-  const way = waysTo(ruled.ticket);
-  if (way === unchangeableDocument) return refuse("document-unchangeable");
+  const usual = waysTo(ruled.ticket);
+  if (usual === unchangeableDocument) return refuse("document-unchangeable");
   const canPrint = (other: Printer): boolean => !("lacks" in waysTo(ruled.ticket, other));
-  if ("lacks" in way)
-    return refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), way.lacks[0], canPrint);
+  if ("lacks" in usual)
+    return refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint);
+  const way = planStampedWay(request, usual, { ruled, printer, prices });
+  if ("refused" in way) return way;
   const ruledPrices = applyRulePriceFactor(prices, ruled);
   const total = quoteDocument(facts, way.ticket, ruledPrices);
   if (total.impressions === 0) return refuse("document-empty");

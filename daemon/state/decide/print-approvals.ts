@@ -138,7 +138,7 @@ export function checkApproved(view: Reads, job: Job, ticket: Ticket, priced: Pri
 export function checkOrderApproved(view: Reads, job: Job, ticket: Ticket): Refusal | undefined {
   if (!readRuleBook(view)?.rules.some(({ action }) => action.do === "approve")) return undefined;
   for (const printer of view.get(keys.queue(job.queue))?.printers ?? []) {
-    const priced = priceRelease(view, job, printer, ticket, []);
+    const priced = priceRelease(view, job, printer, ticket, ["rasters", "ghostscript", "watermarks"]);
     const refused = isRefusal(priced) ? undefined : checkApproved(view, job, ticket, priced);
     if (refused) return refused;
   }

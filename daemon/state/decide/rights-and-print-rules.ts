@@ -52,7 +52,11 @@ export const ruleCommands: CommandTable<RuleCommands> = {
 type Command<N extends keyof RuleCommands> = CommandOf<RuleCommands, N>;
 
 const isUnknownToOlderBoxes = ({ when, action }: Rule): boolean =>
-  action.do === "approve" || when.sources !== undefined || when.label !== undefined || testsQuota(when);
+  action.do === "approve" ||
+  action.do === "watermark" ||
+  when.sources !== undefined ||
+  when.label !== undefined ||
+  testsQuota(when);
 
 /** Replaces all print rules with a new version, and keeps the recent versions. */
 function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
@@ -149,15 +153,22 @@ function checkPrintRights(
 }
 
 /** Summarises the rules' effect for display with the price. */
-export function toRuledQuote({ applied, asks, approvers, suggested, activity }: RuleOutcome): RuledQuote {
+export function toRuledQuote({
+  applied,
+  asks,
+  approvers,
+  suggested,
+  activity,
+  watermark,
+}: RuleOutcome): RuledQuote {
   const becomes = applied.flatMap(({ action }) =>
     action.do === "black" || action.do === "two-sided" || action.do === "confidential" ? [action.do] : [],
   );
   return {
     rules: applied.map(({ id }) => id),
-    becomes,
+    becomes: watermark ? [...becomes, "watermark"] : becomes,
     ...(asks ? { asks: asks.message ?? "" } : {}),
-    ...defined({ approvers, suggested, activity }),
+    ...defined({ approvers, suggested, activity, watermark }),
   };
 }
 
@@ -170,11 +181,25 @@ interface RuleParts {
   readonly at: RulePrinter;
 }
 
-/** Runs the print rules on a job at a printer, in the rules' time zone. */
-export function applyRules(
-  view: Pick<View, "get" | "at"> & Partial<Pick<View, "today">>,
-  { job, facts, user, printer, ticket, at }: RuleParts,
-): RuleOutcome {
+type RuleReads = Pick<View, "get" | "at"> & Partial<Pick<View, "today">>;
+
+/**
+ * Runs the print rules on a job at a printer. On a tracked queue a sender who is only named counts as nobody,
+ * except for watermarks: those of the named person apply too.
+ */
+export function applyRules(view: RuleReads, parts: RuleParts): RuleOutcome {
+  const outcome = runRuleBook(view, parts);
+  const named = parts.user ? undefined : parts.job.sender.user;
+  if (named === undefined) return outcome;
+  const { watermark, applied } = runRuleBook(view, { ...parts, user: view.get(keys.user(named)) });
+  if (!watermark) return outcome;
+  const added = applied.filter(
+    ({ id, action }) => action.do === "watermark" && !outcome.applied.some((rule) => rule.id === id),
+  );
+  return { ...outcome, watermark, applied: [...outcome.applied, ...added] };
+}
+
+function runRuleBook(view: RuleReads, { job, facts, user, printer, ticket, at }: RuleParts): RuleOutcome {
   const book = readRuleBook(view);
   if (!book || book.rules.length === 0) return { ticket, applied: [] };
   const ruled: RuledJob = {

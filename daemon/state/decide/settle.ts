@@ -210,6 +210,7 @@ export function bookSettlement(
         ...(reservation.holds.length === 0 && job.order === undefined ? { price: priceOf(settlement) } : {}),
         ...(refunded > 0 ? { refunded } : {}),
         ...withoutStopper(view, evidence),
+        ...(reservation.quote.ruled?.watermark ? { watermarked: true } : {}),
         verified,
         reservation: reservation.id,
         ...defined({ review, counted }),

@@ -128,7 +128,7 @@ export const cli = {
   "cli.help.price.list": "List price profiles",
   "cli.help.job": "Jobs",
   "cli.help.job.list": "List jobs",
-  "cli.help.job.show": "Show a job",
+  "cli.help.job.show": "Show a job, by its number or by that of its watermark",
   "cli.help.job.release": "Release a waiting job to a printer",
   "cli.help.job.delete": "Delete a job; one that is being printed is stopped",
   "cli.help.user.why": "Tell why somebody could not print",

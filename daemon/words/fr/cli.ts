@@ -133,7 +133,7 @@ export const cli: Translation<typeof english> = {
   "cli.help.price.list": "Lister les tarifs",
   "cli.help.job": "Impressions",
   "cli.help.job.list": "Lister les impressions",
-  "cli.help.job.show": "Montrer une impression",
+  "cli.help.job.show": "Montrer une impression, par son numéro ou celui de son filigrane",
   "cli.help.job.release": "Libérer une impression en attente sur une imprimante",
   "cli.help.job.delete": "Supprimer une impression ; en cours, elle est arrêtée",
   "cli.help.user.why": "Dire pourquoi quelqu'un n'a pas pu imprimer",

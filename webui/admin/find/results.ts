@@ -2,7 +2,7 @@
 // pages, settings and manual headings.
 import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query";
-import { foldForSearch } from "../../../daemon/words/index.ts";
+import { foldForSearch, watermarkNumberPattern } from "../../../daemon/words/index.ts";
 import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "../../help/find.ts";
 import { callApi } from "../../shared/api.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -10,7 +10,7 @@ import { consolePages, mayOpenPage } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
-import { accountUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
+import { accountUrl, endedJobUrl, jobUrl, printerUrl, queueUrl, terminalUrl } from "../parts/urls.ts";
 import { queuesQuery } from "../printers/queries.ts";
 import type { PaletteCommand } from "./commands.ts";
 import { jobNumberPattern, type Verbs } from "./parse.ts";
@@ -185,10 +185,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
     },
     {
       title: say("admin.page.jobs"),
-      found:
-        jobNumberPattern.test(text) && may("jobs.see")
-          ? [{ at: jobUrl(text), name: say("admin.job", { number: text }) }]
-          : [],
+      found: may("jobs.see") ? findJobByNumber(words, text) : [],
     },
     {
       title: say("find.places"),
@@ -214,6 +211,15 @@ function useRecordResults(text: string): readonly ResultGroup[] {
         })),
     },
   ].filter(({ found }) => found.length > 0);
+}
+
+/** Offers the job with the typed number, or with that number on its watermark. */
+function findJobByNumber({ say }: Words, text: string): SearchResult[] {
+  if (jobNumberPattern.test(text)) return [{ at: jobUrl(text), name: say("admin.job", { number: text }) }];
+  // Three words of five letters fit the pattern too, but have no digit.
+  if (!watermarkNumberPattern.test(text) || !/\d/.test(text)) return [];
+  const number = text.toUpperCase().replaceAll(" ", "-");
+  return [{ at: endedJobUrl(number), name: say("admin.find.watermark", { number }) }];
 }
 
 /** Suggests the commands whose verb begins with the typed text, or all of them for an empty field. */

@@ -33,7 +33,7 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/who-may-what": "couleur, interdire, autoriser, limite, quota, colour, color, forbid, limit",
   "/admin/quotas": "quota, pages offertes, pages gratuites, plafond, free pages, allowance",
   "/admin/prices": "prix, tarif, coût par page, price, tariff",
-  "/admin/rules": "recto verso, règle, duplex, rule",
+  "/admin/rules": "recto verso, règle, filigrane, duplex, rule, watermark",
   "/admin/cash-desk":
     "caisse, espèces, encaisser, recharger, crédit, reçu, chèque, monnaie, argent, till, cash, receipt, cheque, money, top up, credit",
   "/admin/cash-desk/closings": "clôture de caisse, compter la caisse, régie, count the till",

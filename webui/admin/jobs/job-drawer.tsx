@@ -112,6 +112,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
               : job.places && <PrinterPrices key="places" places={job.places} />,
           ],
           [say("admin.job.printer"), job.printer && printerName(job.printer)],
+          [say("admin.job.watermark"), job.watermark],
           [say("admin.job.activity"), job.activity],
           [say("admin.job.named-activity"), job.namedActivity],
           [say("acts.job.file"), job.title || undefined],

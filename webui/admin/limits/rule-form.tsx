@@ -1,5 +1,5 @@
 // Form for one print rule: its conditions and its action.
-import { Button, Group, NumberInput, Select, Stack, Text, TextInput } from "@mantine/core";
+import { Button, Checkbox, Group, NumberInput, Select, Stack, Text, TextInput } from "@mantine/core";
 import { useForm } from "@mantine/form";
 import { bindField } from "../parts/bind-field.ts";
 import { useQuery } from "@tanstack/react-query";
@@ -23,6 +23,7 @@ const actions = [
   "redirect",
   "activity",
   "confidential",
+  "watermark",
   "price",
   "mail",
 ] as const;
@@ -45,10 +46,11 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
       kind: (rule?.action.do ?? "two-sided") as ActionKind,
       value: actionValueOf(rule?.action),
       approver: (rule?.action.do === "approve" ? rule.action.approver : { kind: "class-head" }) as Approver,
+      isDiagonal: rule?.action.do === "watermark" && rule.action.diagonal === true,
     },
   });
-  const { title, when, kind, value, approver } = form.values;
-  const action = buildAction(kind, value.trim(), approver);
+  const { title, when, kind, value, approver, isDiagonal } = form.values;
+  const action = buildAction(kind, value.trim(), approver, isDiagonal);
   const { title: typedName = "", ...conditions } = when;
   const draft: Rule | undefined = action && {
     id: rule?.id ?? newIdempotencyKey(),
@@ -76,6 +78,12 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
           }}
         />
         <ActionValueInput act={kind} {...bindField(form, "value")} />
+        {kind === "watermark" && (
+          <Checkbox
+            label={say("rule.watermark.diagonal")}
+            {...form.getInputProps("isDiagonal", { type: "checkbox" })}
+          />
+        )}
         {kind === "approve" && (
           <ApproverFields approver={approver} change={(next) => form.setValues({ approver: next })} />
         )}
@@ -109,7 +117,12 @@ const actionValueOf = (action: Rule["action"] | undefined): string => {
 };
 
 /** Builds a rule's action. Returns undefined if the value that it needs is missing or invalid. */
-function buildAction(kind: ActionKind, value: string, approver: Approver): Rule["action"] | undefined {
+function buildAction(
+  kind: ActionKind,
+  value: string,
+  approver: Approver,
+  isDiagonal: boolean,
+): Rule["action"] | undefined {
   switch (kind) {
     case "approve":
       return "name" in approver && approver.name.trim() === "" ? undefined : { do: kind, approver };
@@ -122,6 +135,11 @@ function buildAction(kind: ActionKind, value: string, approver: Approver): Rule[
       return value.includes("@") ? { do: kind, to: value } : undefined;
     case "price":
       return /^\d{1,3}$/.test(value) ? { do: kind, permille: 10 * Number(value) } : undefined;
+    case "watermark":
+      return {
+        do: kind,
+        ...omitUndefined({ message: value || undefined, diagonal: isDiagonal || undefined }),
+      };
     case "refuse":
     case "ask":
       return { do: kind, ...(value === "" ? {} : { message: value }) };
@@ -173,6 +191,20 @@ function ActionValueInput({
         onChange={(event) => change(event.currentTarget.value)}
         maxLength={254}
       />
+    );
+  if (act === "watermark")
+    return (
+      <>
+        <Text size="sm" c="dimmed">
+          {say("rule.watermark.hint")}
+        </Text>
+        <TextInput
+          label={say("rule.watermark.message")}
+          value={value}
+          onChange={(event) => change(event.currentTarget.value)}
+          maxLength={80}
+        />
+      </>
     );
   if (act !== "activity" && act !== "refuse" && act !== "ask") return null;
   return (

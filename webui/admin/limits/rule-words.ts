@@ -98,6 +98,12 @@ export function describeRuleAction(
       return say("rule.do.mail.at", { to: action.to });
     case "price":
       return say("rule.do.price.at", { percent: action.permille / 10 });
+    case "watermark": {
+      const name = say(action.diagonal ? "rule.do.watermark.diagonal" : "rule.do.watermark");
+      return action.message === undefined
+        ? name
+        : say("rule.do.saying", { action: name, message: action.message });
+    }
     case "refuse":
     case "ask":
       return action.message === undefined

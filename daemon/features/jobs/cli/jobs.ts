@@ -383,6 +383,7 @@ function formatJobDetails(context: Context, job: JobView & { readonly givenBack?
   return formatPairs([
     [say(language, "cli.head.number"), formatJobNumber(job)],
     ["ID", job.id],
+    job.watermark === undefined ? undefined : [say(language, "admin.job.watermark"), job.watermark],
     [say(language, "cli.head.title"), job.title],
     [say(language, "thing.user"), job.login ?? `(${job.named})`],
     [say(language, "thing.queue"), job.queue],

@@ -30,7 +30,7 @@ export const jobHandlers: Handlers<typeof jobRoutes, JobsContext> = {
     handle: async (context, call) => {
       const ref = call.params.job;
       const id = resolveEndedJobId(context, ref);
-      return isRefusal(id) ? id : refundJob(context, id, "id" in ref ? id : ref.number, call);
+      return isRefusal(id) ? id : refundJob(context, id, "number" in ref ? ref.number : id, call);
     },
   },
 

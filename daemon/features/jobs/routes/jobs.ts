@@ -93,6 +93,8 @@ export const jobView = z
     sentence: z.string().exactOptional(),
     endedAt: time.exactOptional(),
     charged: moneyOut.exactOptional(),
+    /** For an ended job that a print rule stamped: the number on its pages, which also addresses the job. */
+    watermark: z.string().exactOptional(),
     /** Money saved on this job, by cause. */
     saved: z.partialRecord(z.enum([...savingCauses, "declined"]), moneyOut).exactOptional(),
     /** Why the job ended: keywords, or the reason typed by the person who ended it. */
@@ -131,7 +133,7 @@ export const jobPlace = z.object({
   /** How the print would differ from the document as sent, in the reader's language. */
   otherwise: z.array(z.string()).exactOptional(),
   /** Changes that the print rules make to the job at this printer. */
-  ruled: z.array(z.enum(["black", "two-sided", "confidential"])).exactOptional(),
+  ruled: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])).exactOptional(),
   /** The activity (a project or cost centre) to which a print rule charges the job. */
   ruledActivity: z.string().exactOptional(),
   /**

@@ -156,12 +156,14 @@ const readers: Readonly<Record<string, (value: string, context: Context) => obje
 /**
  * Parses an action: `black`, `two-sided`, `confidential`, `refuse=WHY`, `ask=QUESTION`, `suggest=PRINTER`,
  * `redirect=PRINTER`, `activity=NAME`, `price=50%`, `mail=ADDRESS` or `approve=WHO`. WHO is `user:LOGIN`,
- * `group:NAME`, `department-head` or `class-head`.
+ * `group:NAME`, `department-head` or `class-head`. `watermark` and `watermark-diagonal` may take `=TEXT`.
  */
 function parseAction({ language }: Context, text: string): Record<string, unknown> {
   const [, kind = "", value] = /^([a-z-]+)(?:=(.*))?$/s.exec(text.trim()) ?? [];
   if (["black", "two-sided", "confidential"].includes(kind) && value === undefined) return { do: kind };
-  if (kind === "refuse" || kind === "ask") return { do: kind, ...(value ? { message: value } : {}) };
+  const message = value ? { message: value } : {};
+  if (["refuse", "ask", "watermark"].includes(kind)) return { do: kind, ...message };
+  if (kind === "watermark-diagonal") return { do: "watermark", ...message, diagonal: true };
   if ((kind === "suggest" || kind === "redirect") && value) return { do: kind, printer: value };
   if (kind === "activity" && value) return { do: kind, activity: value };
   if (kind === "mail" && value) return { do: kind, to: value };

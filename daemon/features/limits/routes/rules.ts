@@ -3,6 +3,7 @@ import { z } from "zod";
 import { jobSources } from "../../../domain/job.ts";
 import { maxRules, maxNamesInCondition } from "../../../domain/print-rule.ts";
 import { unrecordedFacts } from "../../../domain/rule-trial.ts";
+import { maxWatermarkMessageLength } from "../../../domain/watermark.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { hours } from "../../../http/schemas/hours.ts";
 import {
@@ -74,6 +75,12 @@ const actionSchema = <P extends z.ZodType>(printer: P) =>
     z.strictObject({ do: z.literal("suggest"), printer }),
     z.strictObject({ do: z.literal("redirect"), printer }),
     z.strictObject({ do: z.literal("activity"), activity: text }),
+    /** Stamps name, date, printer, number and `message` at the foot of each side; with `diagonal`, also across it. */
+    z.strictObject({
+      do: z.literal("watermark"),
+      message: text.max(maxWatermarkMessageLength).exactOptional(),
+      diagonal: z.literal(true).exactOptional(),
+    }),
     /** Sends a mail to this address for each matching print. */
     z.strictObject({ do: z.literal("mail"), to: z.email().max(254) }),
     /** Share of the price that is paid, in permille. */

@@ -10,8 +10,9 @@ import { Fault } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
 import { stripDriverCommands } from "../driver-files/strip-job-commands.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
+import { streamHeldDocument } from "./convert-at-release.ts";
 import { Scratch } from "./encrypted-temp-file.ts";
-import { type GhostscriptRun, needsLandscape, planGhostscriptRuns } from "./ghostscript.ts";
+import { type GhostscriptRun, needsLandscape, planGhostscriptRuns, planStampedRuns } from "./ghostscript.ts";
 import { ghostscriptInputPath, runGhostscript } from "./ghostscript-run.ts";
 import { type ConversionTools, findConversionTools } from "./installed-converters.ts";
 import { repeatRasterCopies } from "./raster-copies.ts";
@@ -23,6 +24,8 @@ export interface SourceDocument {
   /** The document's MIME type; PDF if omitted. */
   readonly format?: string;
   readonly document: () => AsyncIterable<Uint8Array>;
+  /** Adds a watermark to the PDF of the sides that will be printed. The source must be a PDF. */
+  readonly stamp?: (sides: HeldDocument) => Promise<HeldDocument>;
 }
 
 /** Converted document; may be read more than once until it is closed. */
@@ -117,24 +120,25 @@ export function createConversion(parts: ConversionOptions): Conversion {
   /** Runs the Ghostscript passes and streams the output of the last one while it renders. */
   async function* render(
     order: ConversionSpec,
-    { document }: SourceDocument,
+    { document, stamp }: SourceDocument,
     signal: AbortSignal,
   ): AsyncGenerator<Uint8Array> {
     machine ??= parts.machine ? Promise.resolve(parts.machine) : findConversionTools();
     const { gs, sandbox } = await machine;
     if (gs === undefined) throw new Fault("engine-failed", "Ghostscript is gone", { retry: "later" });
-    const runs = [...planGhostscriptRuns(order, ghostscriptInputPath)];
-    const last = runs.pop() as GhostscriptRun;
+    const runs = [...(stamp ? planStampedRuns : planGhostscriptRuns)(order, ghostscriptInputPath)];
+    const last = runs.at(-1) === "stamp" ? undefined : (runs.pop() as GhostscriptRun);
     const runPass = (each: GhostscriptRun, source: HeldDocument) =>
       runGhostscript({ gs, sandbox, clock }, each, source.file(), signal);
     let held = await loadIntoMemory(document());
     try {
       for (const each of runs) {
         const previous = held;
-        held = await loadIntoMemory(runPass(each, previous));
+        if (each !== "stamp") held = await loadIntoMemory(runPass(each, previous));
+        else if (stamp) held = await stamp(previous);
         previous.close();
       }
-      yield* correctPcl5Output(order, runPass(last, held));
+      yield* last ? correctPcl5Output(order, runPass(last, held)) : streamHeldDocument(held);
     } finally {
       held.close();
     }

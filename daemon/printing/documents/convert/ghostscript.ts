@@ -111,6 +111,52 @@ export function planGhostscriptRuns(conversion: ConversionSpec, document: string
   ];
 }
 
+/**
+ * Makes Ghostscript write a PDF that prints like its input: annotations become part of the page, and pictures
+ * lose nothing.
+ */
+const faithfulPdfArguments = [
+  "-dPreserveAnnots=false",
+  "-dAutoRotatePages=/None",
+  "-dAutoFilterColorImages=false",
+  "-dAutoFilterGrayImages=false",
+  "-dColorImageFilter=/FlateEncode",
+  "-dGrayImageFilter=/FlateEncode",
+];
+
+/**
+ * Lists the steps of a conversion with a watermark. The runs before `stamp` write a PDF with one page for each
+ * side of one copy. The run after it is left out if the printer can take that PDF.
+ */
+export function planStampedRuns(
+  conversion: ConversionSpec,
+  document: string,
+): readonly (GhostscriptRun | "stamp")[] {
+  const { layout, pageRanges: _, ...finished } = conversion;
+  const { sheet, ...unfitted } = conversion;
+  const { target, copies, impressions } = conversion;
+  const toRun = (spec: ConversionSpec): GhostscriptRun => ({
+    args: [
+      ...(spec.target === "application/pdf" ? faithfulPdfArguments : []),
+      ...finalArguments(spec, document),
+    ],
+    sides: spec.impressions,
+  });
+  const before = layout
+    ? planGhostscriptRuns(conversion, document).slice(0, -1)
+    : [
+        toRun({
+          ...unfitted,
+          target: "application/pdf",
+          back: "normal",
+          copies: 1,
+          impressions: impressions / copies,
+        }),
+      ];
+  const isReady = target === "application/pdf" && copies === 1 && !sheet;
+  return [...before, "stamp", ...(isReady ? [] : [toRun(finished)])];
+}
+
 const countSidesProcedure = `/EndPage { exch pop 2 ne dup { (${sideDoneMarker}\\n) print flush } if }`;
 
 /**

@@ -38,7 +38,9 @@ export class GlyphFonts {
     const names: string[] = [];
     for (let from = 0; from < this.#glyphs.length; from += glyphsPerFont) {
       const glyphs = this.#glyphs.slice(from, from + glyphsPerFont);
-      const outlines = glyphs.map((_, i) => `/g${i} ${first + objects.length + i} 0 R`).join("");
+      const outlines = glyphs
+        .map((glyph, i) => `/${nameGlyph(glyph, i)} ${first + objects.length + i} 0 R`)
+        .join("");
       const widths = glyphs
         .map(({ font, glyph }) => toThousandthsOfEm(font, font.glyphHAdvance(glyph)))
         .join(" ");
@@ -58,24 +60,42 @@ export class GlyphFonts {
       const map = first + objects.length - 1;
       names.push(`/G${names.length} ${first + objects.length} 0 R`);
       const codes = `/FirstChar 0/LastChar ${glyphs.length - 1}/Widths[${widths}]/ToUnicode ${map} 0 R`;
-      const encoding = `/Encoding<</Type/Encoding/Differences[0${glyphs.map((_, i) => `/g${i}`).join("")}]>>`;
+      const encoding = `/Encoding<</Type/Encoding/Differences[0${glyphs.map((glyph, i) => `/${nameGlyph(glyph, i)}`).join("")}]>>`;
       objects.push(
-        `<</Type/Font/Subtype/Type3/FontBBox[0 0 0 0]/FontMatrix[0.001 0 0 0.001 0 0]/Resources<<>>/CharProcs<<${outlines}>>${encoding}${codes}>>`,
+        `<</Type/Font/Subtype/Type3/FontBBox[-2000 -2000 4000 2000]/FontMatrix[0.001 0 0 0.001 0 0]/Resources<<>>/CharProcs<<${outlines}>>${encoding}${codes}>>`,
       );
     }
     return { names: names.join(""), objects };
   }
 }
 
+/** PostScript has no ToUnicode map, so a glyph's name says which letters it stands for (Adobe Glyph List). */
+const nameGlyph = ({ text }: Glyph, code: number): string =>
+  /^[ -\ud7ff]{1,8}$/.test(text)
+    ? `uni${Buffer.from(text, "utf16le").swap16().toString("hex").toUpperCase()}.${code}`
+    : `g${code}`;
+
 const toThousandthsOfEm = (font: Font, value: number): number => Math.round((value * 1000) / font.face.upem);
+
+const scalerFor =
+  (font: Font) =>
+  (values: readonly number[]): string =>
+    values.map((value) => toThousandthsOfEm(font, value)).join(" ");
 
 /** Builds a glyph's content stream: its width and bounding box, then its outline. */
 function buildGlyphStream(font: Font, glyph: number): string {
-  const scaled = (values: readonly number[]): string =>
-    values.map((value) => toThousandthsOfEm(font, value)).join(" ");
+  const scaled = scalerFor(font);
   const { xBearing = 0, yBearing = 0, width = 0, height = 0 } = font.glyphExtents(glyph) ?? {};
   const box = scaled([xBearing, yBearing + height, xBearing + width, yBearing]);
-  const lines = [`${scaled([font.glyphHAdvance(glyph)])} 0 ${box} d1`];
+  return [`${scaled([font.glyphHAdvance(glyph)])} 0 ${box} d1`, ...buildGlyphPath(font, glyph), "f"].join(
+    "\n",
+  );
+}
+
+/** Returns the operators of a glyph's outline, in thousandths of an em. */
+export function buildGlyphPath(font: Font, glyph: number): readonly string[] {
+  const scaled = scalerFor(font);
+  const lines: string[] = [];
   let x = 0;
   let y = 0;
   for (const { type, values } of font.glyphToJson(glyph)) {
@@ -91,7 +111,7 @@ function buildGlyphStream(font: Font, glyph: number): string {
     else lines.push("h");
     [x = x, y = y] = values.slice(-2);
   }
-  return [...lines, "f"].join("\n");
+  return lines;
 }
 
 /**

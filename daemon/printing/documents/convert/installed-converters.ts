@@ -1,7 +1,9 @@
 // Finds the converters that this machine has.
+import { existsSync } from "node:fs";
 import type { ConversionEngine } from "../../../domain/conversion-plan.ts";
 import { findProgram, findSandbox, hasScratch, type Sandbox } from "../../../runtime/sandbox.ts";
 import { supportsUnnamedFiles, tmpfsDirectory } from "../inspect/held-document.ts";
+import { sansFont } from "./system-fonts.ts";
 
 export interface ConversionTools {
   readonly sandbox: Sandbox;
@@ -20,7 +22,9 @@ export async function findConversionTools(): Promise<ConversionTools> {
 
 /**
  * Lists the conversion engines available with these tools: always the built-in raster rewriter, and
- * Ghostscript if it is usable.
+ * Ghostscript if it is usable. Watermarks need Ghostscript and a font.
  */
 export const enginesOf = ({ gs }: ConversionTools): readonly ConversionEngine[] =>
-  gs === undefined ? ["rasters"] : ["rasters", "ghostscript"];
+  gs === undefined
+    ? ["rasters"]
+    : ["rasters", "ghostscript", ...(existsSync(sansFont) ? (["watermarks"] as const) : [])];

@@ -19,13 +19,14 @@ const limits = { addressBytes: 512 * 1024 * 1024, cpuSeconds: 10, fileBytes: 102
 export const fontFolders = ["/usr/share/fonts/", "/usr/local/share/fonts/"] as const;
 
 /**
- * The first fallback font. It comes in the same package as the text font and adds Hebrew and many symbols.
+ * The font of watermarks, and the first fallback for text. It comes in the same package as the text font
+ * and adds Hebrew and many symbols.
  */
-const fallbackFont = "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf";
+export const sansFont = "/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf";
 
 /** Yields the fonts that may contain a character, best first. */
 export function* findFontsFor(sandbox: Sandbox, codePoint: number, language: string): Generator<FontFile> {
-  if (existsSync(fallbackFont)) yield { path: fallbackFont, index: 0 };
+  if (existsSync(sansFont)) yield { path: sansFont, index: 0 };
   yield* queryFontconfig(sandbox, codePoint, language);
 }
 

@@ -78,14 +78,20 @@ export class TextShaper {
   readonly #find: (codePoint: number, language: string) => Iterable<FontFile>;
   readonly #tried = new Set<string>();
   readonly #fontOf = new Map<string, number | undefined>();
+  readonly #hasColumns: boolean;
   #language = "zh-cn";
   #searches = 0;
   /** Number of characters that no font has. */
   missing = 0;
 
-  constructor(mainFont: Uint8Array, find: (codePoint: number, language: string) => Iterable<FontFile>) {
+  constructor(
+    mainFont: Uint8Array,
+    find: (codePoint: number, language: string) => Iterable<FontFile>,
+    hasColumns = true,
+  ) {
     this.fonts.push(new Font(new Face(new Blob(mainFont))));
     this.#find = find;
+    this.#hasColumns = hasColumns;
   }
 
   /**
@@ -150,7 +156,10 @@ export class TextShaper {
       previousCluster = cluster;
       const size = 1 / runFont.face.upem;
       // East Asian characters take exactly two columns, so that tables stay aligned.
-      const advance = isFirst && graphemeWidthOf(letters) === 2 ? 2 * this.#columnWidth : xAdvance * size;
+      const advance =
+        this.#hasColumns && isFirst && graphemeWidthOf(letters) === 2
+          ? 2 * this.#columnWidth
+          : xAdvance * size;
       glyphs.push({
         font,
         glyph,

@@ -12,6 +12,7 @@ import { memoryBytes } from "../../../runtime/memory.ts";
 import { niceness, scratchFolder } from "../../../runtime/sandbox.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { toPdf } from "../convert/to-pdf.ts";
+import type { StampOrder } from "../convert/watermark-pdf.ts";
 import { peek } from "../document-stream.ts";
 import { DriverFileReader, isDriverFile, streamForCounting } from "../driver-files/file-reader.ts";
 import type { FileSettings } from "../driver-files/header-settings.ts";
@@ -63,6 +64,8 @@ export interface InspectionRequest {
   readonly pdf?: true;
   /** The password that opens the document. The PDF sent back is decrypted. */
   readonly password?: string;
+  /** If set, the PDF is not inspected; it is sent back with this watermark. */
+  readonly stamp?: StampOrder;
 }
 
 const pieceBytes = 256 * 1024;
@@ -152,6 +155,7 @@ class InspectorProcess {
     const document = await holdDocument(counted, { mostBytes: settings.mostBytes, directory });
     if (isRefusal(document)) return document;
     try {
+      if (request.stamp) return await this.#stamp(document, request.stamp, makers);
       if (request.picture !== undefined) return await this.#sendPicture(document, settings, request.picture);
       if (request.format === "image/jpeg" && !request.pdf) {
         const found = inspectJpeg(document.slice(0, document.length), settings);
@@ -217,6 +221,20 @@ class InspectorProcess {
     } finally {
       pdf.close();
     }
+  }
+
+  /** Stamps a PDF and sends it back. The pages are not rendered, so the result gives only their number. */
+  async #stamp(
+    pdf: HeldDocument,
+    order: StampOrder,
+    { sandbox }: PdfConverters,
+  ): Promise<DocumentFacts | Refusal> {
+    // The shaping engine takes megabytes, so it is loaded only when needed.
+    const { stampPdf } = await import("../convert/watermark-pdf.ts");
+    const count = stampPdf(pdf, order, sandbox);
+    if (isRefusal(count)) return count;
+    await this.#sendPdf(pdf);
+    return { pages: Array(count).fill({ color: false, size: "other" }), copiesInside: 1, engine: "none" };
   }
 
   async #unlock(document: HeldDocument, password: string): Promise<HeldDocument | Refusal> {

@@ -9,6 +9,7 @@ import { Fault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { findProgram, findSandbox, type Sandbox } from "../../../runtime/sandbox.ts";
 import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
+import type { StampOrder } from "../convert/watermark-pdf.ts";
 import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
 import { type InspectSettings, inspectDefaults } from "./inspection-limits.ts";
 import { type InspectionTask, type Inspector, InspectorLost, startInspector } from "./inspector-process.ts";
@@ -46,6 +47,13 @@ export interface Inspection {
     size: number,
     signal?: AbortSignal,
   ): Promise<ConvertedPdf | Refusal>;
+  /** Adds a watermark to each page of a PDF that Ghostscript has written. The caller closes the result. */
+  stamp(
+    open: () => AsyncIterable<Uint8Array>,
+    size: number,
+    order: StampOrder,
+    signal: AbortSignal,
+  ): Promise<Pick<ConvertedPdf, "pdf"> | Refusal>;
   /** Decrypts a password-protected PDF. The caller closes the result. */
   unlock(
     open: () => AsyncIterable<Uint8Array>,
@@ -216,7 +224,7 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
 
   const convert = async (
-    task: Pick<InspectionTask, "format" | "open" | "password">,
+    task: Pick<InspectionTask, "format" | "open" | "password" | "stamp">,
     signal: AbortSignal | undefined,
   ) => {
     let converted: HeldDocument | undefined;
@@ -263,6 +271,11 @@ export function createInspection(options: InspectionOptions): Inspection {
         signal,
       });
     },
+    stamp: (open, size, stamp, signal) =>
+      printingQueue.run(() => convert({ format: "application/pdf", open, stamp }, signal), {
+        weight: size,
+        signal,
+      }),
     async unlock(open, size, password) {
       if (size > settings.mostBytes) return refuse("document-too-large", { bytes: size });
       return printingQueue.run(() => convert({ format: "application/pdf", open, password }, undefined), {

@@ -12,6 +12,7 @@ import { packagesFolder, productFolder } from "../../../runtime/installation.ts"
 import { killGroup, ownNode, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { fontFolders } from "../convert/system-fonts.ts";
+import type { StampOrder } from "../convert/watermark-pdf.ts";
 import { createFrameReader, encodeFrameHeader, encodeJsonFrame, type Frame, frameKinds } from "./frames.ts";
 import { tmpfsDirectory } from "./held-document.ts";
 import type { InspectSettings } from "./inspection-limits.ts";
@@ -35,6 +36,7 @@ export interface InspectionTask {
    */
   readonly pdf?: () => (piece: Uint8Array) => void;
   readonly password?: string;
+  readonly stamp?: StampOrder;
 }
 
 export interface Inspector {
@@ -255,14 +257,14 @@ class RunningInspector implements Inspector {
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
-    const { format, avoid, picture, firstPage, pdf, password } = task;
+    const { format, avoid, picture, firstPage, pdf, password, stamp } = task;
     const begin: InspectionRequest = {
       format,
       ...(avoid ? { avoid } : {}),
       ...(picture ? { picture: picture.page } : {}),
       ...(firstPage ? { firstPage: true } : {}),
       ...(pdf ? { pdf: true } : {}),
-      ...defined({ password }),
+      ...defined({ password, stamp }),
     };
     this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
     const stopped = Promise.race([resultReceived, this.gone]).then(

@@ -188,7 +188,7 @@ const maxTreeDepth = 256;
 const resolveOwnEntry = (file: PdfFile, dict: PdfDict, key: string): PdfValue | undefined =>
   dict.has(key) ? file.resolve(dict.get(key)) : undefined;
 
-function findVisibleBox(file: PdfFile, inherited: InheritedBoxes): PageBox {
+export function findVisibleBox(file: PdfFile, inherited: Pick<InheritedBoxes, "media" | "crop">): PageBox {
   // For a page without a media box, the rendering engines assume US Letter.
   const media = readBox(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 };
   const crop = readBox(file, inherited.crop) ?? media;

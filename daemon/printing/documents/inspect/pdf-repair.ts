@@ -1,6 +1,7 @@
 // Repairs a PDF for the rendering engines and Ghostscript by appending an incremental update (ISO 32000-1
 // §7.5.6). The spool keeps the original. Without the repair these programs would stop at a wrong /Count, and
 // some would not search for objects whose cross-reference is broken.
+import type { PdfStream } from "../convert/write-pdf.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import { type PdfDict, type PdfRef, type PdfValue, serializePdfValue } from "./pdf-syntax.ts";
 import type { XrefEntry } from "./pdf-xref.ts";
@@ -14,9 +15,13 @@ export interface Correction {
 
 /**
  * Builds the bytes to append to a PDF for these corrections. If the objects had to be found by searching, the
- * update lists them all, so that no engine has to search again.
+ * update lists them all, so that no engine has to search again. `added` holds new objects by their numbers.
  */
-export function buildPdfUpdate(file: PdfFile, corrections: readonly Correction[]): Uint8Array {
+export function buildPdfUpdate(
+  file: PdfFile,
+  corrections: readonly Correction[],
+  added: ReadonlyMap<number, string | PdfStream> = new Map(),
+): Uint8Array {
   const { xref, source } = file;
   const rows = new Map<number, Row>();
   if (xref.kind === "searched") for (const [ref, entry] of xref.entries) rows.set(ref, entry);
@@ -27,6 +32,10 @@ export function buildPdfUpdate(file: PdfFile, corrections: readonly Correction[]
       ? `${serializePdfValue(new Map([...dict, ["Length", 0]]))}\nstream\n\nendstream`
       : serializePdfValue(dict);
     text += `${ref.ref} ${ref.gen} obj\n${body}\nendobj\n`;
+  }
+  for (const [ref, object] of added) {
+    rows.set(ref, { at: source.length + text.length, gen: 0 });
+    text += `${ref} 0 obj\n${typeof object === "string" ? object : serializeStream(object)}\nendobj\n`;
   }
   const at = source.length + text.length;
   const trailer = new Map<string, PdfValue>();
@@ -46,6 +55,9 @@ export function buildPdfUpdate(file: PdfFile, corrections: readonly Correction[]
       : writeXrefStream(trailer, rows.set(xrefNumber, { at, gen: 0 }), xrefNumber, xref.base);
   return Buffer.from(`${text}startxref\n${at - xref.base}\n%%EOF\n`, "latin1");
 }
+
+const serializeStream = ({ about, bytes }: PdfStream): string =>
+  `<<${about}/Length ${bytes.length}>>\nstream\n${Buffer.from(bytes).toString("latin1")}\nendstream`;
 
 type Row = Pick<XrefEntry, "at" | "gen" | "pack" | "index">;
 

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { JobState } from "../../../domain/job.ts";
-import type { Capabilities } from "../../../domain/printer-capabilities.ts";
+import { type Capabilities, usualMargin } from "../../../domain/printer-capabilities.ts";
 import {
   boolean,
   booleanOf,
@@ -60,6 +60,10 @@ export const jobTokenOf = (reference: ReservationId): string =>
 /** RFC 8011 §5.1.4: a name has at most 255 octets. */
 const maxNameBytes = 255;
 
+const marginAttributes = ["bottom", "left", "right", "top"].map((edge) => `media-${edge}-margin-supported`);
+/** An inch, in hundredths of a mm. A wider margin is taken for a mistake of the printer. */
+const maxMargin = 2540;
+
 /**
  * The printer's URI and the requesting user. All requests about a job use the same user name, because
  * printers hide and protect jobs from other users (RFC 8011 §9.3).
@@ -105,6 +109,7 @@ const capabilityAttributes: readonly [string, ...string[]] = [
   "media-default",
   "media-ready",
   "print-quality-supported",
+  ...marginAttributes,
   ...optionAttributes,
   ...rasterAttributes,
   "color-supported",
@@ -289,6 +294,7 @@ export function readAnnouncedCapabilities(response: Message, askedAt: number): A
     ...defined({ numberUp }),
     ...(pageRanges ? { pageRanges } : {}),
     ...readQualities(from),
+    ...readMargin(from),
     ...readOptions(from),
     ...readRasters(from),
     ...readUrfCopies(from, { copies, ...server }),
@@ -317,6 +323,13 @@ function readLoadedMedia(from: Group | undefined): Pick<Capabilities, "mediaDefa
   const [defaultMedia] = readKeywords(from, "media-default", 1);
   const ready = readKeywords(from, "media-ready", maxModes);
   return { ...defined({ mediaDefault: defaultMedia }), ...(ready.length === 0 ? {} : { mediaReady: ready }) };
+}
+
+function readMargin(from: Group | undefined): Pick<Capabilities, "margin"> {
+  const margin = marginAttributes
+    .flatMap((name) => numbersOf(from, name))
+    .reduce((widest, each) => (each > maxMargin ? widest : Math.max(widest, each)), 0);
+  return margin > usualMargin ? { margin } : {};
 }
 
 function readQualities(from: Group | undefined): Pick<Capabilities, "qualities"> {

@@ -34,7 +34,9 @@ export function renderPcl5(document: Buffer): Pixels {
       if (what === "*bM") method = value;
       if (what === "*tR") dpi = value;
       if (what === "&lO") orientation = value;
-      if (what === "*bY") for (let i = 0; i < value; i++) rows.push([]);
+      if (what === "*bY") seed = [];
+      if (what === "*bY" || (what === "*pY" && number.startsWith("+")))
+        for (let i = 0; i < value; i++) rows.push([]);
       if (what !== "*bV" && what !== "*bW") continue;
       row.push(decompressRow(document.subarray(at, at + value), method, seed[row.length]));
       at += value;
@@ -112,9 +114,10 @@ const operators = {
   linePath: 0x9b,
   lineRelPath: 0x9d,
   rectangle: 0xa0,
+  text: 0xa8,
 } as const;
 
-/** Renders little-endian PCL XL at 600 dpi. Each shape is drawn as its filled bounding box. */
+/** Renders little-endian PCL XL at 600 dpi. Each shape is drawn as its filled bounding box, and each letter as a dot. */
 export function renderPclXl(document: Buffer): Pixels {
   const width = Math.ceil(4960 / cell);
   const height = Math.ceil(7016 / cell); // A4
@@ -147,7 +150,10 @@ export function renderPclXl(document: Buffer): Pixels {
     else if (operator === operators.lineRelPath)
       for (const [x, y] of points) path.push([(path.at(-1)?.[0] ?? 0) + x, (path.at(-1)?.[1] ?? 0) + y]);
     else if (operator === operators.rectangle) fill(operands.get(attributes.boundingBox) as unknown as Box);
-    else if (operator === operators.paintPath && path.length > 2) {
+    else if (operator === operators.text) {
+      const [x, y] = path.at(-1) ?? [0, 0];
+      fill([x, y, x + cell, y + cell]);
+    } else if (operator === operators.paintPath && path.length > 2) {
       const xs = path.map(([x]) => x);
       const ys = path.map(([, y]) => y);
       fill([Math.min(...xs), Math.min(...ys), Math.max(...xs), Math.max(...ys)]);
