@@ -7,6 +7,7 @@ import { routes as credit } from "./features/credit/routes.ts";
 import { routes as directories } from "./features/directories/routes.ts";
 import { routes as integrations } from "./features/integrations/routes.ts";
 import { routes as jobs } from "./features/jobs/routes.ts";
+import { routes as leases } from "./features/leases/routes.ts";
 import { routes as limits } from "./features/limits/routes.ts";
 import { routes as meters } from "./features/meters/routes.ts";
 import { routes as network } from "./features/network/routes.ts";
@@ -46,6 +47,7 @@ export const contract = {
   ...notifications,
   ...reports,
   ...integrations,
+  ...leases,
   ...privacy,
   ...backup,
   ...cluster,

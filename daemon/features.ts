@@ -14,6 +14,7 @@ import * as credit from "./features/credit/index.ts";
 import * as directories from "./features/directories/index.ts";
 import * as integrations from "./features/integrations/index.ts";
 import * as jobs from "./features/jobs/index.ts";
+import * as leases from "./features/leases/index.ts";
 import * as limits from "./features/limits/index.ts";
 import * as meters from "./features/meters/index.ts";
 import * as network from "./features/network/index.ts";
@@ -57,6 +58,7 @@ export interface Services {
   readonly printServers: printServers.PrintServersService;
   readonly reports: reports.ReportsService;
   readonly integrations: integrations.IntegrationsService;
+  readonly leases: leases.LeasesService;
   readonly privacy: privacy.PrivacyService;
   readonly backup: backup.BackupService;
   readonly cluster: clusterFeature.ClusterService;
@@ -224,6 +226,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
       securityLog: logFiles.security,
     }),
     integrations: integrations.start(core),
+    leases: leases.start(),
     backup: backupService,
     cluster: clusterFeature.start({ cluster }),
     system: await system.start(core, {
@@ -288,6 +291,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...notifications.handlers,
   ...withService(reports.handlers, services.reports),
   ...withService(integrations.handlers, services.integrations),
+  ...withService(leases.handlers, services.leases),
   ...withService(privacy.handlers, services.privacy),
   ...withService(backup.handlers, services.backup),
   ...withService(clusterFeature.handlers, services.cluster),

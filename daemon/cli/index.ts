@@ -22,6 +22,7 @@ import {
   jobFieldCommand,
   plainPrintingCommand,
 } from "../features/jobs/cli.ts";
+import { leaseCommands } from "../features/leases/cli.ts";
 import {
   quotaCommands,
   rightCommands,
@@ -112,6 +113,7 @@ const commandGroups: readonly ((cli: Cli, run: RunCommand, language: Language) =
   copierCommands,
   meterCommands,
   readerCommands,
+  leaseCommands,
   scanCommands,
   displayCommand,
   apiKeyCommand,

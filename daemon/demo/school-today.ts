@@ -8,6 +8,7 @@ import { systemClock } from "../runtime/clock.ts";
 import type { DemoBox, DemoSession, PrintLine } from "./box.ts";
 import { buildDemoPdf } from "./documents.ts";
 import { failureReasonOf } from "./failure.ts";
+import { signLeases } from "./leases.ts";
 import { stripeKey, stripeWebhookSecret } from "./payments/stripe-server.ts";
 import { sendScan } from "./scanner.ts";
 import { listPupils, schoolZone } from "./school.ts";
@@ -48,6 +49,7 @@ const steps: Readonly<Record<string, (today: Today) => Promise<unknown>>> = {
     box.call("POST /sources/eleves/file", Buffer.from(listPupils(wholeSchoolMembers))),
   "The scheduled reports": scheduleReports,
   "The closed months": closeMonths,
+  "The leases": signLeases,
   "The API keys and webhooks": connectOtherSystems,
   "The backup": makeBackup,
   "The rule for approvals": ({ box }) => box.call("PUT /approvals", { amount: 5_000_000, people: 1_000 }),

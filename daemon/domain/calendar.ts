@@ -94,9 +94,9 @@ export const addDays = (date: string, days: number): string => toDateString(toDa
 /** Number of days from one date to a later one. */
 export const daysBetween = (from: string, to: string): number => toDayNumber(to) - toDayNumber(from);
 
-/** Returns the same day some months earlier, or that month's last day if it is shorter. */
-function subtractMonths(date: string, months: number): string {
-  const index = Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1 - months;
+/** Returns the same day some months later or earlier, or that month's last day if it is shorter. */
+export function addMonths(date: string, months: number): string {
+  const index = Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1 + months;
   const first = `${Math.floor(index / 12)}-${String((index % 12) + 1).padStart(2, "0")}-01`;
   const last = firstDayOfPreviousSpan("day", firstDayOfNextSpan("month", first));
   const same = `${first.slice(0, 8)}${date.slice(8)}`;
@@ -109,12 +109,18 @@ export interface Period {
   readonly to: string;
 }
 
+/** Returns the days that two periods share. If there are none, the result ends before it begins. */
+export const intersectPeriods = (a: Period, b: Period): Period => ({
+  from: (a.from > b.from ? a : b).from,
+  to: (a.to < b.to ? a : b).to,
+});
+
 /** Returns the same days one year earlier. A period that ends with February does so in both years. */
 export function periodOneYearEarlier({ from, to }: Period): Period {
   const next = addDays(to, 1);
   return {
-    from: subtractMonths(from, 12),
-    to: next.endsWith("-01") ? addDays(subtractMonths(next, 12), -1) : subtractMonths(to, 12),
+    from: addMonths(from, -12),
+    to: next.endsWith("-01") ? addDays(addMonths(next, -12), -1) : addMonths(to, -12),
   };
 }
 
@@ -132,5 +138,5 @@ export function previousPeriod({ from, to }: Period): Period {
     Number(from.slice(5, 7)) +
     1;
   const isWhole = firstDayOfNextSpan("month", firstDayOfSpan("month", to)) === addDays(to, 1);
-  return { from: subtractMonths(from, months), to: isWhole ? addDays(from, -1) : subtractMonths(to, months) };
+  return { from: addMonths(from, -months), to: isWhole ? addDays(from, -1) : addMonths(to, -months) };
 }

@@ -12,7 +12,7 @@ export type TypedAmount =
 const currencies: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
 
 /** Strips a currency symbol or code from either end, as in "€-5", "−5 €" and "EUR 5". */
-function withoutCurrency(text: string): string {
+export function withoutCurrency(text: string): string {
   // NFKC turns every kind of space into a plain one.
   const plain = text
     .normalize("NFKC")

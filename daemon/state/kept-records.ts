@@ -16,6 +16,7 @@ const keptPrefixes = [
   "/q/terminal/",
   "/q/copier/",
   "/q/unit/",
+  "/q/lease/",
   "/q/quota/",
   "/q/budget/",
   "/q/budget-member/",

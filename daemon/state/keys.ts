@@ -40,6 +40,7 @@ import type {
   UserId,
 } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
+import type { Lease } from "../domain/lease.ts";
 import type { JobField } from "../domain/job-field.ts";
 import type { Row } from "../domain/ledger.ts";
 import type { Incident, MailOrder, MailWay, ReceivedMail } from "../domain/mail-queue.ts";
@@ -271,6 +272,7 @@ export const keys = {
   defaultQueue: "/q/default/queue",
   printer: (name: PrinterName) => `/q/printer/${name}` as const,
   price: (name: PriceName) => `/q/price/${name}` as const,
+  lease: (device: string) => `/q/lease/${device}` as const,
   terminal: (name: TerminalName) => `/q/terminal/${name}` as const,
   copier: (name: CopierName) => `/q/copier/${name}` as const,
   /** A user's copier code, by its hash. A code is never reassigned, because copiers keep counters for it. */
@@ -429,6 +431,7 @@ export interface Records extends TableRecords {
   "/q/default/queue": QueueName;
   "/q/printer/": Printer;
   "/q/price/": PriceProfile;
+  "/q/lease/": Lease;
   "/q/terminal/": Terminal;
   "/q/copier/": Copier;
   "/q/copier-code/": { readonly user: UserId };

@@ -7,6 +7,7 @@ import { words as credit } from "../features/credit/words.en.ts";
 import { words as directories } from "../features/directories/words.en.ts";
 import { words as integrations } from "../features/integrations/words.en.ts";
 import { words as jobs } from "../features/jobs/words.en.ts";
+import { leases } from "../features/leases/words.en.ts";
 import { limits } from "../features/limits/words.en.ts";
 import { meters } from "../features/meters/words.en.ts";
 import { words as network } from "../features/network/words.en.ts";
@@ -43,6 +44,7 @@ export const en = {
   ...printers,
   ...admin,
   ...integrations,
+  ...leases,
   ...cluster,
   ...network,
   ...cli,

@@ -127,6 +127,13 @@ export const formatDecimal = (language: Language, value: number, digits: number)
 export const formatPercent = (language: Language, permille: number): string =>
   (permille / 10).toLocaleString(locales[language]);
 
+/** Parses a percentage such as "20" or "5,5 %" into permille. Returns undefined above 100. */
+export function readPercent(text: string): number | undefined {
+  const [, whole, tenth = "0"] = /^(\d{1,3})(?:[.,](\d))?\s*%?$/.exec(text.trim()) ?? [];
+  const permille = Number(whole) * 10 + Number(tenth);
+  return permille <= 1000 ? permille : undefined;
+}
+
 /** Formats a duration rounded to one unit, as in "90 secondes", "3 minutes" or "5 jours". */
 export function formatDuration(language: Language, ms: number): string {
   const [unit, size] =

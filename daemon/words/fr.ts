@@ -7,6 +7,7 @@ import { words as credit } from "../features/credit/words.fr.ts";
 import { words as directories } from "../features/directories/words.fr.ts";
 import { words as integrations } from "../features/integrations/words.fr.ts";
 import { words as jobs } from "../features/jobs/words.fr.ts";
+import { leases } from "../features/leases/words.fr.ts";
 import { limits } from "../features/limits/words.fr.ts";
 import { meters } from "../features/meters/words.fr.ts";
 import { words as network } from "../features/network/words.fr.ts";
@@ -45,6 +46,7 @@ export const fr: Translation<Words> = {
   ...printers,
   ...admin,
   ...integrations,
+  ...leases,
   ...cluster,
   ...network,
   ...cli,

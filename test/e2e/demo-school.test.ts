@@ -169,6 +169,8 @@ const listsByRoute = {
   copiers: "copiers",
   departments: "units",
   groups: "units",
+  leases: "leases",
+  "leases/profs/invoices": "invoices",
   "limits/exceptions": "people",
   orders: "orders",
   payments: "payments",

@@ -303,6 +303,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     backgroundFiles: new BackgroundFiles({ accounting, clock, random: systemRandom, log }),
     overview: new Overview(),
     slowTasks: new RecentResults(),
+    leaseFigures: new RecentResults(),
     cutOff: neverCutOff,
     clouds: new Clouds({ accounting, secrets: seals, http, log, addressOf: () => undefined }),
     cardReading: fake.cardReading,

@@ -19,6 +19,7 @@ import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
 import { jobPages } from "./jobs/pages.tsx";
+import { leasePages, leaseRecords } from "./leases/pages.tsx";
 import { budgetPages, budgetRecords, groupPages, limitPages } from "./limits/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
@@ -65,7 +66,7 @@ const menu: readonly MenuHead[] = [
   {
     key: "menu.printers",
     Icon: IconPrinter,
-    tabs: asTabs(printerPages, copierPages, queuePages, terminalPages, printServerPages),
+    tabs: asTabs(printerPages, copierPages, queuePages, terminalPages, printServerPages, leasePages),
   },
   { key: "menu.people", Icon: IconUsers, tabs: asTabs(peoplePages, directoryPages) },
   { key: "menu.who-may-what", Icon: IconListCheck, tabs: asTabs(groupPages, pricePages, limitPages) },
@@ -108,6 +109,7 @@ export const recordPages: readonly RecordPage[] = [
   ...peopleRecords,
   ...budgetRecords,
   ...printerRecords,
+  ...leaseRecords,
   ...boxRecords,
   ...movedReportPages,
 ];

@@ -36,6 +36,7 @@ export const manualParts = [
       "terminals",
       "copiers",
       "scans",
+      "leases",
       "settings",
       "mail",
       "boxes",

@@ -8,6 +8,7 @@ import type { User } from "../../domain/user.ts";
 import { restrictToScope } from "../../http/operator-scope.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
 import { fill, isKey, type Language, say } from "../../words/say.ts";
+import { listEndingLeases } from "../leases/index.ts";
 import { countWaitingJobs, listCurrentAlerts } from "../printers/index.ts";
 import { listOpenShortages } from "../tills/index.ts";
 import { listFindings } from "./findings.ts";
@@ -73,6 +74,9 @@ export async function readInbox(
       listOpenShortages(scoped).map((each) => ({ kind: "shortage", ...each })),
     ),
     await read("jobs.change", listWaitingJobs),
+    await read("prices.change", (scoped) =>
+      listEndingLeases(scoped).map((each) => ({ kind: "lease", ...each })),
+    ),
     findings.filter((task) => !isUrgent(task)),
   ];
   return {

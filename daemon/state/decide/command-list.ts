@@ -29,6 +29,7 @@ import { type ExecutedCommands, executedCommands } from "./executed-commands.ts"
 import { type GrantPlanCommands, grantPlanCommands } from "./grant-plans.ts";
 import { type JobFieldCommands, jobFieldCommands } from "./job-fields.ts";
 import { type JobCommands, jobCommands } from "./jobs.ts";
+import { type LeaseCommands, leaseCommands } from "./leases.ts";
 import { type LeaverCommands, leaverCommands } from "./leavers.ts";
 import { type MailOrderCommands, mailOrderCommands } from "./mail-queue.ts";
 import { type MeterCommands, meterCommands } from "./meters.ts";
@@ -121,6 +122,7 @@ export interface AllCommands
     TillCountCommands,
     TillShortageCommands,
     VoucherCommands,
+    LeaseCommands,
     PaymentCommands,
     PaymentFindingCommands,
     CopierCommands,
@@ -205,6 +207,7 @@ const commands: CommandTable<AllCommands> = {
   ...tillShortageCommands,
   // Vouchers
   ...voucherCommands,
+  ...leaseCommands,
   // Payments
   ...paymentCommands,
   ...paymentFindingCommands,

@@ -127,6 +127,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/default/queue": "none",
   "/q/printer/": "none",
   "/q/price/": "none",
+  "/q/lease/": "none",
   "/q/terminal/": "none",
   "/q/copier/": "none",
   "/q/copier-code/": "none",

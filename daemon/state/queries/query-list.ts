@@ -9,6 +9,7 @@ import { type DirectoryQueries, directoryQueries } from "./directories.ts";
 import { type EstablishmentQueries, establishmentQueries } from "./establishment.ts";
 import { type IntegrationQueries, integrationQueries } from "./integrations.ts";
 import { type JobQueries, jobQueries } from "./jobs.ts";
+import { type LeaseQueries, leaseQueries } from "./leases.ts";
 import { type LimitQueries, limitQueries } from "./limits.ts";
 import { type MeterQueries, meterQueries } from "./meters.ts";
 import { type NotificationQueries, notificationQueries } from "./notifications.ts";
@@ -50,6 +51,7 @@ export interface AllQueries
     CreditQueries,
     TillQueries,
     VoucherQueries,
+    LeaseQueries,
     PaymentQueries,
     CopierQueries,
     MeterQueries,
@@ -67,6 +69,7 @@ export interface AllQueries
 
 export const queries: QueryTable<AllQueries> = {
   ...jobQueries,
+  ...leaseQueries,
   ...releaseQueries,
   ...printerQueries,
   ...terminalQueries,

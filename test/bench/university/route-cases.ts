@@ -11,6 +11,7 @@ import { findKnownValue } from "./known-values.ts";
 import type { Recipes, Values } from "./recipe.ts";
 import { deviceRecipes } from "./recipes/devices.ts";
 import { jobRecipes } from "./recipes/jobs.ts";
+import { leaseRecipes } from "./recipes/leases.ts";
 import { machineRecipes } from "./recipes/machines.ts";
 import { moneyRecipes } from "./recipes/money.ts";
 import { peopleRecipes } from "./recipes/people.ts";
@@ -27,6 +28,7 @@ const recipes: Recipes = {
   ...moneyRecipes,
   ...jobRecipes,
   ...setupRecipes,
+  ...leaseRecipes,
   ...deviceRecipes,
   ...machineRecipes,
   ...serverRecipes,

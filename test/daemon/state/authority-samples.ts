@@ -361,6 +361,13 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   ],
   "remove-queue": ["an administrator", { queue: pages }],
   "set-price": ["an administrator", { profile: { name: "default" as never, mono: money(1), sizes: {} } }],
+  "set-lease": ["an administrator", { device: hall, terms: { starts: "2026-01-01", ends: "2030-12-31" } }],
+  "remove-lease": ["an administrator", { device: hall }],
+  "set-lease-invoice": [
+    "an administrator",
+    { device: hall, invoice: { from: "2026-01-01", to: "2026-03-31" } },
+  ],
+  "remove-lease-invoice": ["an administrator", { device: hall, invoice: "2026-01-01_2026-03-31" }],
   "remove-price": ["an administrator", { price: "default" as never, usedBy: [] }],
   "set-terminal": ["the box", { terminal: { name: "t" as TerminalName, printers: [hall] } }],
   "clear-overrun": ["an administrator", { job: "j1" as JobId }],

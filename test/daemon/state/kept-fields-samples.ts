@@ -421,6 +421,14 @@ export const samples: Samples<CommandName> = {
     queue: { name: n % 2 ? pages : exam, mode: "pull", printers: [hall] },
   }),
   "remove-queue": () => ({ by, queue: exam }),
+  "set-lease": () => ({ by, device: "hall", terms: { starts: "2026-01-01", ends: "2030-12-31" } }),
+  "remove-lease": () => ({ by, device: "hall" }),
+  "set-lease-invoice": (_, clicks) => ({
+    by,
+    device: "hall",
+    invoice: { from: "2026-01-01", to: "2026-03-31", black: { clicks } },
+  }),
+  "remove-lease-invoice": () => ({ by, device: "hall", invoice: "2026-01-01_2026-03-31" }),
   "set-price": (_, n) => ({
     by,
     profile: { name: n % 2 ? price : ("default" as PriceName), mono: money(n), color: money(n), sizes: {} },

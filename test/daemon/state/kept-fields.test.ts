@@ -22,6 +22,7 @@ const rareLives: readonly (readonly CommandName[])[] = [
   ["add-api-key", "end-api-key"],
   ["give-slip", "spend-slip-link"],
   ["add-vouchers", "end-vouchers"],
+  ["set-lease", "set-lease-invoice", "remove-lease-invoice", "remove-lease"],
   ["ask-approval", "judge-act"],
   ["set-quota", "convert-quota"],
   ["put-scim-resource", "change-scim-members"],

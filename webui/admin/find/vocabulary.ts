@@ -18,6 +18,7 @@ export const otherNames: Readonly<Record<string, string>> = {
     "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk",
   "/admin/copiers": "photocopie, photocopieuse, photocopieur, photocopy, copier",
   "/admin/scans": "scanner, scan, numériser, fax",
+  "/admin/leases": "location, loueur, loyer, facture, forfait, coût copie, leasing, lessor, rent, invoice",
   "/admin/orders": "reliure, tirage, commande, print room, binding",
   "/admin/accounts":
     "élève, étudiant, professeur, enseignant, personne, utilisateur, pupil, student, teacher, user, people, prof, personnel, staff, liste des élèves, exporter les élèves, identifiant, fiche de connexion, slip, pupil list",

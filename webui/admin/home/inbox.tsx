@@ -5,12 +5,13 @@ import { useDisclosure } from "@mantine/hooks";
 import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
 import { useContext, useState } from "react";
 import type { TaskView } from "../../../daemon/features/system/routes/inbox.ts";
+import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { Count } from "../parts/marks.tsx";
 import { Section } from "../parts/section.tsx";
-import { printerUrl } from "../parts/urls.ts";
+import { leaseUrl, printerUrl } from "../parts/urls.ts";
 import { describeAlert, describeStopReasons, formatSince, toneOfAlert } from "../printers/printer-state.tsx";
 import { FindFixContext } from "./fixes.ts";
 import classes from "./home.module.css";
@@ -64,6 +65,8 @@ function keyOf(task: TaskView): string {
       return `shortage ${task.till} ${task.line}`;
     case "pile":
       return `pile ${task.of}`;
+    case "lease":
+      return `lease ${task.printer}`;
     case "finding":
       return `finding ${task.finding.code} ${task.finding.sentence}`;
   }
@@ -81,6 +84,8 @@ function Task({ task }: { readonly task: TaskView }) {
       return <ShortageLine task={task} />;
     case "pile":
       return <PileLine task={task} />;
+    case "lease":
+      return <LeaseLine task={task} />;
     case "finding":
       return task.similar ? <FoldedFindingsLine task={task} /> : <FindingLine task={task} />;
   }
@@ -118,6 +123,24 @@ function BlockedLine({ task: { obstacle, people, units, moreUnits } }: TaskOf<"b
       <TaskLink href={obstacle === "budget" ? "/admin/budgets" : "/admin/who-may-what"}>
         {say(`home.blocked.${obstacle}.fix`)}
       </TaskLink>
+    </TaskLine>
+  );
+}
+
+function LeaseLine({ task: { printer, title: name, stage, ends, noticeBy } }: TaskOf<"lease">) {
+  const { say, language } = useWords();
+  const what =
+    stage === "notice-due"
+      ? say("home.lease.notice-due", { name, day: formatIsoDay(language, noticeBy) })
+      : say(stage === "ended" ? "home.lease.ended" : "home.lease.ending", { name });
+  return (
+    <TaskLine
+      tone="waiting"
+      icon={IconHourglass}
+      what={what}
+      why={[say("home.lease.why", { day: formatIsoDay(language, ends) })]}
+    >
+      <TaskLink href={leaseUrl(printer)}>{say("home.lease.fix")}</TaskLink>
     </TaskLine>
   );
 }

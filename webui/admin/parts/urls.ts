@@ -15,6 +15,7 @@ export const queueUrl = (name: string): string => `/admin/queues?open=${encodeUR
 export const terminalUrl = (name: string): string => `/admin/terminals?open=${encodeURIComponent(name)}`;
 /** Returns the URL that opens a copier's drawer over the copier list. */
 export const copierAt = (name: string): string => `/admin/copiers?open=${encodeURIComponent(name)}`;
+export const leaseUrl = (device: string): string => `/admin/leases/${device}`;
 export const settingGroupUrl = (group: SettingGroupName): string => `/admin/settings/advanced?group=${group}`;
 /** Returns the URL that opens a setting for editing, with the focus in its field. */
 export const settingUrl = (name: string): string =>

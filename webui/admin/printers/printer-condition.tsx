@@ -9,6 +9,7 @@ import { formatDuration } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { LeaseCard } from "../leases/lease-card.tsx";
 import { readingsQuery, tonerQuery } from "../meters/queries.ts";
 import { TonerOrder } from "../meters/toner-order.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -74,6 +75,7 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
           <PaperLevels trays={printer.paperLevels} />
         </div>
         {history && <PrinterCounters printer={printer.name} reading={reading} counter={counter} />}
+        <LeaseCard printer={printer.name} />
         <Section title={say("printer.history")} beside={jams}>
           {!history && (error ? <ProblemNotice error={error} /> : <Skeleton h={96} />)}
           {history?.total === 0 && <Text c="dimmed">{say("printer.history.none")}</Text>}

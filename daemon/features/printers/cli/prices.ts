@@ -5,7 +5,7 @@ import { type Cli, type Context, type Output, type RunCommand, UsageError } from
 import { splitList } from "../../../cli/input.ts";
 import { formatTable } from "../../../cli/text-columns.ts";
 import { defined } from "../../../domain/defined.ts";
-import { formatPercent } from "../../../words/format.ts";
+import { formatPercent, readPercent } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { locales } from "../../../words/say.ts";
 import type { PriceView } from "../routes/prices.ts";
@@ -290,9 +290,8 @@ function parseCopierPrices(context: Context, text: string): PriceView["copier"] 
 
 /** Parses a percentage such as "20" or "5.5" into permille. */
 function parsePercent({ language }: Context, text: string): number {
-  const [, whole = "1000", tenth = "0"] = /^(\d{1,3})(?:[.,](\d))?\s*%?$/.exec(text.trim()) ?? [];
-  const permille = Number(whole) * 10 + Number(tenth);
-  if (permille > 1000) throw new UsageError(say(language, "cli.usage.percent", { text }));
+  const permille = readPercent(text);
+  if (permille === undefined) throw new UsageError(say(language, "cli.usage.percent", { text }));
   return permille;
 }
 

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { obstacles } from "../../../domain/group-overview.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { moneyOut, queryBoolean, time } from "../../../http/schemas/shapes.ts";
+import { leaseEnd } from "../../leases/routes.ts";
 import { currentAlert } from "../../printers/routes.ts";
 import { finding } from "./status.ts";
 
@@ -52,6 +53,8 @@ const task = z
       count: z.int(),
       since: time,
     }),
+    /** A lease whose notice is due soon, or that has ended. */
+    z.object({ kind: z.literal("lease"), ...leaseEnd.shape }),
     /** `why` says what is at stake or what to do, without a shell command. */
     z.object({
       kind: z.literal("finding"),

@@ -1,0 +1,243 @@
+// Compares a lessor's invoice with a device's meter readings. The readings give the least and the most that
+// the device can have made; only what is billed beyond the most is called an excess.
+import { addDays } from "./calendar.ts";
+import { defined } from "./defined.ts";
+import {
+  type BilledCounter,
+  type ClickKind,
+  clickKinds,
+  countIncluded,
+  type Invoice,
+  type LeaseTerms,
+  priceClicks,
+} from "./lease.ts";
+import {
+  countClicks,
+  listMeterSteps,
+  type MeterBreak,
+  type MeterCounters,
+  type MeterReading,
+} from "./meter-reading.ts";
+import { type Money, money, zero } from "./money.ts";
+import { hourMs } from "./time-units.ts";
+
+/** The worst comes first. `unproven`: the readings neither confirm nor refute the figure. */
+export const invoiceVerdicts = ["over", "unproven", "under", "agrees"] as const;
+export type InvoiceVerdict = (typeof invoiceVerdicts)[number];
+
+/** Why a count is not exact, or why a difference proves nothing. Each has a sentence, `lease.doubt.NAME`. */
+export const invoiceDoubts = [
+  "no-start",
+  "no-end",
+  "gap",
+  "break",
+  "no-color",
+  "no-a3",
+  "a3-once",
+  "sheets",
+  "other-pages",
+  "earlier-index",
+  "reading-time",
+  "minimum",
+] as const;
+export type InvoiceDoubt = (typeof invoiceDoubts)[number];
+
+/** `total` stands for black and colour together, at a device that does not tell them apart. */
+type CounterKind = ClickKind | "total";
+
+export interface CheckedCounter {
+  readonly kind: CounterKind;
+  readonly billed: number;
+  readonly least: number;
+  /** Absent if the readings set no upper bound. */
+  readonly most?: number;
+  readonly verdict: InvoiceVerdict;
+  /** The clicks that were provably billed and not made. */
+  readonly excess: number;
+  /** The clicks that the rent includes for the period. */
+  readonly included: number;
+  /** The price of the excess, as far as it lies beyond the included clicks. */
+  readonly amount: Money;
+}
+
+export interface InvoiceCheck<Reading> {
+  readonly verdict: InvoiceVerdict;
+  readonly counters: readonly CheckedCounter[];
+  readonly amount: Money;
+  readonly doubts: readonly InvoiceDoubt[];
+  readonly breaks: readonly MeterBreak<Reading>[];
+  /** From the last reading before the period to the first after it. */
+  readonly readings: readonly Reading[];
+}
+
+export interface CheckedDevice {
+  readonly terms: LeaseTerms;
+  /** Both are true unless the device is known to lack the ability. */
+  readonly mayPrintColor: boolean;
+  readonly mayPrintA3: boolean;
+  /** Returns a day's midnight at the site, in ms since 1970. */
+  readonly beginningOf: (day: string) => number;
+}
+
+/** A reading that was taken later than this after midnight may include pages of its day. */
+const midnightMs = 3 * hourMs;
+/** A figure between the least and the most agrees if this much of it is proven. */
+const provenShare = 0.95;
+
+interface Evidence {
+  /** The clicks between the readings within the period. */
+  readonly inner: MeterCounters | undefined;
+  /** The clicks between the readings around the period, if nothing interrupts them. */
+  readonly outer: MeterCounters | undefined;
+  /** The same with the day before and the day after, on which the lessor may have read the device. */
+  readonly widened: MeterCounters | undefined;
+  readonly first: MeterReading | undefined;
+  /** Collects the doubts that come up. */
+  readonly doubts: Set<InvoiceDoubt>;
+}
+
+/** Checks an invoice. `all` are the device's readings in and around its period, oldest first. */
+export function checkInvoice<Reading extends MeterReading>(
+  invoice: Invoice,
+  device: CheckedDevice,
+  all: readonly Reading[],
+): InvoiceCheck<Reading> {
+  const end = addDays(invoice.to, 1);
+  const findLastBefore = (day: string): Reading | undefined => {
+    const limit = device.beginningOf(day) + midnightMs;
+    return all.findLast(({ at }) => at <= limit);
+  };
+  const between = (from: string, to: string): Reading[] => all.filter(({ day }) => day >= from && day <= to);
+  const first = findLastBefore(invoice.from);
+  const last = all.find(({ day }) => day >= end);
+  const readings = between(first?.day ?? invoice.from, last?.day ?? end);
+  const within = between(invoice.from, findLastBefore(end)?.day ?? "");
+  const enclosed = new Set(readings);
+  // The steps of all readings, because a total that is typed back in is only recognised after its reset.
+  const breaks = listMeterSteps(all)
+    .filter((step) => "cause" in step)
+    .filter(({ before, after }) => enclosed.has(before) && enclosed.has(after));
+  const doubts = new Set<InvoiceDoubt>();
+  if (!first) doubts.add("no-start");
+  if (!last) doubts.add("no-end");
+  if (breaks.length > 0) doubts.add("break");
+  const inner = countAroundBreaks(within, breaks);
+  const outer = doubts.size === 0 ? countClicks(readings) : undefined;
+  if (outer && outer.total !== inner?.total) doubts.add("gap");
+  const nearby = new Set([addDays(invoice.from, -1), addDays(end, 1)]);
+  const widened = countClicks(all.filter((each) => enclosed.has(each) || nearby.has(each.day)));
+  const evidence = { inner, outer, widened, first, doubts };
+  const isSplit = readings.every((reading) => readCounter(reading, "color") !== undefined);
+  if (!isSplit && (device.mayPrintColor || invoice.color)) doubts.add("no-color");
+  const counters = listBilled(invoice, isSplit).map(([kind, billed]) =>
+    checkCounter(kind, billed, invoice, device, evidence),
+  );
+  return {
+    verdict:
+      invoiceVerdicts.find((verdict) => counters.some((each) => each.verdict === verdict)) ?? "unproven",
+    counters,
+    amount: money(counters.reduce((sum, { amount }) => sum + amount, 0)),
+    doubts: invoiceDoubts.filter((doubt) => doubts.has(doubt)),
+    breaks,
+    readings,
+  };
+}
+
+/** Counts the clicks of the readings, from after the last break that they alone would not reveal. */
+function countAroundBreaks(
+  readings: readonly MeterReading[],
+  breaks: readonly MeterBreak[],
+): MeterCounters | undefined {
+  const counted = countClicks(readings);
+  const seen = new Set(counted?.breaks.map(({ after }) => after));
+  const hidden = breaks.findLast(({ after }) => !seen.has(after) && readings.includes(after));
+  return hidden ? countClicks(readings.slice(readings.indexOf(hidden.after))) : counted;
+}
+
+function listBilled(invoice: Invoice, isSplit: boolean): (readonly [CounterKind, BilledCounter])[] {
+  const { black, color } = invoice;
+  if (isSplit || !black || !color)
+    return clickKinds.flatMap((kind) => (invoice[kind] ? [[kind, invoice[kind]] as const] : []));
+  const oldIndex =
+    black.oldIndex === undefined || color.oldIndex === undefined
+      ? undefined
+      : black.oldIndex + color.oldIndex;
+  return [["total", { clicks: black.clicks + color.clicks, ...defined({ oldIndex }) }]];
+}
+
+/** Reads one counter. A device that tells only its total and one of the two kinds also tells the other. */
+export function readCounter(counters: MeterCounters, kind: CounterKind): number | undefined {
+  const other = counters[kind === "black" ? "color" : "black"];
+  return counters[kind] ?? (other === undefined ? undefined : Math.max(0, counters.total - other));
+}
+
+/** The second clicks of A3 sides that the lessor adds to a counter. Undefined if the device does not tell. */
+function countSecondClicks(
+  counters: MeterCounters,
+  kind: CounterKind,
+  device: CheckedDevice,
+): number | undefined {
+  if (device.terms.a3 !== "two") return 0;
+  return (kind === "total" ? undefined : counters[`${kind}Large`]) ?? (device.mayPrintA3 ? undefined : 0);
+}
+
+function countLeast(counters: MeterCounters, kind: CounterKind, device: CheckedDevice): number {
+  const sides =
+    readCounter(counters, kind) ?? (kind === "black" && !device.mayPrintColor ? counters.total : 0);
+  return sides + (countSecondClicks(counters, kind, device) ?? 0);
+}
+
+function countMost(
+  counters: MeterCounters,
+  kind: CounterKind,
+  device: CheckedDevice,
+  { first, doubts }: Pick<Evidence, "first" | "doubts">,
+): number {
+  const { total, black, color } = counters;
+  const hasBoth = black !== undefined && color !== undefined;
+  // Pages in one or two colours are in neither counter, and lessors bill them as either kind.
+  const others = hasBoth && kind !== "total" ? Math.max(0, total - black - color) : 0;
+  if (others > 0) doubts.add("other-pages");
+  const mayBeSheets = first?.unit === "sheets" && !hasBoth;
+  if (mayBeSheets) doubts.add("sheets");
+  const sides = mayBeSheets ? 2 * total : (readCounter(counters, kind) ?? total) + others;
+  const second = countSecondClicks(counters, kind, device);
+  if (second === undefined) doubts.add("no-a3");
+  // Some makes keep both counts, and the readings may hold the one that counts A3 once.
+  const unsure =
+    device.terms.a3 === "two-in-counter" && kind !== "total" ? (counters[`${kind}Large`] ?? 0) : 0;
+  if (unsure > 0) doubts.add("a3-once");
+  return sides + (second ?? sides) + unsure;
+}
+
+function checkCounter(
+  kind: CounterKind,
+  { clicks: billed, oldIndex }: BilledCounter,
+  invoice: Invoice,
+  device: CheckedDevice,
+  evidence: Evidence,
+): CheckedCounter {
+  const { inner, outer, widened, first, doubts } = evidence;
+  const kinds: readonly ClickKind[] = kind === "total" ? clickKinds : [kind];
+  const included = kinds.reduce((sum, each) => sum + countIncluded(device.terms, each, invoice), 0);
+  const least = inner ? countLeast(inner, kind, device) : 0;
+  const most = outer && countMost(outer, kind, device, evidence);
+  const counted = { kind, billed, least, ...defined({ most }), included, excess: 0, amount: zero };
+  if (billed <= least) return { ...counted, verdict: billed < least ? "under" : "agrees" };
+  if (most === undefined || !first || !widened) return { ...counted, verdict: "unproven" };
+  if (billed <= most) return { ...counted, verdict: least >= billed * provenShare ? "agrees" : "unproven" };
+
+  // An old index below our first reading means that the invoice catches up on pages from before its period.
+  const earlier = oldIndex === undefined ? 0 : Math.max(0, countLeast(first, kind, device) - oldIndex);
+  if (earlier > 0) doubts.add("earlier-index");
+  const excess = billed - most - earlier;
+  if (excess <= 0) return { ...counted, verdict: "unproven" };
+  const isNear = billed - earlier <= countMost(widened, kind, device, { first, doubts: new Set() });
+  if (isNear || billed === included) {
+    doubts.add(isNear ? "reading-time" : "minimum");
+    return { ...counted, verdict: "unproven" };
+  }
+  const price = money(Math.min(...kinds.map((each) => device.terms[`${each}PerThousand`])));
+  const payable = Math.min(excess, Math.max(0, billed - included));
+  return { ...counted, verdict: "over", excess, amount: priceClicks(payable, price) };
+}

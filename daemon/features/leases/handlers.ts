@@ -1,0 +1,70 @@
+// Handlers for leases and their invoices.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Handlers } from "../../http/handler.ts";
+import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import { readInvoiceFile } from "./invoice-file.ts";
+import { buildCheckView, completeInvoice, listCheckViews, renderReply } from "./invoices.ts";
+import type { routes } from "./routes.ts";
+import type { LeasesContext } from "./service.ts";
+import { buildLeaseView, listLeaseViews } from "./views.ts";
+
+export const handlers: Handlers<typeof routes, LeasesContext> = {
+  "GET /api/v1/leases": async (context, { query, signal }) => ({
+    leases: await listLeaseViews(context, query.printer, signal),
+  }),
+
+  "GET /api/v1/leases/{printer}": (context, { params }) =>
+    withLease(context, params.printer, (found) => buildLeaseView(context, found)),
+
+  "PUT /api/v1/leases/{printer}": async (context, { params: { printer: device }, body, by }) => {
+    const { version, ...terms } = body;
+    const saved = await context.accounting.execute({
+      name: "set-lease",
+      by,
+      device,
+      terms,
+      ...defined({ version }),
+    });
+    return isRefusal(saved) ? saved : withLease(context, device, (found) => buildLeaseView(context, found));
+  },
+
+  "DELETE /api/v1/leases/{printer}": ({ accounting }, { params, by }) =>
+    accounting.execute({ name: "remove-lease", by, device: params.printer }),
+
+  "GET /api/v1/leases/{printer}/invoices": (core, { params, language }) =>
+    withLease(core, params.printer, async (found) => ({
+      invoices: await listCheckViews(core, found, language),
+    })),
+
+  "POST /api/v1/leases/{printer}/invoices": async (
+    core,
+    { params: { printer: device }, body, by, language },
+  ) => {
+    const invoice = completeInvoice(body);
+    if (isRefusal(invoice)) return invoice;
+    const saved = await core.accounting.execute({ name: "set-lease-invoice", by, device, invoice });
+    return isRefusal(saved)
+      ? saved
+      : withLease(core, device, (found) => buildCheckView(core, found, invoice, language));
+  },
+
+  "POST /api/v1/leases/{printer}/invoices/preview": (core, { params, document, language }) =>
+    withLease(core, params.printer, (found) => readInvoiceFile(core, found, document, language)),
+
+  "GET /api/v1/leases/{printer}/invoices/{invoice}/file": (core, { params, language }) =>
+    withLease(core, params.printer, (found) => renderReply(core, found, params.invoice, language)),
+
+  "DELETE /api/v1/leases/{printer}/invoices/{invoice}": ({ accounting }, { params, by }) =>
+    accounting.execute({ name: "remove-lease-invoice", by, device: params.printer, invoice: params.invoice }),
+};
+
+async function withLease<Answer>(
+  { accounting }: Core,
+  device: string,
+  use: (found: LeaseOfDevice) => Promise<Answer>,
+): Promise<Answer | Refusal> {
+  const found = accounting.query({ name: "lease", device });
+  return found ? use(found) : refuse("no-such-thing", { kind: "lease", name: device });
+}

@@ -1,0 +1,156 @@
+// Checks a lease's invoices against the meter readings, and puts the result into words. The result is never
+// stored: a reading that arrives late, or a corrected lease, changes it.
+import type { Core } from "../../core.ts";
+import { addDays, dateAt } from "../../domain/calendar.ts";
+import { type CheckedCounter, checkInvoice, type InvoiceCheck } from "../../domain/invoice-check.ts";
+import {
+  type BilledCounter,
+  type ClickKind,
+  clickKinds,
+  type Invoice,
+  invoiceIdOf,
+} from "../../domain/lease.ts";
+import type { ChainedReading } from "../../domain/meter-reading.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { FileAnswer } from "../../http/handler.ts";
+import { beginningOf } from "../../runtime/days.ts";
+import { inTurns } from "../../runtime/event-loop.ts";
+import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
+import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import { formatIsoDay } from "../../words/clicks.ts";
+import { formatCents } from "../../words/costs.ts";
+import { type Language, say } from "../../words/index.ts";
+import { readMeterReadings } from "../meters/index.ts";
+import type { ReplyRequest } from "./reply-pdf.ts";
+import type { InvoiceCheckView, TypedInvoice } from "./routes.ts";
+
+/** How far from a period its first and last reading are looked for: a device may be off for a whole summer. */
+const marginDays = 92;
+/** The PDF lists every reading, so the sentences need not name every break. */
+const maxNamedBreaks = 5;
+
+/** Works out the clicks of counters that were given by their indexes. */
+export function completeInvoice(typed: TypedInvoice): Invoice | Refusal {
+  const { black: _black, color: _color, ...head } = typed;
+  const counters: { [Kind in ClickKind]?: BilledCounter } = {};
+  for (const kind of clickKinds) {
+    const { clicks, oldIndex, newIndex } = typed[kind] ?? {};
+    const field = `${kind}-clicks`;
+    if (oldIndex !== undefined && newIndex !== undefined) {
+      if (newIndex < oldIndex) return refuse("bad-input", { field, detail: "index-order" });
+      counters[kind] = { clicks: clicks ?? newIndex - oldIndex, oldIndex, newIndex };
+    } else if (oldIndex !== newIndex) return refuse("bad-input", { field, detail: "index-pair" });
+    else if (clicks !== undefined) counters[kind] = { clicks };
+  }
+  return { ...head, ...counters };
+}
+
+async function runCheck(
+  core: Core,
+  { lease, device }: LeaseOfDevice,
+  invoice: Invoice,
+): Promise<InvoiceCheck<ChainedReading>> {
+  const around = { from: addDays(invoice.from, -marginDays), to: addDays(invoice.to, marginDays) };
+  const { mayPrintColor = true, mayPrintA3 = true } = device ?? {};
+  return checkInvoice(
+    invoice,
+    { terms: lease, mayPrintColor, mayPrintA3, beginningOf: (day) => beginningOf(day, core.zone) },
+    await readMeterReadings(core, lease.printer, around),
+  );
+}
+
+export const buildCheckView = async (
+  core: Core,
+  found: LeaseOfDevice,
+  invoice: Invoice,
+  language: Language,
+): Promise<InvoiceCheckView> =>
+  describeCheck(invoice, await runCheck(core, found, invoice), language, core.currency);
+
+export async function listCheckViews(
+  core: Core,
+  found: LeaseOfDevice,
+  language: Language,
+): Promise<InvoiceCheckView[]> {
+  const views: InvoiceCheckView[] = [];
+  for await (const invoice of inTurns(found.lease.invoices))
+    views.push(await buildCheckView(core, found, invoice, language));
+  return views;
+}
+
+/** Renders the PDF for the lessor. */
+export async function renderReply(
+  core: Core,
+  found: LeaseOfDevice,
+  id: string,
+  language: Language,
+): Promise<FileAnswer | Refusal> {
+  const { lease, device } = found;
+  const { currency, zone } = core;
+  const invoice = lease.invoices.find((each) => invoiceIdOf(each) === id);
+  if (!invoice) return refuse("no-such-thing", { kind: "invoice", name: id });
+  const check = await runCheck(core, found, invoice);
+  const request: ReplyRequest = {
+    letterhead: core.accounting.query({ name: "letterhead" }) ?? { name: core.config.box.name },
+    title: device?.title ?? lease.printer,
+    terms: lease,
+    check: describeCheck(invoice, check, language, currency),
+    readings: check.readings,
+    today: dateAt(core.clock.now(), zone),
+    language,
+    currency,
+    zone,
+  };
+  return {
+    name: `${lease.printer.replace(":", "-")}-${id}.pdf`,
+    type: "application/pdf",
+    body: await makeFileInThread(new URL("./reply-thread.ts", import.meta.url), request),
+  };
+}
+
+function describeCheck(
+  invoice: Invoice,
+  { verdict, amount, counters, doubts, breaks }: InvoiceCheck<ChainedReading>,
+  language: Language,
+  currency: string,
+): InvoiceCheckView {
+  const differences = counters
+    .filter(({ excess }) => excess > 0)
+    .flatMap(({ kind, excess, amount, billed, included }) => [
+      say(language, "lease.excess", {
+        kind: say(language, `lease.kind.${kind}`),
+        n: excess,
+        amount: formatCents(language, amount, currency),
+      }),
+      ...(billed - excess < included ? [say(language, "lease.excess.included", { included })] : []),
+    ]);
+  const interruptions = breaks
+    .slice(0, maxNamedBreaks)
+    .map(({ cause, after }) =>
+      say(language, `lease.break.${cause}`, { day: formatIsoDay(language, after.day) }),
+    );
+  return {
+    id: invoiceIdOf(invoice),
+    invoice,
+    verdict,
+    amount,
+    counters: counters.map((counter) => ({ ...counter, sentence: describeCounter(counter, language) })),
+    doubts: [...doubts],
+    notes: [
+      ...differences,
+      ...interruptions,
+      ...doubts.map((doubt) => say(language, `lease.doubt.${doubt}`)),
+    ],
+  };
+}
+
+function describeCounter({ kind, billed, least, most }: CheckedCounter, language: Language): string {
+  const facts = { kind: say(language, `lease.kind.${kind}`), billed, least };
+  if (most === undefined)
+    return least === 0
+      ? say(language, "lease.counted.unknown", facts)
+      : say(language, "lease.counted.least", facts);
+  return most === least
+    ? say(language, "lease.counted", facts)
+    : say(language, "lease.counted.range", { ...facts, most });
+}

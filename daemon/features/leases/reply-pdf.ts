@@ -1,0 +1,150 @@
+// Lays out the reply to a lessor's invoice: one page with the result, then the readings that prove it.
+import type { Content } from "pdfmake";
+import type { Letterhead } from "../../domain/establishment.ts";
+import { clickKinds, type LeaseTerms } from "../../domain/lease.ts";
+import { type ChainedReading, detailCounters } from "../../domain/meter-reading.ts";
+import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
+import { faint, ink, renderPdf } from "../../runtime/pdf.ts";
+import { formatClickPrice, formatIsoDay } from "../../words/clicks.ts";
+import { formatCents } from "../../words/costs.ts";
+import { formatCount, formatWhen } from "../../words/format.ts";
+import { type Language, say } from "../../words/index.ts";
+import { describeDays } from "../../words/leases.ts";
+import type { InvoiceCheckView } from "./routes.ts";
+
+export interface ReplyRequest {
+  readonly letterhead: Letterhead;
+  /** The device's title. */
+  readonly title: string;
+  readonly terms: LeaseTerms;
+  readonly check: InvoiceCheckView;
+  readonly readings: readonly ChainedReading[];
+  readonly today: string;
+  readonly language: Language;
+  readonly currency: string;
+  readonly zone: string;
+}
+
+/** Enough of a row's hash to recognise it in the ledger. */
+const hashLength = 16;
+
+const heading = (text: string): Content => ({ text, fontSize: 12, bold: true, margin: [0, 18, 0, 6] });
+const paragraph = (text: string): Content => ({ text, margin: [0, 4, 0, 0] });
+
+export function renderReplyPdf(request: ReplyRequest): Promise<Uint8Array> {
+  const { letterhead, check, language } = request;
+  const title = say(language, "lease.reply.title");
+  return renderPdf({
+    pageSize: "A4",
+    pageMargins: [48, 48, 48, 48],
+    info: { title },
+    language,
+    images: listLetterheadImages(letterhead),
+    defaultStyle: { fontSize: 10, color: ink },
+    footer: (page: number, pages: number) => ({
+      text: `${page} / ${pages}`,
+      alignment: "center",
+      fontSize: 8,
+    }),
+    content: [
+      renderLetterhead(letterhead),
+      { text: formatIsoDay(language, request.today), alignment: "right" },
+      { text: title, fontSize: 18, bold: true, margin: [0, 12, 0, 12] },
+      { table: { widths: [150, "*"], body: listFacts(request) }, layout: "noBorders" },
+      heading(say(language, `lease.verdict.${check.verdict}`)),
+      ...check.counters.map(({ sentence, verdict }) => ({
+        text: sentence,
+        fontSize: 13,
+        bold: verdict === "over",
+        margin: [0, 0, 0, 4],
+      })),
+      ...check.notes.map(paragraph),
+      { text: describeRequest(request), margin: [0, 14, 0, 0] },
+      ...layOutProof(request),
+    ],
+  });
+}
+
+function listFacts({
+  title,
+  terms,
+  check: { invoice },
+  readings,
+  language,
+  currency,
+}: ReplyRequest): string[][] {
+  const serials = new Set(readings.flatMap(({ serial }) => serial ?? []));
+  const counters = clickKinds.flatMap((kind) => {
+    if (!invoice[kind]) return [];
+    const { oldIndex, newIndex } = invoice[kind];
+    const hasIndexes = oldIndex !== undefined && newIndex !== undefined;
+    return [
+      [
+        say(language, `lease.reply.indexes.${kind}`),
+        hasIndexes ? say(language, "lease.indexes", { oldIndex, newIndex }) : "",
+      ],
+      [
+        say(language, `lease.price.${kind}`),
+        formatClickPrice(language, terms[`${kind}PerThousand`], currency),
+      ],
+    ];
+  });
+  return [
+    [say(language, "lease.lessor"), terms.lessor],
+    [say(language, "lease.reference"), terms.reference],
+    [say(language, "lease.invoice.number"), invoice.number ?? ""],
+    [say(language, "lease.reply.period"), describeDays(language, invoice)],
+    [say(language, "lease.device"), [title, readings.at(-1)?.model].filter(Boolean).join(" · ")],
+    [say(language, "lease.reply.serial"), [...serials].join(", ")],
+    [say(language, "lease.machine"), terms.machine],
+    ...counters,
+    [say(language, "lease.a3"), say(language, `lease.a3.${terms.a3}`)],
+  ].filter(([, value]) => value !== "");
+}
+
+function describeRequest({ check: { verdict, amount }, language, currency }: ReplyRequest): string {
+  if (verdict !== "over") return say(language, `lease.reply.${verdict}`);
+  const request =
+    amount > 0
+      ? say(language, "lease.reply.credit", { amount: formatCents(language, amount, currency) })
+      : say(language, "lease.reply.correct");
+  return `${request} ${say(language, "lease.reply.other-days")}`;
+}
+
+function layOutProof(request: ReplyRequest): Content[] {
+  const { readings, language } = request;
+  if (readings.length === 0) return [];
+  const ends = readings.filter((_, at) => at === 0 || at === readings.length - 1);
+  const all = {
+    stack: [heading(say(language, "lease.reply.all")), layOutReadings(request, readings)],
+    pageBreak: "before",
+  };
+  return [
+    heading(say(language, "lease.reply.ends")),
+    layOutReadings(request, ends),
+    { text: say(language, "lease.reply.chain"), fontSize: 8, margin: [0, 8, 0, 0] },
+    ...(readings.length > ends.length ? [all] : []),
+  ];
+}
+
+function layOutReadings({ language, zone }: ReplyRequest, readings: readonly ChainedReading[]): Content {
+  const told = detailCounters.filter((name) => readings.some((reading) => reading[name] !== undefined));
+  const counters = [...told, "total"] as const;
+  const heads = (["at", ...counters, "row", "hash"] as const).map((name) =>
+    say(language, `lease.column.${name}`),
+  );
+  const rows = readings.map((reading) => [
+    formatWhen(language, reading.at, zone),
+    ...counters.map((name) => (reading[name] === undefined ? "–" : formatCount(language, reading[name]))),
+    String(reading.row),
+    reading.hash.slice(0, hashLength),
+  ]);
+  const body = [heads, ...rows].map((cells, row) =>
+    cells.map((text, column) => ({ text, bold: row === 0, alignment: column === 0 ? "left" : "right" })),
+  );
+  return {
+    fontSize: 8,
+    table: { headerRows: 1, widths: [84, ...counters.map(() => "*"), 40, 80], body },
+    layout: { vLineWidth: () => 0, hLineWidth: (line: number) => (line === 0 ? 0 : 0.3), hLineColor: faint },
+  };
+}

@@ -1,0 +1,127 @@
+// Saves and removes leases, and the figures of their invoices.
+import { daysBetween } from "../../domain/calendar.ts";
+import {
+  type Invoice,
+  invoiceIdOf,
+  type Lease,
+  type LeaseTerms,
+  maxInvoiceDays,
+  maxKeptInvoices,
+} from "../../domain/lease.ts";
+import { zero } from "../../domain/money.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { keys } from "../keys.ts";
+import { findLeasedDevice } from "../leased-device.ts";
+import type { SeenVersion } from "../seen-version.ts";
+import type { View } from "../transaction-view.ts";
+import { appendAuditRow } from "./audit.ts";
+import type { CommandOf, CommandTable } from "./command-table.ts";
+import { isStale, nextVersion } from "./optimistic-locking.ts";
+import { notFound, versionConflict } from "./setup-changes.ts";
+
+export interface LeaseCommands {
+  /** Adds or changes a device's lease. Omitted terms keep their value; a new lease needs its two dates. */
+  "set-lease": {
+    input: { device: string; terms: Partial<LeaseTerms> } & SeenVersion;
+    answer: { done: true };
+  };
+  "remove-lease": { input: { device: string }; answer: { done: true } };
+  "set-lease-invoice": { input: { device: string; invoice: Invoice }; answer: { done: true } };
+  "remove-lease-invoice": { input: { device: string; invoice: string }; answer: { done: true } };
+}
+
+const rules = {
+  level: 3,
+  observer: "administrator",
+  permission: "prices.change",
+  offline: "never",
+  repeat: "by-id",
+} as const;
+
+export const leaseCommands: CommandTable<LeaseCommands> = {
+  "set-lease": { decide: setLease, ...rules },
+  "remove-lease": { decide: removeLease, ...rules },
+  "set-lease-invoice": { decide: setInvoice, ...rules },
+  "remove-lease-invoice": { decide: removeInvoice, ...rules },
+};
+
+type Command<N extends keyof LeaseCommands> = CommandOf<LeaseCommands, N>;
+
+const done = { done: true } as const;
+
+const newLease = {
+  lessor: "",
+  reference: "",
+  machine: "",
+  noticeMonths: 3,
+  rent: zero,
+  rentPeriod: "quarter",
+  blackIncluded: 0,
+  colorIncluded: 0,
+  blackPerThousand: zero,
+  colorPerThousand: zero,
+  // Of the three rules, this one cannot lead to a false accusation.
+  a3: "two",
+  ream: zero,
+  vat: 0,
+  invoices: [],
+} as const satisfies Partial<Lease>;
+
+function setLease(command: Command<"set-lease">, view: View): { done: true } | Refusal {
+  const { device, terms } = command;
+  const before = view.get(keys.lease(device));
+  // A lease outlives its device, because the last invoice comes after the device has left.
+  if (!before && !findLeasedDevice(view, device)) return notFound("printer", device);
+  if (isStale(command, before)) return versionConflict(command, "lease", device);
+  const merged = { ...newLease, ...before, ...terms };
+  const { starts, ends, includedPeriod = merged.rentPeriod } = merged;
+  if (!starts || !ends) return refuse("bad-input", { field: starts ? "ends" : "starts", detail: "missing" });
+  if (ends < starts) return refuse("bad-input", { field: "ends", detail: "period" });
+  const endSettled = terms.endSettled ?? (before?.ends === ends && before.endSettled);
+  view.put(keys.lease(device), {
+    ...merged,
+    printer: device,
+    starts,
+    ends,
+    includedPeriod,
+    endSettled,
+    version: nextVersion(before),
+  });
+  appendAuditRow(view, command, "lease set", device);
+  return done;
+}
+
+function removeLease(command: Command<"remove-lease">, view: View): { done: true } | Refusal {
+  if (!view.get(keys.lease(command.device))) return notFound("lease", command.device);
+  view.delete(keys.lease(command.device));
+  appendAuditRow(view, command, "lease removed", command.device);
+  return done;
+}
+
+function setInvoice(command: Command<"set-lease-invoice">, view: View): { done: true } | Refusal {
+  const { device, invoice } = command;
+  const lease = view.get(keys.lease(device));
+  if (!lease) return notFound("lease", device);
+  if (invoice.to < invoice.from) return refuse("bad-input", { field: "invoice", detail: "period" });
+  if (daysBetween(invoice.from, invoice.to) >= maxInvoiceDays)
+    return refuse("bad-input", { field: "invoice", detail: "invoice-too-long" });
+  if (!invoice.black && !invoice.color)
+    return refuse("bad-input", { field: "invoice", detail: "invoice-empty" });
+  const others = lease.invoices.filter((each) => invoiceIdOf(each) !== invoiceIdOf(invoice));
+  const invoices = [invoice, ...others.slice(0, maxKeptInvoices - 1)].sort((a, b) => daysBetween(a.to, b.to));
+  view.put(keys.lease(device), { ...lease, invoices });
+  appendAuditRow(view, command, "invoice checked", device, `${invoice.from} – ${invoice.to}`);
+  return done;
+}
+
+function removeInvoice(command: Command<"remove-lease-invoice">, view: View): { done: true } | Refusal {
+  const lease = view.get(keys.lease(command.device));
+  const invoice = lease?.invoices.find((each) => invoiceIdOf(each) === command.invoice);
+  if (!lease || !invoice) return notFound("invoice", command.invoice);
+  view.put(keys.lease(command.device), {
+    ...lease,
+    invoices: lease.invoices.filter((each) => each !== invoice),
+  });
+  appendAuditRow(view, command, "invoice removed", command.device, `${invoice.from} – ${invoice.to}`);
+  return done;
+}

@@ -1,0 +1,35 @@
+// Finds the printer or the copier that a lease names, with what its costs and invoices need to know of it.
+import type { Copier } from "../domain/copier.ts";
+import type { PriceName, PrinterName } from "../domain/ids.ts";
+import { copierOfMeter } from "../domain/meter-reading.ts";
+import { isLarge, mediaSize } from "../domain/paper-size.ts";
+import { defaultPrice } from "./decide/price-profiles.ts";
+import { keys } from "./keys.ts";
+import type { View } from "./transaction-view.ts";
+
+export interface LeasedDevice {
+  readonly title: string;
+  /** The name under which the ledger has its jobs. */
+  readonly name: string;
+  readonly price: PriceName;
+  readonly mayPrintColor: boolean;
+  readonly mayPrintA3: boolean;
+  /** Set for a copier that is no printer of the site. */
+  readonly copier?: Copier;
+}
+
+export function findLeasedDevice(state: Pick<View, "get">, device: string): LeasedDevice | undefined {
+  const copierName = copierOfMeter(device);
+  if (copierName !== undefined) {
+    const copier = state.get(keys.copier(copierName));
+    if (!copier || copier.printer !== undefined) return undefined;
+    const { name, title = name, price = defaultPrice } = copier;
+    return { name, title, price, mayPrintColor: true, mayPrintA3: true, copier };
+  }
+  const printer = state.get(keys.printer(device as PrinterName));
+  if (!printer) return undefined;
+  const { name, title = name, price, capabilities } = printer;
+  const told = capabilities?.askedAt ? capabilities : undefined;
+  const mayPrintA3 = !told?.media.length || told.media.some((media) => isLarge(mediaSize(media)));
+  return { name, title, price, mayPrintColor: told?.color ?? true, mayPrintA3 };
+}

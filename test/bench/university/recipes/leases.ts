@@ -1,0 +1,45 @@
+// Recipes for leases and their invoices.
+import { invoiceIdOf } from "../../../../daemon/domain/lease.ts";
+import { dayOf } from "../furnish.ts";
+import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
+import { countTo, printerOf } from "../size.ts";
+import { putAndDelete } from "./paired.ts";
+
+const params = { printer: printerOf(0) };
+const createTerms = () => ({
+  starts: dayOf(1_000),
+  ends: dayOf(-800),
+  rent: 4_500_000,
+  blackPerThousand: 38_500,
+});
+const createInvoice = () => ({ from: dayOf(366), to: dayOf(1), black: { clicks: 150_000 } });
+
+const withInvoice =
+  (recipe: Recipe): Recipe =>
+  async (campus, trial) => {
+    await campus.owner.call("PUT /leases/{printer}", { params, body: createTerms() });
+    await campus.owner.call("POST /leases/{printer}/invoices", { params, body: createInvoice() });
+    return recipe(campus, trial);
+  };
+const nameInvoice = (): RecipeInput => ({ params: { ...params, invoice: invoiceIdOf(createInvoice()) } });
+
+export const leaseRecipes: Recipes = {
+  ...putAndDelete("/leases/{printer}", () => ({ params, body: createTerms() })),
+  "GET /leases": async ({ owner, size }) => {
+    for (const n of countTo(size.printers))
+      await owner.call("PUT /leases/{printer}", { params: { printer: printerOf(n) }, body: createTerms() });
+    return {};
+  },
+  "GET /leases/{printer}": withInvoice(() => ({ params })),
+  "GET /leases/{printer}/invoices": withInvoice(() => ({ params })),
+  "POST /leases/{printer}/invoices": withInvoice(() => ({ params, body: createInvoice() })),
+  "POST /leases/{printer}/invoices/preview": withInvoice(({ size }) => ({
+    params,
+    document: [
+      "Printer;Black;Colour",
+      ...countTo(size.printers).map((n) => `${printerOf(n)};27000;4210`),
+    ].join("\n"),
+  })),
+  "GET /leases/{printer}/invoices/{invoice}/file": withInvoice(nameInvoice),
+  "DELETE /leases/{printer}/invoices/{invoice}": withInvoice(nameInvoice),
+};

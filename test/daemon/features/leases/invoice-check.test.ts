@@ -1,0 +1,173 @@
+// Tests the comparison of invoices with readings: above all, that an honest invoice is never accused.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { checkInvoice } from "../../../../daemon/domain/invoice-check.ts";
+import { a3Rules, type Invoice, type LeaseTerms } from "../../../../daemon/domain/lease.ts";
+import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
+import { dailyReadings, midnightOf, quarter, readingOn, terms } from "./lease-fixture.ts";
+
+const tooMany = { color: { clicks: 4_210 } };
+
+function check(
+  billed: Partial<Invoice>,
+  readings: readonly MeterReading[] = dailyReadings,
+  own: Partial<LeaseTerms> = {},
+) {
+  const device = {
+    terms: { ...terms, ...own },
+    mayPrintColor: true,
+    mayPrintA3: true,
+    beginningOf: midnightOf,
+  };
+  const { verdict, counters, amount, doubts } = checkInvoice({ ...quarter, ...billed }, device, readings);
+  const { least, most, excess } = counters[0] ?? assert.fail();
+  return { verdict, counted: [least, most], excess, amount, doubts };
+}
+
+test("340 clicks too many cost 13.09, and only what lies beyond the included pages is priced", () => {
+  assert.deepEqual(check(tooMany), {
+    verdict: "over",
+    counted: [3_870, 3_870],
+    excess: 340,
+    amount: 130_900,
+    doubts: [],
+  });
+  assert.equal(
+    check(tooMany, dailyReadings, { colorIncluded: 16_000, includedPeriod: "year" }).amount,
+    210 * 385,
+  );
+  assert.equal(check(tooMany, dailyReadings, { colorIncluded: 5_000 }).amount, 0);
+  assert.deepEqual(check(tooMany, dailyReadings, { colorIncluded: 4_210 }).doubts, ["minimum"]);
+  assert.deepEqual(
+    [3_869, 3_870, 3_956, 3_957].map((clicks) => check({ color: { clicks } }).verdict),
+    ["under", "agrees", "unproven", "over"],
+  );
+});
+
+test("readings that are missing at the ends widen the count, or leave it open", () => {
+  assert.deepEqual(check(tooMany, [-2, 1, 89, 91].map(readingOn)), {
+    verdict: "over",
+    counted: [88 * 43, 93 * 43],
+    excess: 211,
+    amount: 211 * 385,
+    doubts: ["gap"],
+  });
+  for (const [days, doubts] of [
+    [[1, 90], ["no-start"]],
+    [[0, 89], ["no-end"]],
+    [[], ["no-start", "no-end"]],
+    [[-9, 90], ["gap"]],
+  ] as const)
+    assert.partialDeepStrictEqual(check(tooMany, days.map(readingOn)), {
+      verdict: "unproven",
+      excess: 0,
+      doubts,
+    });
+  const atNoon = { ...readingOn(0), at: midnightOf(quarter.from) + 12 * 3_600_000 };
+  assert.deepEqual(check(tooMany, [atNoon, readingOn(90)]).doubts, ["no-start"]);
+});
+
+test("a changed board leaves the count open, unless it lies outside the period", () => {
+  const changedOn = (day: string) =>
+    dailyReadings.map((each) => (each.day < day ? each : { ...each, serial: "NEW" }));
+  assert.deepEqual(check(tooMany, changedOn("2025-02-10")), {
+    verdict: "unproven",
+    counted: [89 * 43, undefined],
+    excess: 0,
+    amount: 0,
+    doubts: ["break"],
+  });
+  assert.equal(check(tooMany, changedOn("2025-04-04")).verdict, "over");
+});
+
+test("an invoice that catches up on earlier pages is not accused of them", () => {
+  const from = (oldIndex: number) =>
+    check({ color: { clicks: 4_210, oldIndex, newIndex: oldIndex + 4_210 } });
+  assert.partialDeepStrictEqual(from(34_702 - 340), { verdict: "unproven", doubts: ["earlier-index"] });
+  assert.equal(from(34_702 - 40).excess, 300);
+});
+
+test("A3 counts as the lease says, and a device with one counter is compared by its total", () => {
+  const withA3 = [
+    { ...readingOn(0), colorLarge: 10 },
+    { ...readingOn(90), colorLarge: 350 },
+  ];
+  assert.deepEqual(
+    a3Rules.map((a3) => check(tooMany, withA3, { a3 }).verdict),
+    ["over", "agrees", "unproven"],
+  );
+  assert.partialDeepStrictEqual(check(tooMany, dailyReadings, { a3: "two" }), {
+    verdict: "unproven",
+    doubts: ["no-a3"],
+  });
+  const totals = dailyReadings.map(({ black: _black, color: _color, ...rest }) => rest);
+  assert.equal(check(tooMany, totals).verdict, "unproven");
+  assert.deepEqual(check({ black: { clicks: 28_660 }, ...tooMany }, totals), {
+    verdict: "over",
+    counted: [30_870, 30_870],
+    excess: 2_000,
+    amount: 77_000,
+    doubts: ["no-color"],
+  });
+});
+
+test("no gap, late reading, reset, new board or missing counter gets an honest invoice accused", () => {
+  const rarely = fc.integer({ min: 0, max: 24 }).map((n) => n === 12);
+  const day = fc.record({
+    black: fc.nat(900),
+    color: fc.nat(200),
+    large: fc.nat(50),
+    read: fc.constantFrom("midnight", "midnight", "evening", "never"),
+    isReset: rarely,
+    isReplaced: rarely,
+  });
+  const days = fc.array(day, { minLength: 16, maxLength: 16 });
+  let caught = 0;
+  fc.assert(
+    fc.property(days, fc.constantFrom(...a3Rules), fc.nat(2), (life, a3, detail) => {
+      let counters = { black: 500_000, color: 90_000, colorLarge: 7_000 };
+      let serial = "A";
+      let wasReset = false;
+      const made = { black: 0, color: 0 };
+      const readings: MeterReading[] = [];
+      for (const [n, { black, color, large, read, isReset, isReplaced }] of life.entries()) {
+        const { black: _black, color: _color, ...base } = dailyReadings[n + 2] ?? assert.fail();
+        const take = (hours: number): number => {
+          const told = [{}, { color: counters.color }, { ...counters, blackLarge: 0 }][detail];
+          return readings.push({
+            ...base,
+            at: base.at + hours * 3_600_000,
+            serial,
+            total: counters.black + counters.color,
+            ...told,
+          });
+        };
+        if (read === "midnight") take(0);
+        counters.black += black;
+        counters.color += color + large * (a3 === "two-in-counter" ? 2 : 1);
+        counters.colorLarge += large;
+        if (base.day >= quarter.from && base.day <= "2025-01-10") {
+          made.black += black;
+          made.color += color + large * (a3 === "one" ? 1 : 2);
+        }
+        if (read === "evening") take(20);
+        // No reading can reveal a second reset that the counters outrun before they are read again.
+        if (!isReplaced && (!isReset || wasReset)) continue;
+        counters = { black: 0, color: 0, colorLarge: 0 };
+        wasReset = true;
+        if (isReplaced) serial += "A";
+      }
+      const judge = (extra: number) =>
+        check(
+          { to: "2025-01-10", black: { clicks: made.black }, color: { clicks: made.color + extra } },
+          readings,
+          { a3 },
+        ).verdict;
+      assert.match(judge(0), /agrees|unproven/);
+      if (judge(50_000) === "over") caught++;
+    }),
+    { numRuns: 500 },
+  );
+  assert.ok(caught > 20, "a dishonest invoice is found in the lives without a break");
+});

@@ -1,0 +1,78 @@
+// Tests the calendar of a lease, the true cost of a page, and the forecast of included pages.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { computePageCost, measureIncludedUse } from "../../../../daemon/domain/lease-cost.ts";
+import { countPeriods, includedPeriodOn, leaseStageOn } from "../../../../daemon/domain/lease.ts";
+import { money } from "../../../../daemon/domain/money.ts";
+import { readClickPrice, readClicks } from "../../../../daemon/words/clicks.ts";
+import { quarter, terms } from "./lease-fixture.ts";
+
+test("periods follow the lease's first day, and the reminder comes three months before notice is due", () => {
+  assert.deepEqual(includedPeriodOn({ ...terms, starts: "2024-01-15" }, "2025-04-14"), {
+    from: "2025-01-15",
+    to: "2025-04-14",
+  });
+  assert.equal(countPeriods({ from: "2025-01-15", to: "2025-04-14" }, "quarter"), 1);
+  assert.deepEqual(
+    ["2028-06-29", "2028-06-30", "2028-09-30", "2028-10-01", "2029-01-01"].map((day) =>
+      leaseStageOn(terms, day),
+    ),
+    ["running", "notice-due", "notice-due", "ending", "ended"],
+  );
+});
+
+test("a page costs its click, its share of the rent, its paper and the VAT", () => {
+  const spans = [{ ...quarter, black: 40_000, color: 5_000 }];
+  const { total, perPage } = computePageCost(
+    { ...terms, ream: money(50_000), vat: 200 },
+    spans,
+    quarter,
+    0.5,
+  );
+  // (450 of rent + 154 + 192.50 of clicks + 225 of paper) × 1.2
+  assert.equal(total, 12_258_000);
+  assert.deepEqual(perPage, { black: 226, color: 642 });
+  assert.deepEqual(computePageCost(terms, [], quarter, 1), {
+    ...quarter,
+    clicks: { black: 0, color: 0 },
+    total: terms.rent,
+  });
+});
+
+test("included pages that a quarter leaves unused are lost", () => {
+  const spans = [{ ...quarter, black: 0, color: 5_000 }];
+  const { total } = computePageCost(
+    { ...terms, colorIncluded: 3_000 },
+    spans,
+    { ...quarter, to: "2025-06-30" },
+    1,
+  );
+  assert.equal(total, 2 * terms.rent + 2_000 * 385);
+});
+
+test("the forecast follows last year's days where they are known, and else the pace so far", () => {
+  const own = { ...terms, colorIncluded: 2_000 };
+  const january = { from: "2025-01-01", to: "2025-01-30", black: 0, color: 1_000 };
+  assert.deepEqual(measureIncludedUse(own, [january], january, "2025-01-31").forecast, {
+    black: 0,
+    color: 3_000,
+    extra: 385_000,
+  });
+  const quietYear = { from: "2024-01-31", to: january.to };
+  assert.deepEqual(measureIncludedUse(own, [january], quietYear, "2025-01-31").forecast, {
+    black: 0,
+    color: 1_000,
+    extra: 0,
+  });
+});
+
+test("prices and clicks are read as invoices write them, or not at all", () => {
+  for (const text of ["0,00385", "0.00385 €", ",00385", "0,00385 EUR HT"])
+    assert.equal(readClickPrice(text), 38_500, text);
+  for (const text of ["", "-0,1", "0,00000001", "38,5", "1e-3"])
+    assert.equal(readClickPrice(text), undefined, text);
+  for (const text of ["4210", "4\u202f210", "4,210", "4.210", "4'210", "4 210,00"])
+    assert.equal(readClicks(text), 4_210, text);
+  for (const text of ["", "-1", "4,21", "4210 €", "42 10", "4,2E+3"])
+    assert.equal(readClicks(text), undefined, text);
+});

@@ -1,0 +1,182 @@
+// Tests leases through the command line and the API: terms, costs, invoices, the reminder, and who sees them.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import writeXlsxFile from "write-excel-file/node";
+import { addDays } from "../../../../daemon/domain/calendar.ts";
+import { noSums, type PeriodsQuery } from "../../../../daemon/domain/report.ts";
+import { renderPdf } from "../../../../daemon/runtime/pdf.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { needs } from "../../../setup/tools.ts";
+import { runQuoinInProcess } from "../../cli/quoin.ts";
+import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { must } from "../../http/safeguards-fixture.ts";
+import {
+  dailyReadings,
+  invoiceFigures,
+  invoiceHead,
+  invoiceRows,
+  midnightOf,
+  quarter,
+  readingOn,
+  terms,
+} from "./lease-fixture.ts";
+
+const quoin = (it: ServedBox, words: string) => runQuoinInProcess([...words.split(" "), "--data", it.data]);
+const days = `--from ${quarter.from} --to ${quarter.to}`;
+
+async function startLeasedHall(readings = dailyReadings): Promise<ServedBox> {
+  const it = await startFurnishedApi(new ManualClock(midnightOf("2025-04-10")));
+  const { box } = it.box.deps;
+  for (const reading of readings)
+    it.box.world.must({ name: "record-meter", by: { kind: "box", name: box }, box, reading });
+  const { code, stderr } = await quoin(
+    it,
+    "lease set hall --starts 2024-01-01 --ends 2028-12-31 --rent 450 --black 0,00385 --color 0,0385 --a3 1",
+  );
+  assert.equal(code, 0, stderr);
+  return it;
+}
+
+test("billed 4 210 colour clicks, the machine counted 3 870, with the readings that prove it", {
+  skip: needs("pdftoppm"),
+}, async () => {
+  await using it = await startLeasedHall();
+  const file = `${it.data}/reply.pdf`;
+  const { stdout, stderr } = await quoin(
+    it,
+    `lease check hall ${days} --black 385806..412806 --color 4210 --out ${file} --language fr`,
+  );
+  assert.match(stdout, /Couleur\s: facturé 4\s210, compté 3\s870/, stderr);
+  const text = execFileSync("pdftotext", ["-layout", file, "-"]).toString().replace(/\s/g, "");
+  for (const part of [
+    "facturé4210,compté3870",
+    "facturé27000,compté27000",
+    "avoirde13,09€HT",
+    "W512K700123",
+    "0,00385€",
+  ])
+    assert.ok(text.includes(part), part);
+  const { readings } = await must(
+    it.socket,
+    "GET /meter-readings?printer=hall&from=2025-01-01&to=2025-04-01",
+  );
+  assert.equal(readings.length, 91);
+  for (const { black, color, total, row, hash } of readings)
+    assert.ok(text.includes(`${black}${color}${total}${row}${hash.slice(0, 16)}`), `row ${row}`);
+});
+
+test("an invoice is read from CSV, XLSX and PDF, and other files are refused with the reason", {
+  skip: needs("pdftoppm"),
+}, async () => {
+  await using it = await startLeasedHall([readingOn(0)]);
+  const read = async (bytes: Uint8Array) => {
+    await writeFile(`${it.data}/invoice`, bytes);
+    return quoin(it, `lease read hall ${it.data}/invoice --json`);
+  };
+  const rows = [...invoiceHead.map((line) => [line]), ...invoiceRows];
+  const pdf = await renderPdf({
+    defaultStyle: { fontSize: 8 },
+    content: [...invoiceHead, { table: { widths: ["*", 52, 52, 42, 42, 48], body: invoiceRows } }],
+  });
+  for (const bytes of [
+    Buffer.from(rows.map((row) => row.join(";")).join("\r\n"), "latin1"),
+    await writeXlsxFile(rows).toBuffer(),
+    pdf,
+  ])
+    assert.deepEqual((await read(bytes)).json.invoice, invoiceFigures);
+  for (const [bytes, reason] of [
+    [pdf.subarray(0, 300), /damaged/],
+    [await renderPdf({ content: [" "] }), /without text/],
+    [Buffer.from("a;b\n".repeat(10_001)), /10,000 lines/],
+  ] as const) {
+    const { code, stdout, stderr } = await read(bytes);
+    assert.equal(code, 1);
+    assert.match(stdout + stderr, reason);
+  }
+  assert.deepEqual(await must(it.socket, "GET /leases/hall/invoices"), { invoices: [] });
+});
+
+test("the cost of a page stands beside its price and the charges of the same days", async () => {
+  await using it = await startLeasedHall([0, 90].map(readingOn));
+  const asked: PeriodsQuery[] = [];
+  const sums = [{ ...noSums, charged: 7_000_000, establishment: 500_000 }];
+  Object.assign(it.box.deps.books, {
+    periodSums: async (query: PeriodsQuery) => asked.push(query) && { sums },
+  });
+  const { json } = await quoin(it, "lease show hall --json");
+  assert.deepEqual(json.terms, terms);
+  assert.deepEqual(json.prices, { black: 500, color: 2_000 });
+  assert.partialDeepStrictEqual(json.cost, {
+    ...quarter,
+    total: 7_029_450,
+    perPage: { black: 184, color: 531 },
+    charged: 7_500_000,
+  });
+  assert.deepEqual(asked, [
+    {
+      only: { printer: "hall" },
+      periods: [{ from: midnightOf("2025-01-01"), to: midnightOf("2025-04-01") }],
+    },
+  ]);
+  assert.match(
+    (await quoin(it, "lease list")).stdout,
+    /€0\.0184 +€0\.05 +€0\.0531 +€0\.20 +€702\.95 +€750\.00/,
+  );
+});
+
+test("wrong terms and figures are refused, and the kept invoices do not grow", async () => {
+  await using it = await startLeasedHall([]);
+  for (const [words, reason] of [
+    ["set hall --ends 2023-01-01", /first day comes before/],
+    ["set hall --black 3,85e-3", /Example: 0\.00385/],
+    ["set attic --starts 2024-01-01 --ends 2025-01-01", /attic/],
+    [`check hall ${days} --color 38912..34702`, /new index is below/],
+    ["check hall --from 2020-01-01 --to 2025-01-01 --color 1", /two years/],
+    [`check hall ${days}`, /--black or --color/],
+  ] as const)
+    assert.match((await quoin(it, `lease ${words}`)).stderr, reason);
+  assert.equal(
+    (await requestApi(it.socket, "PUT", "/api/v1/leases/hall", { body: { rent: 1, version: 7 } })).status,
+    412,
+  );
+  for (let n = 0; n < 130; n++) {
+    const invoice = { ...quarter, to: addDays(quarter.to, n >> 1), black: { clicks: n } };
+    it.box.world.must({
+      name: "set-lease-invoice",
+      by: { kind: "operator", name: "cli" },
+      device: "hall",
+      invoice,
+    });
+  }
+  const kept = it.box.deps.accounting.query({ name: "lease", device: "hall" })?.lease.invoices ?? [];
+  assert.deepEqual([kept.length, kept[0]?.black, kept[1]?.black], [60, { clicks: 129 }, { clicks: 127 }]);
+});
+
+test("the home page reminds of the notice until the end is settled, and again for a new end", async () => {
+  await using it = await startLeasedHall([]);
+  const administrator = await signInBrowser(it, "bernard", ["administrator"]);
+  const remindersAfter = async (change: object): Promise<string[]> => {
+    await must(it.socket, "PUT /leases/hall", change);
+    const { tasks } = await must(administrator, "GET /inbox");
+    return tasks.flatMap(({ noticeBy }: { noticeBy?: string }) => noticeBy ?? []);
+  };
+  assert.deepEqual(await remindersAfter({}), []);
+  assert.deepEqual(await remindersAfter({ ends: "2025-08-31" }), ["2025-05-31"]);
+  assert.deepEqual(await remindersAfter({ endSettled: true }), []);
+  assert.deepEqual(await remindersAfter({ ends: "2025-09-30" }), ["2025-06-30"]);
+});
+
+test("an administrator of one site sees only its leases, without the charges", async () => {
+  await using it = await startLeasedHall([0, 90].map(readingOn));
+  await must(it.socket, "PUT /printers/hall", { uri: "folder:/srv/hall", site: "north" });
+  const { id } = await must(it.socket, "POST /leases/hall/invoices", invoiceFigures);
+  const north = await signInBrowser(it, "nora", ["administrator"], { sites: ["north"] });
+  const south = await signInBrowser(it, "sam", ["administrator"], { sites: ["south"] });
+  const { cost } = await must(north, "GET /leases/hall");
+  assert.deepEqual([cost.total, cost.charged], [7_029_450, undefined]);
+  assert.deepEqual(await must(south, "GET /leases"), { leases: [] });
+  for (const path of ["", "/invoices", `/invoices/${id}/file`])
+    assert.equal((await requestApi(south, "GET", `/api/v1/leases/hall${path}`)).status, 404);
+});

@@ -1,0 +1,42 @@
+// Tests leases in a real browser: entering one from its printer's page, and dropping an invoice on it.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fill, type Key } from "../../daemon/words/index.ts";
+import { invoiceHead, invoiceRows } from "../daemon/features/leases/lease-fixture.ts";
+import { needs } from "../setup/tools.ts";
+import { browserTestMs as timeout } from "./browser.ts";
+import { openConsole } from "./console.ts";
+import { startHall } from "./hall.ts";
+
+const words = (key: Key, values = {}): string => fill("fr", key, values);
+
+test("a lease is entered, and a dropped invoice is confirmed, checked and answered by a PDF", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const { box } = await startHall(t);
+  const { page, assertAccessible } = await openConsole(t, box, {}, "/admin/printers/hall");
+  const press = (key: Key) => page.getByRole("button", { name: words(key), exact: true }).click();
+  const field = (key: Key) => page.getByRole("dialog").getByLabel(words(key));
+  await page.getByRole("link", { name: words("lease.add") }).click();
+  await field("lease.starts").fill("2024-01-01");
+  await field("lease.ends").fill("2028-12-31");
+  await field("lease.machine").fill("W512K700123");
+  await field("lease.price.black").fill("0,0O385");
+  await press("page.save");
+  await page.getByText(words("lease.wrong", { example: "0,00385" })).waitFor();
+  await field("lease.price.black").fill("0,00385");
+  await press("page.save");
+  await page.getByText(/0,00385\s€/).waitFor();
+
+  await press("lease.invoice.add");
+  const buffer = Buffer.from([...invoiceHead, ...invoiceRows.map((row) => row.join(";"))].join("\n"));
+  await page.locator("input[type=file]").setInputFiles({ name: "facture.csv", mimeType: "text/csv", buffer });
+  await page.getByText(/Ligne non reprise.*Location copieur/).waitFor();
+  assert.equal(await field("lease.invoice.newIndex").last().inputValue(), "38912");
+  await assertAccessible("invoice");
+  await press("lease.invoice.check");
+  await page.getByText(/facturé 4\s210, comptage inconnu/).waitFor();
+  const [download] = await Promise.all([page.waitForEvent("download"), press("lease.invoice.pdf")]);
+  assert.equal(download.suggestedFilename(), "hall-2025-01-01_2025-03-31.pdf");
+});

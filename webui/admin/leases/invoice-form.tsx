@@ -1,0 +1,131 @@
+// Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
+import { Alert, Button, Fieldset, Group, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { useForm } from "@mantine/form";
+import type { InvoiceDraft, TypedCounter } from "../../../daemon/features/leases/routes.ts";
+import { readClicks } from "../../../daemon/words/clicks.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+
+const figureNames = ["oldIndex", "newIndex", "clicks"] as const;
+type FigureName = (typeof figureNames)[number];
+
+const mapFigures = <Value,>(convert: (name: FigureName) => Value): Record<FigureName, Value> => ({
+  oldIndex: convert("oldIndex"),
+  newIndex: convert("newIndex"),
+  clicks: convert("clicks"),
+});
+
+const toTexts = (counter: TypedCounter = {}) => mapFigures((name) => String(counter[name] ?? ""));
+const toCounter = (texts: Record<FigureName, string>) =>
+  omitUndefined(mapFigures((name) => readClicks(texts[name])));
+const toValues = ({ number = "", from = "", to = "", black, color }: InvoiceDraft["invoice"]) => ({
+  number,
+  from,
+  to,
+  black: toTexts(black),
+  color: toTexts(color),
+});
+
+export function InvoiceForm({
+  printer,
+  done,
+}: {
+  readonly printer: string;
+  readonly done: (id: string) => void;
+}) {
+  const { say, count } = useWords();
+  const rules = mapFigures(
+    () => (text: string) =>
+      text.trim() === "" || readClicks(text) !== undefined ? null : say("lease.wrong", { example: 4_210 }),
+  );
+  const form = useForm({ initialValues: toValues({}), validate: { black: rules, color: rules } });
+  const read = useAction(
+    (file: Blob) =>
+      uploadList(`/api/v1/leases/${printer}/invoices/preview`, file, {}) as Promise<InvoiceDraft>,
+    ({ invoice }) => Object.keys(invoice).length > 0 && form.setValues(toValues(invoice)),
+  );
+  const check = useAction(
+    ({ number, from, to, black, color }: typeof form.values) =>
+      callApi("POST /api/v1/leases/{printer}/invoices", {
+        params: { printer },
+        body: {
+          from,
+          to,
+          black: toCounter(black),
+          color: toCounter(color),
+          ...(number.trim() === "" ? {} : { number }),
+        },
+      }),
+    ({ id }) => done(id),
+  );
+  return (
+    <form onSubmit={form.onSubmit((values) => check.mutate(values))}>
+      <Stack>
+        <ListUpload
+          bring={read.mutate}
+          accept=".pdf,.csv,.txt,.tsv,.xlsx"
+          drop={say(read.isPending ? "lease.invoice.reading" : "lease.invoice.drop")}
+        />
+        <ProblemNotice error={read.error} />
+        {read.data && <WhatWasRead draft={read.data} />}
+        <TextInput label={say("lease.invoice.number")} maxLength={64} {...form.getInputProps("number")} />
+        <SimpleGrid cols={2}>
+          <TextInput type="date" label={say("lease.invoice.from")} required {...form.getInputProps("from")} />
+          <TextInput type="date" label={say("lease.invoice.to")} required {...form.getInputProps("to")} />
+        </SimpleGrid>
+        <Text fz={13} c="dimmed">
+          {say("lease.invoice.days.hint")} {say("lease.invoice.clicks.hint")}
+        </Text>
+        {(["black", "color"] as const).map((kind) => {
+          const { oldIndex = Number.NaN, newIndex = Number.NaN } = toCounter(form.values[kind]);
+          const difference = newIndex >= oldIndex ? count(newIndex - oldIndex) : "";
+          return (
+            <Fieldset key={kind} legend={<b>{say(`lease.kind.${kind}`)}</b>} variant="unstyled">
+              <SimpleGrid cols={3} spacing="xs">
+                {figureNames.map((name) => (
+                  <TextInput
+                    key={name}
+                    label={say(`lease.invoice.${name}`)}
+                    placeholder={name === "clicks" ? difference : ""}
+                    inputMode="numeric"
+                    autoComplete="off"
+                    {...form.getInputProps(`${kind}.${name}`)}
+                  />
+                ))}
+              </SimpleGrid>
+            </Fieldset>
+          );
+        })}
+        <ProblemNotice error={check.error} />
+        <Group>
+          <Button type="submit" loading={check.isPending}>
+            {say("lease.invoice.check")}
+          </Button>
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+function WhatWasRead({ draft: { sources, problems } }: { readonly draft: InvoiceDraft }) {
+  const { say } = useWords();
+  const list = (lines: readonly string[]) => (
+    <Text fz={13} style={{ whiteSpace: "pre-line", overflowWrap: "anywhere" }}>
+      {lines.join("\n")}
+    </Text>
+  );
+  return (
+    <>
+      {sources.length > 0 && (
+        <Alert role="status" color="gray" title={say("lease.invoice.confirm")}>
+          {list(sources)}
+        </Alert>
+      )}
+      {problems.length > 0 && <Alert color="yellow">{list(problems)}</Alert>}
+    </>
+  );
+}

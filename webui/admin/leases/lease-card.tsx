@@ -1,0 +1,38 @@
+// The lease on its printer's page.
+import { Anchor, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import { formatIsoDay } from "../../../daemon/words/clicks.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
+import { leaseUrl } from "../parts/urls.ts";
+import { LeaseFigures } from "./lease-figures.tsx";
+
+export function LeaseCard({ printer }: { readonly printer: string }) {
+  const { say, language } = useWords();
+  const may = usePermissions();
+  const { data, error } = useQuery({
+    queryKey: ["leases", { printer }],
+    queryFn: () => callApi("GET /api/v1/leases", { query: { printer } }),
+  });
+  if (!data) return <ProblemNotice error={error} />;
+  const [lease] = data.leases;
+  if (!lease && !may("prices.change")) return null;
+  const href = lease ? leaseUrl(printer) : `/admin/leases?${new URLSearchParams({ add: printer })}`;
+  return (
+    <Section
+      title={say("lease.title")}
+      beside={lease && say("lease.until", { day: formatIsoDay(language, lease.ends) })}
+      aside={
+        <Anchor component={Link} href={href} fz={13} fw={500}>
+          {say(lease ? "lease.open" : "lease.add")}
+        </Anchor>
+      }
+    >
+      {lease ? <LeaseFigures lease={lease} /> : <Text c="dimmed">{say("lease.none.hint")}</Text>}
+    </Section>
+  );
+}

@@ -1,0 +1,225 @@
+// Form for the terms of a lease.
+import { Button, Checkbox, Group, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { type UseFormReturnType, useForm } from "@mantine/form";
+import { useQuery } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import { useSearchParams } from "wouter";
+import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
+import { formatClickPrice, readClickPrice, readClicks } from "../../../daemon/words/clicks.ts";
+import {
+  formatAmount,
+  formatCount,
+  formatPercent,
+  readAmount,
+  readPercent,
+} from "../../../daemon/words/format.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { LongSelect } from "../../shared/long-select.tsx";
+import { type Language, useWords } from "../../shared/words.tsx";
+import { copiersQuery } from "../copiers/queries.ts";
+import { ProblemOrConflict } from "../parts/conflict.tsx";
+import { printersQuery } from "../parts/queries.ts";
+
+type Terms = LeaseView["terms"];
+
+const count = { read: readClicks, format: formatCount };
+const amount = { read: readAmount, format: formatAmount };
+const clickPrice = { read: readClickPrice, format: formatClickPrice };
+/** The terms that are numbers. An empty field is 0. */
+const figures = {
+  noticeMonths: { label: "lease.notice", ...count, example: 3 },
+  rent: { label: "lease.rent", ...amount, example: 4_500_000 },
+  blackIncluded: { label: "lease.included.black", ...count, example: 150_000 },
+  colorIncluded: { label: "lease.included.color", ...count, example: 9_000 },
+  blackPerThousand: { label: "lease.price.black", ...clickPrice, example: 38_500 },
+  colorPerThousand: { label: "lease.price.color", ...clickPrice, example: 385_000 },
+  ream: { label: "lease.ream", ...amount, example: 42_000 },
+  vat: { label: "lease.vat", read: readPercent, format: formatPercent, example: 200 },
+} as const;
+type Figure = keyof typeof figures;
+type Draft = Omit<Terms, Figure> & Record<Figure, string>;
+
+const mapFigures = <Value,>(convert: (name: Figure) => Value) =>
+  Object.fromEntries((Object.keys(figures) as Figure[]).map((name) => [name, convert(name)])) as Record<
+    Figure,
+    Value
+  >;
+
+const blankTerms: Terms = {
+  ...mapFigures(() => 0),
+  lessor: "",
+  reference: "",
+  machine: "",
+  starts: "",
+  ends: "",
+  noticeMonths: 3,
+  endSettled: false,
+  rentPeriod: "quarter",
+  includedPeriod: "quarter",
+  a3: "two",
+};
+
+const toDraft = (language: Language, terms: Terms = blankTerms): Draft => ({
+  ...terms,
+  ...mapFigures((name) => (terms[name] === 0 ? "" : figures[name].format(language, terms[name]))),
+});
+
+export function NewLeaseForm({
+  leases,
+  done,
+}: { readonly leases: readonly LeaseView[] } & Pick<Props, "done">) {
+  const { say } = useWords();
+  const [search] = useSearchParams();
+  const [chosen, setChosen] = useState(search.get("add"));
+  const { data: printers = [] } = useQuery(printersQuery);
+  const { data: { copiers = [] } = {} } = useQuery(copiersQuery);
+  const leased = new Set(leases.map(({ printer }) => printer));
+  const devices = [
+    ...printers.map(({ name, title = name }) => ({ value: name, label: title })),
+    ...copiers
+      .filter(({ printer }) => !printer)
+      .map(({ name, title = name }) => ({ value: `copier:${name}`, label: title })),
+  ].filter(({ value }) => !leased.has(value));
+  const printer = devices.find(({ value }) => value === chosen)?.value ?? "";
+  return (
+    <Stack>
+      <LongSelect
+        label={say("lease.device")}
+        data={[{ value: "", label: say("lease.device.choose") }, ...devices]}
+        value={printer}
+        change={setChosen}
+      />
+      <LeaseForm printer={printer} done={done} />
+    </Stack>
+  );
+}
+
+interface Props {
+  readonly printer: string;
+  readonly lease?: LeaseView;
+  readonly done: (printer: string) => void;
+  readonly reload?: () => void;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+export function LeaseForm({ printer, lease, done, reload, children }: Props) {
+  const { say, language } = useWords();
+  const stored = toDraft(language, lease?.terms);
+  const form = useForm<Draft>({
+    initialValues: stored,
+    validate: mapFigures((name) => (text: string) => {
+      const { read, format, example } = figures[name];
+      return text.trim() === "" || read(text) !== undefined
+        ? null
+        : say("lease.wrong", { example: format(language, example) });
+    }),
+  });
+  const [seenVersion] = useState(lease?.version ?? 0);
+  const { values } = form;
+  // A new end needs a new reminder.
+  const maySettle = lease !== undefined && lease.stage !== "running" && values.ends === lease.ends;
+  const { mutate, error, isPending } = useAction(
+    (version: number) =>
+      callApi("PUT /api/v1/leases/{printer}", {
+        params: { printer },
+        body: {
+          ...values,
+          ...mapFigures((name) => figures[name].read(values[name]) ?? 0),
+          endSettled: values.endSettled && values.ends === lease?.ends,
+          version,
+        },
+      }),
+    (saved) => done(saved.printer),
+  );
+  const compared = [
+    ...(["lessor", "reference", "machine", "starts", "ends"] as const).map((name) => ({
+      name,
+      label: say(`lease.${name}`),
+    })),
+    ...Object.values(mapFigures((name) => ({ name, label: say(figures[name].label) }))),
+  ];
+  return (
+    <form onSubmit={form.onSubmit(() => mutate(seenVersion))}>
+      <Stack>
+        {maySettle && (
+          <Checkbox
+            label={say("lease.settled")}
+            {...form.getInputProps("endSettled", { type: "checkbox" })}
+          />
+        )}
+        <TermFields form={form} />
+        <ProblemOrConflict
+          error={error}
+          fields={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
+          keep={() => lease && mutate(lease.version)}
+          take={() => reload?.()}
+        />
+        <Group>
+          <Button type="submit" loading={isPending} disabled={printer === ""}>
+            {say("page.save")}
+          </Button>
+          {children}
+        </Group>
+      </Stack>
+    </form>
+  );
+}
+
+function TermFields({ form }: { readonly form: UseFormReturnType<Draft> }) {
+  const { say, currency } = useWords();
+  const figure = (name: Figure, unit?: string) => (
+    <TextInput
+      label={say(figures[name].label)}
+      inputMode="decimal"
+      autoComplete="off"
+      rightSection={unit}
+      rightSectionWidth={52}
+      {...form.getInputProps(name)}
+    />
+  );
+  const periods = (["month", "quarter", "half-year", "year"] as const).map((value) => ({
+    value,
+    label: say(`lease.per.${value}`),
+  }));
+  return (
+    <>
+      <SimpleGrid cols={2}>
+        <TextInput label={say("lease.lessor")} maxLength={200} {...form.getInputProps("lessor")} />
+        <TextInput label={say("lease.reference")} maxLength={200} {...form.getInputProps("reference")} />
+        <TextInput type="date" label={say("lease.starts")} required {...form.getInputProps("starts")} />
+        <TextInput type="date" label={say("lease.ends")} required {...form.getInputProps("ends")} />
+        {figure("rent", currency)}
+        <NativeSelect label={say("lease.rent-period")} data={periods} {...form.getInputProps("rentPeriod")} />
+        {figure("blackPerThousand", currency)}
+        {figure("colorPerThousand", currency)}
+        {figure("blackIncluded")}
+        {figure("colorIncluded")}
+        <NativeSelect
+          label={say("lease.included-period")}
+          data={periods}
+          {...form.getInputProps("includedPeriod")}
+        />
+        {figure("noticeMonths")}
+        {figure("ream", currency)}
+        {figure("vat")}
+      </SimpleGrid>
+      <NativeSelect
+        label={say("lease.a3")}
+        description={say("lease.a3.hint")}
+        data={(["one", "two", "two-in-counter"] as const).map((value) => ({
+          value,
+          label: say(`lease.a3.${value}`),
+        }))}
+        {...form.getInputProps("a3")}
+      />
+      <TextInput
+        label={say("lease.machine")}
+        description={say("lease.machine.hint")}
+        maxLength={200}
+        {...form.getInputProps("machine")}
+      />
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+// The page of one lease: its invoices, its costs and its terms.
+import { Button, Card, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { useLocation, useParams } from "wouter";
+import type { InvoiceCheckView, LeaseView } from "../../../daemon/features/leases/routes.ts";
+import { describeDays, listTerms } from "../../../daemon/words/leases.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { downloadBlob, fetchFile } from "../../shared/download.ts";
+import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { ReloadableForm } from "../parts/conflict.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { RecordColumns, RecordHead } from "../parts/record.tsx";
+import { RemoveButton } from "../parts/remove.tsx";
+import { Section } from "../parts/section.tsx";
+import { InvoiceForm } from "./invoice-form.tsx";
+import { LeaseFigures, StageBadge } from "./lease-figures.tsx";
+import { LeaseForm } from "./lease-form.tsx";
+
+const invoicesAtFirst = 3;
+
+export function LeasePage() {
+  const { name: printer = "" } = useParams<{ name: string }>();
+  const params = { printer };
+  const { data, error, refetch } = useQuery({
+    queryKey: ["leases", printer],
+    queryFn: () =>
+      Promise.all([
+        callApi("GET /api/v1/leases/{printer}", { params }),
+        callApi("GET /api/v1/leases/{printer}/invoices", { params }),
+      ]),
+  });
+  if (!data) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={480} />;
+  return <LeaseRecord key={printer} lease={data[0]} checks={data[1].invoices} />;
+}
+
+interface Props {
+  readonly lease: LeaseView;
+  readonly checks: readonly InvoiceCheckView[];
+}
+
+function LeaseRecord({ lease, checks }: Props) {
+  const { say, language, currency } = useWords();
+  const aside = useAside();
+  const [showsAll, setShowsAll] = useState(false);
+  const [justChecked, setJustChecked] = useState<string>();
+  const { printer, terms } = lease;
+  const ordered = checks.toSorted((a, b) => Number(b.id === justChecked) - Number(a.id === justChecked));
+  const shown = showsAll ? ordered : ordered.slice(0, invoicesAtFirst);
+  const facts = (
+    <Section title={say("lease.title")} isBare>
+      <Facts facts={listTerms(language, currency, terms, lease.noticeBy)} />
+    </Section>
+  );
+  const showResult = (id: string): void => {
+    setJustChecked(id);
+    aside.close();
+  };
+  return (
+    <>
+      <RecordHead
+        crumbs={[{ at: "/admin/leases", label: say("admin.page.leases") }]}
+        title={lease.title}
+        state={<StageBadge lease={lease} isPill />}
+      >
+        <Allowed to="prices.change">
+          <Button variant="default" onClick={() => aside.show("terms")}>
+            {say("lease.edit")}
+          </Button>
+          <Button onClick={aside.add}>{say("lease.invoice.add")}</Button>
+        </Allowed>
+      </RecordHead>
+      <RecordColumns side={facts}>
+        <Section title={say("lease.invoices")} isBare>
+          {checks.length === 0 && <Text c="dimmed">{say("lease.invoices.none")}</Text>}
+          {shown.map((check) => (
+            <CheckedInvoice key={check.id} printer={printer} check={check} />
+          ))}
+          {shown.length < checks.length && (
+            <Button variant="subtle" onClick={() => setShowsAll(true)}>
+              {say("page.more")}
+            </Button>
+          )}
+        </Section>
+        <Section title={say("lease.costs")}>
+          <LeaseFigures lease={lease} />
+        </Section>
+      </RecordColumns>
+      <Aside title={say("lease.invoice.add")} opened={aside.adding} close={aside.close}>
+        <InvoiceForm printer={printer} done={showResult} />
+      </Aside>
+      <Aside title={say("lease.edit")} opened={aside.open === "terms"} close={aside.close}>
+        <ReloadableForm>
+          {(reload) => (
+            <LeaseForm printer={printer} lease={lease} done={aside.close} reload={reload}>
+              <RemoveLease lease={lease} checks={checks} />
+            </LeaseForm>
+          )}
+        </ReloadableForm>
+      </Aside>
+    </>
+  );
+}
+
+function RemoveLease({ lease: { printer, title, terms }, checks }: Props) {
+  const { say } = useWords();
+  const [, navigate] = useLocation();
+  const params = { printer };
+  const restore = async (): Promise<void> => {
+    await callApi("PUT /api/v1/leases/{printer}", { params, body: terms });
+    for (const { invoice } of checks)
+      await callApi("POST /api/v1/leases/{printer}/invoices", { params, body: invoice });
+  };
+  return (
+    <RemoveButton
+      act={() => callApi("DELETE /api/v1/leases/{printer}", { params })}
+      back={restore}
+      sentence={say("lease.removed", { name: title })}
+      done={() => navigate("/admin/leases")}
+    />
+  );
+}
+
+const verdictTones = { over: "needs", unproven: "unknown", under: "ready", agrees: "ready" } as const;
+
+function CheckedInvoice({ printer, check }: { readonly printer: string; readonly check: InvoiceCheckView }) {
+  const { say, language } = useWords();
+  const { id, invoice, verdict, counters, notes } = check;
+  const download = useAction(
+    () => fetchFile(`/api/v1/leases/${printer}/invoices/${id}/file`),
+    ({ name, content }) => downloadBlob(name, content),
+  );
+  return (
+    <Card withBorder padding="md">
+      <Stack gap={6}>
+        <Group justify="space-between" gap={6}>
+          <Text fz={13} c="dimmed">
+            {[invoice.number, describeDays(language, invoice)].filter(Boolean).join(" · ")}
+          </Text>
+          <StatusBadge tone={verdictTones[verdict]}>{say(`lease.verdict.${verdict}`)}</StatusBadge>
+        </Group>
+        {counters.map(({ kind, sentence, excess }) => (
+          <Text key={kind} fw={excess > 0 ? 600 : 400} className="figures">
+            {sentence}
+          </Text>
+        ))}
+        {notes.length > 0 && (
+          <Text fz={13} c="dimmed">
+            {notes.join(" ")}
+          </Text>
+        )}
+        <Group gap="xs" mt={4}>
+          <Button variant="default" loading={download.isPending} onClick={() => download.mutate()}>
+            {say("lease.invoice.pdf")}
+          </Button>
+          <Allowed to="prices.change">
+            <RemoveButton
+              act={() =>
+                callApi("DELETE /api/v1/leases/{printer}/invoices/{invoice}", {
+                  params: { printer, invoice: id },
+                })
+              }
+              back={() =>
+                callApi("POST /api/v1/leases/{printer}/invoices", { params: { printer }, body: invoice })
+              }
+              sentence={say("lease.invoice.removed")}
+              done={download.reset}
+            />
+          </Allowed>
+        </Group>
+        <ProblemNotice error={download.error} />
+      </Stack>
+    </Card>
+  );
+}

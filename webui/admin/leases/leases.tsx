@@ -1,0 +1,101 @@
+// The list of leases, which compares the true cost of a page with its price at each device.
+import { Anchor, Button } from "@mantine/core";
+import { IconPlus } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useMemo } from "react";
+import { Link, useLocation } from "wouter";
+import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
+import { formatIsoDay } from "../../../daemon/words/clicks.ts";
+import { callApi } from "../../shared/api.ts";
+import { type Column, DataTable } from "../../shared/table.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { leaseUrl } from "../parts/urls.ts";
+import { StageBadge } from "./lease-figures.tsx";
+import { NewLeaseForm } from "./lease-form.tsx";
+
+export function LeasesPage() {
+  const words = useWords();
+  const { say } = words;
+  const { data, error, refetch } = useQuery({
+    queryKey: ["leases"],
+    queryFn: () => callApi("GET /api/v1/leases"),
+  });
+  const aside = useAside();
+  const [, navigate] = useLocation();
+  const columns = useMemo(() => buildColumns(words), [words]);
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  return (
+    <>
+      <PageHead title={say("admin.page.leases")} hint={say("lease.hint")}>
+        <Allowed to="prices.change">
+          <Button leftSection={<IconPlus size={18} aria-hidden />} onClick={aside.add}>
+            {say("lease.add")}
+          </Button>
+        </Allowed>
+      </PageHead>
+      <DataTable
+        name={say("admin.page.leases")}
+        columns={columns}
+        rows={data?.leases}
+        keyOf={({ printer }) => printer}
+        empty={{ title: say("lease.none"), hint: say("lease.none.hint") }}
+      />
+      <Aside title={say("lease.add")} opened={aside.adding} close={aside.close}>
+        <NewLeaseForm leases={data?.leases ?? []} done={(printer) => navigate(leaseUrl(printer))} />
+      </Aside>
+    </>
+  );
+}
+
+const roundToCents = (amount: number | undefined): number | undefined =>
+  amount && Math.round(amount / 100) * 100;
+
+function buildColumns({ say, money, language }: Words): Column<LeaseView>[] {
+  const amount = (
+    key: `${"cost" | "charge"}.${"black" | "color" | "total"}`,
+    pick: (lease: LeaseView) => number | undefined,
+  ): Column<LeaseView> => ({
+    key,
+    head: say(`lease.${key}`),
+    figures: true,
+    text: (lease) => (pick(lease) === undefined ? "" : money(pick(lease) ?? 0)),
+    sort: (lease) => pick(lease) ?? -1,
+    cell: (lease) => (pick(lease) === undefined ? "" : (pick(lease) ?? 0) / 10_000),
+  });
+  return [
+    {
+      key: "device",
+      head: say("lease.device"),
+      text: ({ title }) => title,
+      show: ({ printer, title }) => (
+        <Anchor component={Link} href={leaseUrl(printer)} fw={550}>
+          {title}
+        </Anchor>
+      ),
+    },
+    { key: "lessor", head: say("lease.lessor"), text: ({ terms }) => terms.lessor, seldom: true },
+    {
+      key: "stage",
+      head: say("lease.stage"),
+      text: ({ stage }) => say(`lease.stage.${stage}`),
+      show: (lease) => <StageBadge lease={lease} />,
+    },
+    {
+      key: "ends",
+      head: say("lease.ends"),
+      text: ({ ends }) => formatIsoDay(language, ends),
+      sort: ({ ends }) => ends,
+      spare: true,
+    },
+    ...(["black", "color"] as const).flatMap((kind) => [
+      amount(`cost.${kind}`, ({ kinds, cost }) => (kinds.includes(kind) ? cost?.perPage?.[kind] : undefined)),
+      amount(`charge.${kind}`, ({ kinds, prices }) => (kinds.includes(kind) ? prices?.[kind] : undefined)),
+    ]),
+    amount("cost.total", ({ cost }) => roundToCents(cost?.total)),
+    amount("charge.total", ({ cost }) => roundToCents(cost?.charged)),
+  ];
+}
