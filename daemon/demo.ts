@@ -17,6 +17,7 @@ import { heldDocuments, type School, type SchoolPrinter, settingsOf } from "./de
 import { historyStartOf } from "./demo/school-setup.ts";
 import { fillFeatures } from "./demo/school-today.ts";
 import { startSeeAs } from "./demo/see-as.ts";
+import { startDemoCloud } from "./demo/searchable-scans.ts";
 import { startSinks } from "./demo/sinks.ts";
 import { playWholeHistory } from "./demo/whole-history.ts";
 import { describeWholeSchool } from "./demo/whole-school.ts";
@@ -128,8 +129,16 @@ scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
   await box.waitForPrices(heldDocuments.length);
   printLine("");
   const provider = servers.use(await startStripe(undefined, new URL(box.ready.http).hostname));
+  const cloud = servers.use(await startDemoCloud(join(data, "cloud")));
   await fillFeatures(
-    { box, password, providerAddress: provider.address, webhookUrl: sinks.webhookUrl, ftpPort },
+    {
+      box,
+      password,
+      providerAddress: provider.address,
+      webhookUrl: sinks.webhookUrl,
+      ftpPort,
+      cloudOrigin: cloud.origin,
+    },
     printLine,
   );
   if (await directory.startAndImport(box, password))

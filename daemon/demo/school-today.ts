@@ -13,6 +13,7 @@ import { stripeKey, stripeWebhookSecret } from "./payments/stripe-server.ts";
 import { sendScan } from "./scanner.ts";
 import { listPupils, schoolZone } from "./school.ts";
 import { examPaperTitle } from "./watermarks.ts";
+import { scanLetter } from "./searchable-scans.ts";
 import { spoiledPrints } from "./whole-history.ts";
 import { wholeSchoolMembers } from "./whole-school.ts";
 
@@ -22,6 +23,7 @@ export interface Surroundings {
   readonly providerAddress: string;
   readonly webhookUrl: string;
   readonly ftpPort: number;
+  readonly cloudOrigin: string;
 }
 
 interface Today extends Surroundings {
@@ -152,7 +154,7 @@ async function requestApproval({ box, signIn }: Today): Promise<void> {
   await box.call(`POST /me/jobs/${job}/approval`, { printer: "hall" }, pupil);
 }
 
-async function scanDocuments({ box, password, ftpPort }: Today): Promise<void> {
+async function scanDocuments({ box, password, ftpPort, cloudOrigin, signIn }: Today): Promise<void> {
   const scanner = { user: "hall", password: `${password}-scanner`, port: ftpPort };
   await box.call("PUT /scanning/scanners/hall", {
     title: "Copieur du hall",
@@ -160,11 +162,25 @@ async function scanDocuments({ box, password, ftpPort }: Today): Promise<void> {
     password: scanner.password,
   });
   const document = buildDemoPdf([{ heading: "Autorisation de sortie", lines: ["Signée par les parents."] }]);
-  for (const number of [1, 2, 3]) await sendScan(scanner, `Autorisation de sortie ${number}.pdf`, document);
+  for (const number of [1, 2]) await sendScan(scanner, `Autorisation de sortie ${number}.pdf`, document);
   // Nobody is signed in at the copier, so the scans have no owner. One is left for the viewer to assign.
   const { scans } = await box.call<{ scans: { id: string }[] }>("GET /scans");
   for (const [place, login] of ["amelie", "c.martin"].entries())
     await box.call(`PUT /scans/${scans[place]?.id}/owner`, { login });
+  await sendScan(scanner, "Autorisation de sortie 3.pdf", await scanLetter());
+  // The letter is recognised once the viewer gives it to somebody. For c.martin it goes to the cloud.
+  await box.call("PUT /scanning", {
+    searchable: true,
+    cloudServers: [cloudOrigin],
+    recipients: ["lycee.example"],
+  });
+  const teacher = await signIn("c.martin");
+  await box.call("PUT /me/scanning", { dropsBlankPages: true, turnsPages: true }, teacher);
+  await box.call(
+    "PUT /me/scanning/cloud",
+    { folder: { kind: "webdav", url: cloudOrigin, login: "c.martin", password } },
+    teacher,
+  );
 }
 
 /** Uploads the log of a CUPS server, through which the office prints without the box. */

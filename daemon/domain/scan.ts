@@ -4,8 +4,8 @@ import { type GroupedPrinter, judgeRight, type PrinterFunction, type Rights } fr
 import type { ScannerName, TerminalName } from "./ids.ts";
 import { foldForSearch } from "./search-text.ts";
 
-/** Destination of a scan: its owner's web portal, mail address, or folder on a file server. */
-export const scanTargets = ["portal", "mail", "folder"] as const;
+/** Destination of a scan: its owner's web portal, mail address, folder on a file server, or cloud folder. */
+export const scanTargets = ["portal", "mail", "folder", "cloud"] as const;
 export type ScanTarget = (typeof scanTargets)[number];
 
 export interface Scanner {
@@ -54,6 +54,12 @@ export interface Scanning {
   readonly folder?: ScanFolder;
   /** Maximum size of a scan that is sent by mail. */
   readonly mailBytes: number;
+  /** Whether the text of scans is recognised. */
+  readonly searchable?: boolean;
+  /** The WebDAV servers on which people may have their cloud folder, such as `https://dav.example.org`. */
+  readonly cloudServers?: readonly string[];
+  /** The mail domains and single addresses to which people may send scans, in lower case. */
+  readonly recipients?: readonly string[];
   readonly version?: number;
 }
 
@@ -66,6 +72,7 @@ export const rightByScanTarget: Readonly<Record<ScanTarget, PrinterFunction>> = 
   portal: "scan-efile",
   mail: "scan-mail",
   folder: "scan-file",
+  cloud: "scan-file",
 };
 
 /** Sizes of originals. `any` scans the whole glass or feeder, up to A3 or Ledger. */
@@ -95,6 +102,17 @@ export const scanProblems = [
   "folder-failed",
   "folder-off", // no folder is set up
   "folder-program", // smbclient is not installed
+  "cloud-away",
+  "cloud-certificate",
+  "cloud-password",
+  "cloud-full",
+  "cloud-missing", // the address is no WebDAV folder, and none can be created there
+  "cloud-denied",
+  "cloud-failed",
+  "cloud-off", // the user has no cloud folder, or has signed out of Nextcloud
+  "cloud-server", // the site does not list the server, or the address guard blocks it
+  "recipient-denied", // the site does not list the other address
+  "recipient-refused", // the mail server permanently rejects the other address
   "mail-off", // no mail server is set up
   "mail-missing", // the user has no mail address
   "mail-large",
@@ -109,6 +127,12 @@ const permanentProblems: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
   "folder-login",
   "folder-no-home",
   "folder-other-server",
+  // A server that sees a wrong password again and again slows down or shuts out the whole box.
+  "cloud-password",
+  "cloud-off",
+  "cloud-server",
+  "recipient-denied",
+  "recipient-refused",
   "mail-missing",
   "mail-large",
   "fax-refused",
@@ -126,8 +150,10 @@ export function listScanTargets(
   rights: Rights,
   groups: readonly string[] = [],
   printer?: GroupedPrinter,
+  hasCloudFolder = false,
 ): readonly ScanTarget[] {
-  const isSetUp = (target: ScanTarget): boolean => target !== "folder" || scanning.folder !== undefined;
+  const isSetUp = (target: ScanTarget): boolean =>
+    target === "cloud" ? hasCloudFolder : target !== "folder" || scanning.folder !== undefined;
   return scanTargets.filter(
     (target) => isSetUp(target) && judgeRight(rights, groups, rightByScanTarget[target], printer).allowed,
   );

@@ -64,6 +64,8 @@ export interface ConfinedOptions {
   readonly sees?: readonly string[];
   /** Size of the helper's private tmpfs at `scratchFolder`, which disappears when it exits. */
   readonly scratchBytes?: number;
+  /** True for long work that nobody stands and waits for: it gets the lowest priority, and one thread. */
+  readonly isBackground?: boolean | undefined;
 }
 
 /** Helpers' temporary files hold unencrypted documents, so they stay in memory. */
@@ -80,6 +82,7 @@ export const hasScratch = ({ scratch, setpriv, bubblewrap }: Sandbox): boolean =
  * terminal.
  */
 export const niceness = 10;
+const backgroundNiceness = 19;
 
 /**
  * RLIMIT_STACK, fixed at the Linux default. Thread stacks count as memory, so larger ones would push programs
@@ -320,13 +323,13 @@ export function startConfined(
   const [command = program, ...rest] = buildConfinedCommand(sandbox, program, args, options);
   const child = spawn(command, rest, {
     stdio: options.stdio,
-    env: helperEnvironment,
+    env: options.isBackground ? { ...helperEnvironment, OMP_THREAD_LIMIT: "1" } : helperEnvironment,
     cwd: "/",
     detached: true,
   });
   if (child.pid !== undefined) {
     try {
-      setPriority(child.pid, niceness);
+      setPriority(child.pid, options.isBackground ? backgroundNiceness : niceness);
     } catch {
       // The child has already exited; its exit handler reports why.
     }

@@ -179,6 +179,9 @@ export const federationsFrom = 3;
 /** From this feature level on, users can get slips and links. */
 export const slipsFrom = 3;
 
+/** From this feature level on, scans can be made searchable, and go to clouds and to other addresses. */
+export const searchableScansFrom = 3;
+
 /** From this feature level on, users can add passkeys. */
 export const passkeysFrom = 3;
 

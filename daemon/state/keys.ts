@@ -65,6 +65,7 @@ import type { RefundRequest } from "../domain/refund-request.ts";
 import type { ReportMail } from "../domain/report-mail.ts";
 import type { Reservation, Resolution } from "../domain/reservation.ts";
 import type { Scanning } from "../domain/scan.ts";
+import type { ScanPreferences } from "../domain/scan-preferences.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { BrowserSession } from "../domain/session-lifetime.ts";
 import type { Lock } from "../domain/sign-in-lockout.ts";
@@ -287,6 +288,7 @@ export const keys = {
   voucherBatch: (id: string) => `/q/voucher-batch/${id}` as const,
   printRoom: "/q/print-room",
   scanning: "/q/scanning",
+  scanPreferences: (user: UserId) => `/q/scan-preferences/${user}` as const,
   order: (id: OrderId) => `/q/order/${id}` as const,
   voucher: (index: string) => `/q/voucher/${index}` as const,
   notices: "/q/notices",
@@ -449,6 +451,7 @@ export interface Records extends TableRecords {
   "/q/voucher/": Voucher;
   "/q/print-room": PrintRoom;
   "/q/scanning": Scanning;
+  "/q/scan-preferences/": ScanPreferences;
   "/q/order/": PrintRoomOrder;
   "/q/notices": NoticeDefaults;
   "/q/retention": Retention;

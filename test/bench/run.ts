@@ -22,6 +22,7 @@ import { runBenchmarks as ipptool } from "./ipptool.ts";
 import { runBenchmarks as largeFiles } from "./large-files.ts";
 import { runBenchmarks as loop } from "./loop.ts";
 import { runBenchmarks as mail } from "./mail.ts";
+import { runBenchmarks as ocr } from "./ocr.ts";
 import { runBenchmarks as office } from "./office.ts";
 import { runBenchmarks as overview } from "./overview.ts";
 import { runBenchmarks as people } from "./people.ts";
@@ -63,6 +64,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   "print-server": printServer,
   reports: async () => [...(await reports()), ...(await mail())],
   scans,
+  ocr,
   copier,
   spool,
   store,

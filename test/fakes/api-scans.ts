@@ -8,6 +8,11 @@ const refuseUnknownScan = (id: ScanId) =>
   Promise.resolve(refuse("no-such-thing", { kind: "scan", name: id }));
 
 export const noScans: Scanning = {
+  canRecognize: false,
+  clouds: {
+    nextcloudAccessOf: () => undefined,
+    trial: async () => refuse("scan-not-delivered", { detail: "cloud-away" }),
+  },
   all: () => [],
   targets: () => ["portal"],
   assign: refuseUnknownScan,

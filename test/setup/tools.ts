@@ -44,6 +44,7 @@ export const debianPackages = {
   pebble: "pebble", // an ACME server
   "pebble-challtestsrv": "pebble", // the DNS server that pebble queries
   prlimit: "util-linux", // sets resource limits on helper programs
+  rclone: "rclone", // a WebDAV server
   rsyslogd: "rsyslog", // a syslog server
   scanimage: "sane-utils", // a desktop scanning client
   python3: "python3", // provides a reader for Apple's property lists, and an FTP client
@@ -57,6 +58,8 @@ export const debianPackages = {
   soffice: "libreoffice-writer",
   socat: "socat", // pseudo-terminals for serial readers
   strace: "strace", // injects failures into system calls
+  tesseract: "tesseract-ocr", // recognises the text of scans
+  "tessdata/fra.traineddata": "tesseract-ocr-fra",
   tiff2pdf: "libtiff-tools", // converts multi-page scans
   tinyproxy: "tinyproxy-bin", // an HTTP proxy; this package does not start a service
   tar: "tar", // unpacks the diagnostics archive
@@ -74,6 +77,7 @@ export type Tool = keyof typeof debianPackages;
 /** Returns the path of a program or font if it is installed. Also searches /usr/sbin, CUPS and Dovecot. */
 export function toolPath(name: string): string | undefined {
   if (name.startsWith("truetype/")) return [join("/usr/share/fonts", name)].find(existsSync);
+  if (name.startsWith("tessdata/")) return [join("/usr/share/tesseract-ocr/5", name)].find(existsSync);
   const directories = [
     ...(process.env["PATH"] ?? "").split(delimiter),
     "/usr/sbin",

@@ -27,6 +27,7 @@ const AddCreditSection = lazySection(
 );
 const CopierCode = lazySection(() => import("./copier-code.tsx").then((file) => file.CopierCode), 0);
 const MyBudgets = lazySection(() => import("./my-budgets.tsx").then((file) => file.MyBudgets), 0);
+const ScanSettings = lazySection(() => import("./scan-settings.tsx").then((file) => file.ScanSettings), 0);
 const MyQuotas = lazySection(() => import("./quotas.tsx").then((file) => file.MyQuotas), 0);
 const VoucherForm = lazySection(() => import("./voucher.tsx").then((file) => file.VoucherForm), 160);
 const MyDelegations = lazySection(() => import("./delegations.tsx").then((file) => file.MyDelegations), 160);
@@ -70,6 +71,7 @@ export function MyAccountPage({ me }: { readonly me: MeView | undefined }) {
       <CollapsibleSection title={say("delegation.title")}>
         <MyDelegations />
       </CollapsibleSection>
+      <ScanSettings />
       <NotificationSettings />
       <PasswordForm />
       <SecondFactorSection />

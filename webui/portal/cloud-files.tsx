@@ -29,7 +29,8 @@ export function CloudFiles() {
   ));
 }
 
-function CloudSignIn({ kind }: { readonly kind: CloudKind }) {
+/** `purpose` replaces the sentence that says why the user should sign in. */
+export function CloudSignIn({ kind, purpose }: { readonly kind: CloudKind; readonly purpose?: string }) {
   const { say } = useWords();
   const client = useQueryClient();
   const params = { cloud: kind };
@@ -53,7 +54,7 @@ function CloudSignIn({ kind }: { readonly kind: CloudKind }) {
   });
   return (
     <>
-      <Text>{say("cloud.permission", { cloud: cloudNames[kind] })}</Text>
+      <Text>{purpose ?? say("cloud.permission", { cloud: cloudNames[kind] })}</Text>
       <ProblemNotice error={begin.error ?? permission.error} />
       <Group>
         {begin.data && !permission.error ? (

@@ -1,13 +1,15 @@
 // Lists the user's scans, to download, mail or save to their folder, and unclaimed scans that may be theirs.
-import { Button, Card, Group, Stack, Text, Title } from "@mantine/core";
-import { IconDownload, IconFolder, IconMail, IconScan } from "@tabler/icons-react";
+import { Button, Card, Group, Stack, Text, TextInput, Title } from "@mantine/core";
+import { IconCloud, IconDownload, IconFolder, IconMail, IconScan, IconSend } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import type { Contract } from "../../daemon/contract.ts";
 import type { ScanView } from "../../daemon/features/scans/routes.ts";
 import type { ClientAnswer } from "../../daemon/http/route.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useAction } from "../shared/actions.ts";
 import { apiUrl, callApi } from "../shared/api.ts";
+import { RecognitionNote } from "../shared/recognition-note.tsx";
 import { ProblemNotice, StatusBadge } from "../shared/states.tsx";
 import { useToast } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -74,7 +76,13 @@ function ScanCard({ scan, mine }: { readonly scan: ScanView; readonly mine: MySc
             </Text>
           </div>
         </Group>
+        <RecognitionNote scan={scan} />
         <DeliveryStatus scan={scan} />
+        {scan.sentTo && (
+          <Text size="sm" style={{ overflowWrap: "anywhere" }}>
+            {say("portal.scans.other.sent", { address: scan.sentTo.join(", ") })}
+          </Text>
+        )}
         {cut && <StatusBadge tone="needs">{say("portal.scans.incomplete")}</StatusBadge>}
         {cut && <Text size="sm">{say(cutReason ? `scan.cut.${cutReason}` : "portal.scans.cut")}</Text>}
         {problem !== undefined && <Text size="sm">{say(`scan.problem.${problem}`)}</Text>}
@@ -85,34 +93,38 @@ function ScanCard({ scan, mine }: { readonly scan: ScanView; readonly mine: MySc
 }
 
 function DeliveryStatus({
-  scan: { to: target, faxTo, problem, nextAt, arrivedAt },
+  scan: { to: target, faxTo, mailTo, problem, nextAt, arrivedAt },
 }: {
   readonly scan: ScanView;
 }) {
   const { say } = useWords();
   const to = faxTo === undefined ? target : "fax";
   if (to === undefined || to === "portal") return null;
-  const values = { address: faxTo ?? "" };
+  const values = { address: faxTo ?? mailTo ?? "" };
   if (arrivedAt !== undefined)
     return <StatusBadge tone="ready">{say(`portal.scans.arrived.${to}`, values)}</StatusBadge>;
   return nextAt === undefined || problem !== undefined ? null : (
-    <StatusBadge tone="waiting">{say(`portal.scans.sending.${to}`, values)}</StatusBadge>
+    <StatusBadge tone="waiting">
+      {say(mailTo === undefined ? `portal.scans.sending.${to}` : "portal.scans.other.sending", values)}
+    </StatusBadge>
   );
 }
 
-function ScanActions({
-  scan: { id, name, bytes, to, nextAt },
-  mine: { targets, mailBytes },
-}: {
-  readonly scan: ScanView;
-  readonly mine: MyScans;
-}) {
+const folderTargets = [
+  { target: "folder", Icon: IconFolder },
+  { target: "cloud", Icon: IconCloud },
+] as const;
+
+function ScanActions({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans }) {
+  const { id, name, bytes, to, nextAt, problem } = scan;
+  const { targets, mailBytes, recipients } = mine;
   const { say, language } = useWords();
   const params = { scan: id };
-  const send = useAction((target: "mail" | "folder") =>
+  const send = useAction((target: "mail" | "folder" | "cloud") =>
     callApi("PUT /api/v1/me/scans/{scan}", { params, body: { to: target } }),
   );
   const isBeingSent = (target: string): boolean => nextAt !== undefined && to === target;
+  const [isAddressing, setAddressing] = useState(false);
   const isTooLarge = bytes > mailBytes;
   return (
     <>
@@ -138,18 +150,36 @@ function ScanActions({
             {say("portal.scans.mail")}
           </Button>
         )}
-        {targets.includes("folder") && !isBeingSent("folder") && (
+        {folderTargets
+          .filter(
+            ({ target }) =>
+              targets.includes(target) && (!isBeingSent(target) || (target === "cloud" && problem)),
+          )
+          .map(({ target, Icon }) => (
+            <Button
+              key={target}
+              variant="default"
+              loading={send.isPending}
+              leftSection={<Icon size={18} aria-hidden />}
+              onClick={() => send.mutate(target)}
+            >
+              {say(`portal.scans.${target}`)}
+            </Button>
+          ))}
+        {targets.includes("mail") && recipients.length > 0 && (
           <Button
             variant="default"
-            loading={send.isPending}
-            leftSection={<IconFolder size={18} aria-hidden />}
-            onClick={() => send.mutate("folder")}
+            disabled={isTooLarge}
+            aria-expanded={isAddressing}
+            leftSection={<IconSend size={18} aria-hidden />}
+            onClick={() => setAddressing(!isAddressing)}
           >
-            {say("portal.scans.folder")}
+            {say("portal.scans.other")}
           </Button>
         )}
         <DeleteScanButton id={id} name={name} />
       </Group>
+      {isAddressing && <RecipientForm id={id} allowed={recipients} done={() => setAddressing(false)} />}
       {isTooLarge && targets.includes("mail") && (
         <Text size="sm" c="dimmed">
           {say("portal.scans.mail.most", { size: formatBytes(language, mailBytes) })}
@@ -157,6 +187,48 @@ function ScanActions({
       )}
       <ProblemNotice error={send.error} />
     </>
+  );
+}
+
+interface RecipientFormProps {
+  readonly id: string;
+  readonly allowed: readonly string[];
+  readonly done: () => void;
+}
+
+function RecipientForm({ id, allowed, done }: RecipientFormProps) {
+  const { say } = useWords();
+  const [address, setAddress] = useState("");
+  const { mutate, error, isPending } = useAction(
+    () => callApi("PUT /api/v1/me/scans/{scan}", { params: { scan: id }, body: { to: "mail", address } }),
+    done,
+  );
+  return (
+    <Stack
+      component="form"
+      gap="xs"
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate();
+      }}
+    >
+      <Group align="flex-end" gap="xs" wrap="nowrap">
+        <TextInput
+          flex={1}
+          type="email"
+          required
+          withAsterisk={false}
+          label={say("portal.scans.other.address")}
+          description={say("portal.scans.allowed", { list: allowed.join(", ") })}
+          value={address}
+          onChange={(event) => setAddress(event.currentTarget.value)}
+        />
+        <Button type="submit" loading={isPending}>
+          {say("portal.scans.other.send")}
+        </Button>
+      </Group>
+      <ProblemNotice error={error} />
+    </Stack>
   );
 }
 

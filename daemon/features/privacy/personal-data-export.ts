@@ -20,6 +20,7 @@ import { formatDate, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
 import { purseLabel } from "../../words/purses.ts";
+import type { ScanPreferences } from "../../domain/scan-preferences.ts";
 import type { Scan } from "../scans/index.ts";
 import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
 import { writeLongJson } from "../../runtime/long-json.ts";
@@ -41,6 +42,7 @@ export interface PersonData {
   readonly paying: PayingFacts;
   /** The user's scans that are still stored on a box. */
   readonly scans: readonly Scan[];
+  readonly scanPreferences?: ScanPreferences | undefined;
   /** Rows of the ledger, oldest first. */
   readonly rows: readonly Row[];
 }
@@ -142,6 +144,7 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
       waiting.values().map((job) => [date(job.createdAt), job.title]),
     ),
     scanTable(data, settings, date),
+    scanCloudTable(data, settings),
     renderTable(
       settings,
       say(language, "admin.page.refunds"),
@@ -191,6 +194,13 @@ const scanTable = (
   ]);
   return renderTable(settings, say(settings.language, "privacy.file.scans"), heads, rows);
 };
+
+function scanCloudTable({ scanPreferences }: PersonData, settings: PersonalDataSettings): Section {
+  const cloud = scanPreferences?.cloud;
+  if (!cloud) return [];
+  const cells = cloud.kind === "webdav" ? [cloud.url, cloud.login] : ["Nextcloud", cloud.path];
+  return renderTable(settings, say(settings.language, "portal.scanning.cloud"), [], [cells]);
+}
 
 const passkeyTable = (
   { passkeys }: PersonData,

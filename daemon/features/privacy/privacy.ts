@@ -109,6 +109,7 @@ export class Privacy {
       refunds: refundRequestsOf(accounting, id),
       payments: accounting.query({ name: "payments", user: id }),
       paying: accounting.query({ name: "paying-facts", user: id }),
+      scanPreferences: accounting.query({ name: "scan-preferences", user: id }),
       scans: await this.#parts.scansOf(id),
       rows: await this.#rowsOf(user),
     };

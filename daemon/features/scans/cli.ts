@@ -3,16 +3,18 @@
 import type { Cli, RunCommand } from "../../cli/context.ts";
 import { promptLine } from "../../cli/input.ts";
 import { formatTable } from "../../cli/text-columns.ts";
+import { defined } from "../../domain/defined.ts";
 import { scanTargets } from "../../domain/scan.ts";
 import { formatBytes } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 
 export const scanCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("scan", say(language, "cli.help.scan"), (scan) =>
-    addScannerSubcommands(addTargetSubcommands(scan, run, language), run, language).demandCommand(
-      1,
-      say(language, "cli.usage.verb"),
-    ),
+    addScannerSubcommands(
+      addSiteSubcommands(addTargetSubcommands(scan, run, language), run, language),
+      run,
+      language,
+    ).demandCommand(1, say(language, "cli.usage.verb")),
   );
 
 const addTargetSubcommands = (scan: Cli, run: RunCommand, language: Language): Cli =>
@@ -110,6 +112,53 @@ const addTargetSubcommands = (scan: Cli, run: RunCommand, language: Language): C
       run(async (context, { login }) => {
         const value = await context.client.call("POST /api/v1/scanning/trial", { body: { login } });
         return { value, lines: [say(context.language, "cli.scan-tested", value)] };
+      }),
+    );
+
+const splitList = (typed: string | undefined): string[] | undefined => typed?.split(/[\s,]+/).filter(Boolean);
+
+const addSiteSubcommands = (scan: Cli, run: RunCommand, language: Language): Cli =>
+  scan
+    .command(
+      "searchable [state]",
+      say(language, "cli.help.scan.searchable"),
+      (y) => y.positional("state", { type: "string", choices: ["on", "off"] }),
+      run(async (context, { state }) => {
+        const value =
+          state === undefined
+            ? await context.client.call("GET /api/v1/scanning", {})
+            : await context.client.call("PUT /api/v1/scanning", { body: { searchable: state === "on" } });
+        const lines = [say(context.language, `admin.scans.searchable.${value.searchable ? "on" : "off"}`)];
+        if (!value.canRecognize) lines.push(say(context.language, "admin.scans.searchable.missing"));
+        return { value, lines };
+      }),
+    )
+    .command(
+      "allow",
+      say(language, "cli.help.scan.allow"),
+      (y) =>
+        y
+          .option("webdav", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.scan-webdav"),
+          })
+          .option("recipients", {
+            type: "string",
+            requiresArg: true,
+            describe: say(language, "cli.option.scan-recipients"),
+          }),
+      run(async (context, { webdav, recipients }) => {
+        const body = defined({ cloudServers: splitList(webdav), recipients: splitList(recipients) });
+        const value =
+          Object.keys(body).length === 0
+            ? await context.client.call("GET /api/v1/scanning", {})
+            : await context.client.call("PUT /api/v1/scanning", { body });
+        const lines = [
+          say(context.language, "cli.scans-webdav", { list: value.cloudServers.join(", ") || "–" }),
+          say(context.language, "cli.scans-recipients", { list: value.recipients.join(", ") || "–" }),
+        ];
+        return { value, lines };
       }),
     );
 

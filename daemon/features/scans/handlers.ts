@@ -13,11 +13,19 @@ import { userNameOf } from "../../http/person-names.ts";
 import { deliveredScanName } from "./incomplete-scans.ts";
 import { buildKioskScanView, startKioskScan } from "./kiosk-scan.ts";
 import type { ScanAction } from "./personal-scans.ts";
+import { buildPreferencesView, saveCloudFolder, savePreferences } from "./preferences.ts";
 import type { routes, ScanView } from "./routes.ts";
 import { downloadScan } from "./scan-download.ts";
 import { removeScanner, saveScanner, saveScanning } from "./scan-setup.ts";
 import type { ScansContext } from "./service.ts";
-import { buildScanningView, isScanVisible, listVisibleScans, toScannerView, toScanView } from "./views.ts";
+import {
+  buildScanningView,
+  isScanVisible,
+  listVisibleScans,
+  toOwnScanView,
+  toScannerView,
+  toScanView,
+} from "./views.ts";
 
 export const handlers: Handlers<typeof routes, ScansContext> = {
   "GET /api/v1/scanning": (context) =>
@@ -69,13 +77,22 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
     return { done: true };
   },
 
+  "GET /api/v1/me/scanning": (context, { me }) => buildPreferencesView(context, me.id),
+
+  "PUT /api/v1/me/scanning": (context, call) => savePreferences(context, call, { choices: call.body }),
+
+  "PUT /api/v1/me/scanning/cloud": (context, call) => saveCloudFolder(context, call, call.body.folder),
+
+  "DELETE /api/v1/me/scanning/cloud": (context, call) => savePreferences(context, call, { cloud: "none" }),
+
   "GET /api/v1/me/scans": async (context, { me, browser }) => {
     const { scans, unclaimed } = await context.scans.personal.list(me.id, browser.shown("session"));
     return {
-      scans: scans.map(toScanView),
+      scans: scans.map(toOwnScanView),
       unclaimed: unclaimed.map(toScanView),
       targets: [...context.scans.targets(me.id)],
       mailBytes: context.accounting.query({ name: "scanning" }).mailBytes,
+      recipients: [...(context.accounting.query({ name: "scanning" }).recipients ?? [])],
     };
   },
 
@@ -91,7 +108,7 @@ export const handlers: Handlers<typeof routes, ScansContext> = {
   },
 
   "PUT /api/v1/me/scans/{scan}": (context, { body, ...call }) =>
-    applyScanAction(context, call, { act: "send", to: body.to }),
+    applyScanAction(context, call, { act: "send", ...body }),
 
   "POST /api/v1/me/scans/{scan}/claim": (context, call) => applyScanAction(context, call, { act: "claim" }),
 
@@ -136,7 +153,7 @@ async function applyScanAction(
   act: ScanAction,
 ): Promise<ScanView | Refusal> {
   const scan = await scans.personal.act(me.id, params.scan, act, browser.shown("session"));
-  return isRefusal(scan) ? scan : toScanView(scan);
+  return isRefusal(scan) ? scan : toOwnScanView(scan);
 }
 
 function findUserByLogin({ accounting }: Core, login: string): User | Refusal {

@@ -16,7 +16,7 @@ import { type Scans, unknownScan } from "./scans.ts";
 
 export type ScanAction =
   | { readonly act: "claim" | "keep" | "remove" }
-  | { readonly act: "send"; readonly to: ScanTarget };
+  | { readonly act: "send"; readonly to: ScanTarget; readonly address?: string };
 
 export interface UserScans {
   readonly scans: readonly Scan[];
@@ -143,7 +143,9 @@ export class PersonalScans {
   ): Promise<{ readonly scan: Scan; readonly document: AsyncIterable<Uint8Array> } | Refusal> {
     const scan = (await this.list(user, browserToken)).scans.find((each) => each.id === id);
     if (!scan || scan.arrived) return unknownScan(id);
-    if (this.#findOwnScan(user, id)) return { scan, document: this.#parts.scans.read(id) };
+    // The record is read anew, because the scan may have become a PDF while the other boxes were asked.
+    const local = this.#findOwnScan(user, id);
+    if (local) return { scan: local, document: this.#parts.scans.read(id) };
     for (const box of this.#reachableBoxes()) {
       const request = { query: { user, scan: id }, body: { shown: browserToken }, timeoutMs: peerTimeoutMs };
       const response = await this.#parts.others?.peers
@@ -187,7 +189,7 @@ export class PersonalScans {
       return scans.claimable(user).some((scan) => scan.id === id) ? scans.assign(id, user) : unknownScan(id);
     const scan = this.#findOwnScan(user, id);
     if (!scan) return unknownScan(id);
-    if (request.act === "send") return scans.send(id, request.to);
+    if (request.act === "send") return scans.send(id, request.to, request.address);
     if (request.act === "keep") return scans.keep(id);
     await scans.removeSoon(id);
     return scan;

@@ -3,6 +3,8 @@
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
 import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/scan.ts";
+import { maxAllowedDestinations } from "../../domain/scan-preferences.ts";
+import { recognitionStates } from "../../domain/scan-recognition.ts";
 import { offerView } from "../../http/schemas/offered-pages.ts";
 import { defineRoutes, note } from "../../http/route.ts";
 import {
@@ -16,6 +18,7 @@ import {
   version,
   maxSettingsBodyBytes,
 } from "../../http/schemas/shapes.ts";
+import { preferenceRoutes } from "./preference-routes.ts";
 
 const target = z.enum(scanTargets);
 
@@ -49,6 +52,11 @@ const scanningView = z
       })
       .exactOptional(),
     mailBytes: z.int(),
+    searchable: z.boolean(),
+    /** Whether this box has the programs for text recognition. */
+    canRecognize: z.boolean(),
+    cloudServers: z.array(z.string()),
+    recipients: z.array(z.string()),
     /** The address at which scanners reach this box by FTP. Absent if FTP is not configured. */
     ftp: z.string().exactOptional(),
     version,
@@ -70,6 +78,14 @@ const scanView = z
     to: target.exactOptional(),
     /** The recipient, if the scan is sent as an Internet fax. */
     faxTo: z.string().exactOptional(),
+    /** The other address that the scan is on its way to, and those that have got it. Only for its owner. */
+    mailTo: z.string().exactOptional(),
+    sentTo: z.array(z.string()).exactOptional(),
+    /** How far text recognition is, or why the scan stays as it came. */
+    recognition: z.enum(recognitionStates).exactOptional(),
+    textLayer: z
+      .object({ words: z.int(), droppedPages: z.int(), turnedPages: z.int(), pdfA: z.boolean() })
+      .exactOptional(),
     /** Why the delivery failed. `nextAt` is the time of the next attempt. */
     problem: z.enum(scanProblems).exactOptional(),
     nextAt: time.exactOptional(),
@@ -86,6 +102,7 @@ const scannerParams = z.object({
     .regex(namePattern)
     .transform((value) => value as ScannerName),
 });
+const allowList = z.array(z.string().trim().max(254)).max(maxAllowedDestinations).exactOptional();
 const optionalText = z.string().trim().max(253).exactOptional();
 
 const kioskScanView = z
@@ -119,6 +136,7 @@ const kioskScanView = z
 export type KioskScanView = z.output<typeof kioskScanView>;
 
 export const routes = defineRoutes({
+  ...preferenceRoutes,
   "GET /api/v1/scanning": {
     summary: { en: "Scanners, and where scans go", fr: "Les scanners, et où vont les numérisations" },
     subject: "terminals",
@@ -182,6 +200,11 @@ export const routes = defineRoutes({
         })
         .exactOptional(),
       mailBytes: z.int().min(100_000).max(50_000_000).exactOptional(),
+      searchable: z.boolean().exactOptional(),
+      cloudServers: allowList.meta(note("allowed WebDAV servers", "serveurs WebDAV autorisés")),
+      recipients: allowList.meta(
+        note("allowed mail domains and addresses", "domaines et adresses e-mail autorisés"),
+      ),
       version: version.exactOptional(),
     }),
     answer: scanningView,
@@ -302,6 +325,8 @@ export const routes = defineRoutes({
       /** The destinations that the signed-in user may choose. */
       targets: z.array(target),
       mailBytes: z.int(),
+      /** The mail domains and addresses to which scans may be sent. */
+      recipients: z.array(z.string()),
     }),
   },
   "GET /api/v1/me/scans/{scan}/document": {
@@ -318,8 +343,8 @@ export const routes = defineRoutes({
   },
   "PUT /api/v1/me/scans/{scan}": {
     summary: {
-      en: "Send a scan of mine to my mail address or my folder, or once more",
-      fr: "Envoyer une de mes numérisations à mon adresse e-mail ou dans mon dossier, ou l'envoyer à nouveau",
+      en: "Send a scan of mine by mail, to my folder or to my cloud, or once more",
+      fr: "Envoyer une de mes numérisations par e-mail, dans mon dossier ou dans mon cloud, ou l'envoyer à nouveau",
     },
     subject: "me",
     who: "person",
@@ -328,7 +353,14 @@ export const routes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     params,
-    body: z.strictObject({ to: target }),
+    body: z.strictObject({
+      to: target,
+      address: z
+        .email()
+        .max(254)
+        .exactOptional()
+        .meta(note("with mail: another recipient", "avec mail : un autre destinataire")),
+    }),
     answer: scanView,
   },
   "POST /api/v1/me/scans/{scan}/claim": {

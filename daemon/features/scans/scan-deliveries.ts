@@ -1,4 +1,4 @@
-// Delivers scans to their owners' folders or mailboxes, retrying until they arrive. If a failure concerns the
+// Delivers scans to their owners' folders, clouds or mailboxes, until they arrive. If a failure concerns the
 // whole file server, all deliveries to that server are paused. Otherwise a wrong password would be tried once
 // for every scan, which would lock the box's account on that server.
 import type { Accounting } from "../../accounting.ts";
@@ -11,6 +11,7 @@ import {
   type ScanFolder,
   type ScanProblem,
 } from "../../domain/scan.ts";
+import { isRecipientAllowed } from "../../domain/scan-preferences.ts";
 import { secondMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
@@ -20,6 +21,7 @@ import { deliverToFolder, type FolderFile, type FolderOutcome } from "../../runt
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { type Language, languageOf, say } from "../../words/index.ts";
+import { buildTrialFile, type CloudFolders } from "./cloud-folders.ts";
 import { deliveredScanName, describeCut } from "./incomplete-scans.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 
@@ -28,6 +30,7 @@ export interface ScanDeliveriesParts {
   readonly accounting: Pick<Accounting, "query">;
   readonly mailer: Pick<Mailer, "isSetUp" | "attempt">;
   readonly secrets: Pick<Secrets, "unseal">;
+  readonly clouds: Pick<CloudFolders, "deliver">;
   readonly language: () => Language;
   readonly clock: Clock;
   readonly log: Log;
@@ -35,6 +38,8 @@ export interface ScanDeliveriesParts {
 
 const pollIntervalMs = 2 * secondMs;
 const maxConcurrentDeliveries = 3;
+/** Clouds that hang leave room for the other destinations. */
+const maxCloudDeliveries = 2;
 /** Retry delays by number of attempts, capped so that a recovered server gets its scans within a minute. */
 const retryDelaysMs = [5, 10, 20, 40, 60].map((seconds) => seconds * secondMs);
 /** Longer retry delays for failures that an administrator has to fix. */
@@ -42,6 +47,10 @@ const longRetryDelaysMs: Readonly<Partial<Record<ScanProblem, number>>> = {
   "folder-password": 15 * 60 * secondMs,
   "folder-program": 10 * 60 * secondMs,
   "folder-off": 60 * secondMs,
+  "cloud-certificate": 15 * 60 * secondMs,
+  "cloud-full": 15 * 60 * secondMs,
+  "cloud-missing": 15 * 60 * secondMs,
+  "cloud-denied": 15 * 60 * secondMs,
 };
 /** Failures that affect the whole file server, not just one user's folder. */
 const serverProblems: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
@@ -60,6 +69,9 @@ export class ScanDeliveries {
   readonly #parts: ScanDeliveriesParts;
   readonly #task: ScheduledTask;
   readonly #running = new Map<ScanId, Promise<void>>();
+  /** The owners of the scans that are being written to a cloud. Each has one at a time. */
+  readonly #cloudOwners = new Set<Scan["owner"]>();
+  readonly #closing = new AbortController();
   /** The file servers that failed. Nothing is sent there before `until`, unless the scan settings change. */
   readonly #halts = new Map<string, { readonly until: number; readonly version: number | undefined }>();
 
@@ -74,20 +86,13 @@ export class ScanDeliveries {
 
   async close(): Promise<void> {
     await this.#task.stop();
+    this.#closing.abort();
     await Promise.all(this.#running.values());
   }
 
   /** Tests delivery by writing a small file to a user's folder and leaving it there. */
   async trial(user: User, folder: ScanFolder): Promise<FolderOutcome> {
-    const text = Buffer.from(`${say(this.#parts.language(), "scan.trial.text")}\n`);
-    const outcome = await this.#toFolder(folder, user, {
-      name: say(this.#parts.language(), "scan.trial.name"),
-      id: "trial",
-      bytes: text.length,
-      open: async function* () {
-        yield text;
-      },
-    });
+    const outcome = await this.#toFolder(folder, user, buildTrialFile(this.#parts.language()));
     if ("name" in outcome) this.#halts.clear();
     return outcome;
   }
@@ -99,15 +104,19 @@ export class ScanDeliveries {
       .filter(
         ({ id, arrived, leavingSince }) => !arrived && leavingSince === undefined && !this.#running.has(id),
       )
-      .filter(({ nextAt }) => nextAt !== undefined && nextAt <= now)
+      .filter(({ nextAt, recognition }) => nextAt !== undefined && nextAt <= now && recognition !== "waiting")
       .toReversed();
     for (const scan of due) {
       if (this.#running.size >= maxConcurrentDeliveries) return;
       if (scan.to === "folder" && this.#isHalted(scan)) continue;
+      if (scan.to === "cloud") {
+        if (this.#cloudOwners.size >= maxCloudDeliveries || this.#cloudOwners.has(scan.owner)) continue;
+        this.#cloudOwners.add(scan.owner);
+      }
       const run = this.#deliver(scan)
         .catch((error: unknown) =>
           this.#recordFailure(scan, {
-            problem: `${scan.to === "folder" ? "folder" : "mail"}-failed`,
+            problem: `${scan.to === "folder" || scan.to === "cloud" ? scan.to : "mail"}-failed`,
             told: String(error),
           }),
         )
@@ -116,6 +125,7 @@ export class ScanDeliveries {
         )
         .finally(() => {
           this.#running.delete(scan.id);
+          if (scan.to === "cloud") this.#cloudOwners.delete(scan.owner);
           this.soon();
         });
       this.#running.set(scan.id, run);
@@ -145,12 +155,27 @@ export class ScanDeliveries {
     const user = scan.owner && accounting.query({ name: "user", id: scan.owner });
     if (!user || scan.to === "portal") return void (await store.change(scan.id, { nextAt: undefined }));
     const outcome =
-      scan.to === "folder" ? await this.#deliverAsFile(scan, user) : await this.#deliverAsMail(scan, user);
+      scan.to === "folder" || scan.to === "cloud"
+        ? await this.#deliverAsFile(scan, user)
+        : await this.#deliverAsMail(scan, user);
     if ("problem" in outcome) return this.#recordFailure(scan, outcome);
     if (scan.to === "folder")
       for (const server of [everyServer, this.#serverOf(scan)]) this.#halts.delete(server);
-    await store.arrived(scan.id, outcome.name);
+    const isRedirected = this.#isRedirected(scan);
+    // The owner keeps a scan that went to somebody else, since the address may have been mistyped.
+    if (scan.mailTo !== undefined)
+      await store.change(scan.id, {
+        sentTo: [...(scan.sentTo ?? []), scan.mailTo],
+        ...(isRedirected ? {} : { to: "portal", mailTo: undefined, nextAt: undefined, problem: undefined }),
+      });
+    else if (!isRedirected) await store.arrived(scan.id, outcome.name);
     log.info("a scan was delivered", { scan: scan.id, to: scan.to, bytes: scan.bytes });
+  }
+
+  /** Says whether the owner has chosen another destination since this delivery began. */
+  #isRedirected({ id, to, mailTo }: Scan): boolean {
+    const current = this.#parts.store.get(id);
+    return current?.to !== to || current?.mailTo !== mailTo;
   }
 
   async #recordFailure(scan: Scan, { problem, told }: Failure): Promise<void> {
@@ -165,11 +190,12 @@ export class ScanDeliveries {
     const isServerWide = serverProblems.has(problem) && !isOwnQuota;
     const server = problem === "folder-away" ? this.#serverOf(scan) : everyServer;
     if (isServerWide) this.#halts.set(server, { until, version });
-    await store.change(id, {
-      problem,
-      tries: tries + 1,
-      nextAt: isPermanentScanProblem(problem) ? undefined : until,
-    });
+    if (!this.#isRedirected(scan))
+      await store.change(id, {
+        problem,
+        tries: tries + 1,
+        nextAt: isPermanentScanProblem(problem) ? undefined : until,
+      });
     // After a server-wide failure, show the same problem on all scans waiting for that server.
     if (!isServerWide) return;
     for (const other of store.list())
@@ -187,15 +213,12 @@ export class ScanDeliveries {
   }
 
   async #deliverAsFile(scan: Scan, user: User): Promise<FolderOutcome> {
-    const { folder } = this.#parts.accounting.query({ name: "scanning" });
-    if (!folder) return { problem: "folder-off", told: "" };
+    const { accounting, store, clouds } = this.#parts;
     const name = deliveredScanName(scan, this.#languageOf(user));
-    return this.#toFolder(folder, user, {
-      name,
-      id: scan.id,
-      bytes: scan.bytes,
-      open: () => this.#parts.store.read(scan.id),
-    });
+    const file = { name, id: scan.id, bytes: scan.bytes, open: () => store.read(scan.id) };
+    if (scan.to === "cloud") return clouds.deliver(user.id, file, this.#closing.signal);
+    const { folder } = accounting.query({ name: "scanning" });
+    return folder ? this.#toFolder(folder, user, file) : { problem: "folder-off", told: "" };
   }
 
   async #toFolder(folder: ScanFolder, user: User, file: FolderFile): Promise<FolderOutcome> {
@@ -211,7 +234,10 @@ export class ScanDeliveries {
     const { accounting, mailer, store } = this.#parts;
     if (!mailer.isSetUp) return { problem: "mail-off", told: "" };
     const faxTo = scan.to === "fax" ? scan.faxTo : undefined;
-    const to = faxTo ?? user.email;
+    const { mailTo } = scan;
+    if (mailTo !== undefined && !isRecipientAllowed(accounting.query({ name: "scanning" }), mailTo))
+      return { problem: "recipient-denied", told: "" };
+    const to = faxTo ?? mailTo ?? user.email;
     if (!to) return { problem: "mail-missing", told: "" };
     if (scan.bytes > accounting.query({ name: "scanning" }).mailBytes)
       return { problem: "mail-large", told: "" };
@@ -219,7 +245,11 @@ export class ScanDeliveries {
     for await (const piece of store.read(scan.id)) pieces.push(piece);
     const language = this.#languageOf(user);
     const name = deliveredScanName(scan, language);
-    const text = [say(language, "scan.mail.text"), describeCut(scan, language)]
+    const opening =
+      mailTo === undefined
+        ? say(language, "scan.mail.text")
+        : say(language, "scan.mail.from", { name: user.name, login: user.login });
+    const text = [opening, describeCut(scan, language), describeRecognition(scan, language)]
       .filter((line) => line !== undefined)
       .join("\n\n");
     // A fax contains only its TIFF, because a fax machine would print or reject a text body.
@@ -230,11 +260,21 @@ export class ScanDeliveries {
       to,
       language,
       subject: name,
+      ...(mailTo !== undefined && user.email ? { replyTo: user.email } : {}),
       ...texts,
       attachments: [{ name, type: scan.format, data: Buffer.concat(pieces).toString("base64") }],
     });
     if (!failure) return { name: to };
+    if (failure.isFinal && mailTo !== undefined) return { problem: "recipient-refused", told: failure.told };
     const finalProblem = faxTo === undefined ? "mail-missing" : "fax-refused";
     return { problem: failure.isFinal ? finalProblem : "mail-failed", told: failure.told };
   }
+}
+
+/** Tells the reader of a mail that its scan cannot be searched, or that it lacks blank pages. */
+function describeRecognition({ recognition, textLayer }: Scan, language: Language): string | undefined {
+  if (textLayer?.droppedPages) return say(language, "scan.text.dropped", { n: textLayer.droppedPages });
+  return recognition === undefined || recognition === "done" || recognition === "own-text"
+    ? undefined
+    : say(language, `scan.recognition.${recognition}`);
 }

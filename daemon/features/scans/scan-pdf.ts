@@ -1,6 +1,6 @@
 // Streams scanned pages into one PDF as they arrive, holding at most two pages in memory.
 import { readJpegPicture } from "../../printing/documents/convert/jpeg-pdf.ts";
-import { buildPlacementMatrix } from "../../printing/documents/convert/orientation.ts";
+import { buildPlacementMatrix, isOnItsSide } from "../../printing/documents/convert/orientation.ts";
 import { type PicturePage, writePicturesPdf } from "../../printing/documents/convert/pictures-pdf.ts";
 import { ScanCutOff } from "./incomplete-scans.ts";
 
@@ -37,7 +37,8 @@ function moveHeightToHeader(jpeg: Buffer): void {
   }
 }
 
-function toPicturePage(bytes: Uint8Array): PicturePage {
+/** Makes a page of a JPEG, at the size that it was scanned from. Throws if it is incomplete. */
+export function toPicturePage(bytes: Uint8Array): PicturePage {
   const jpeg = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   if (jpeg.lastIndexOf(endOfImage) <= jpeg.lastIndexOf(startOfScan))
     throw new Error("a scanned page has no end");
@@ -46,8 +47,8 @@ function toPicturePage(bytes: Uint8Array): PicturePage {
   if (!picture) throw new Error("a scanned page is no JPEG");
   const { width, height, stream, orientation = 1 } = picture;
   const scale = pointsPerInch / dpiOf(jpeg);
-  const wide = width * scale;
-  const high = height * scale;
+  const wide = (isOnItsSide(orientation) ? height : width) * scale;
+  const high = (isOnItsSide(orientation) ? width : height) * scale;
   const about = `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/BitsPerComponent 8${stream.about}`;
   return {
     picture: { about, bytes: stream.bytes },

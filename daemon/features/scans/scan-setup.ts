@@ -15,6 +15,7 @@ import {
 } from "../../domain/scan.ts";
 import type { Call } from "../../http/handler.ts";
 import type { routes } from "./routes.ts";
+import { parseCloudServers, parseRecipients } from "./typed-destinations.ts";
 import { refuseWithoutSecret } from "../../domain/secret-destination.ts";
 
 type ScanningSettings = Call<(typeof routes)["PUT /api/v1/scanning"]>["body"];
@@ -30,7 +31,11 @@ export async function saveScanning(
   const folderNow = folder ? mergeFolderSettings(core, before, folder) : before;
   if (folder?.password === undefined && wouldLeakPassword(before, folderNow))
     return refuseWithoutSecret("password");
-  const scanning = { ...current, ...changes, ...defined({ folder: folderNow }) };
+  const cloudServers = changes.cloudServers && parseCloudServers(changes.cloudServers);
+  if (isRefusal(cloudServers)) return cloudServers;
+  const recipients = changes.recipients && parseRecipients(changes.recipients);
+  if (isRefusal(recipients)) return recipients;
+  const scanning = { ...current, ...changes, ...defined({ folder: folderNow, cloudServers, recipients }) };
   return core.accounting.execute({
     name: "set-scanning",
     by,

@@ -2,12 +2,13 @@
 // are encrypted.
 import { createSecretKey, hkdfSync, type KeyObject } from "node:crypto";
 import { type FileHandle, open, readdir, readFile, statfs } from "node:fs/promises";
-import { join } from "node:path";
+import { join, parse } from "node:path";
 import { defined } from "../../domain/defined.ts";
 import type { DocumentFormat } from "../../domain/document.ts";
 import type { JobId, ScanId, ScannerName, UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { CutReason, ScanProblem, ScanTarget } from "../../domain/scan.ts";
+import type { RecognitionState, TextLayerFacts } from "../../domain/scan-recognition.ts";
 import { destroyFile } from "../../printing/spool/disk.ts";
 import { deriveSpoolKeys, type SpoolKeys, sealRecord, unseal } from "../../printing/spool/format.ts";
 import { readDocument } from "../../printing/spool/reader.ts";
@@ -39,6 +40,15 @@ export interface Scan {
   readonly to?: ScanTarget | "fax";
   /** The recipient, if the scanner sent this as an Internet fax. */
   readonly faxTo?: string;
+  /** The recipient, while the scan is on its way by mail to somebody other than its owner. */
+  readonly mailTo?: string;
+  /** The other addresses that have got the scan. */
+  readonly sentTo?: readonly string[];
+  /** Absent if nobody wanted the text recognised. A scan is not delivered while it is `waiting`. */
+  readonly recognition?: RecognitionState;
+  readonly recognitionStarts?: number;
+  /** Set once the searchable PDF has replaced the scanner's file. `pages` still counts all scanned pages. */
+  readonly textLayer?: TextLayerFacts;
   /** Set if the scan was started at a terminal rather than at the scanner's own panel. */
   readonly isFromTerminal?: true;
   /**
@@ -69,6 +79,17 @@ export interface ArrivingScan {
   abort(): Promise<void>;
 }
 
+/** The searchable PDF of a scan, while it is being written. */
+export interface ArrivingSearchable extends Omit<ArrivingScan, "end"> {
+  /** Makes it the scan's document, and destroys the scanner's file. */
+  end(about: Required<Pick<Scan, "name" | "pages" | "textLayer">>): Promise<void>;
+}
+
+interface DocumentWriter extends Omit<ArrivingScan, "end"> {
+  /** Resolves with the document's size once it is on disk. */
+  end(format: DocumentFormat): Promise<number>;
+}
+
 export interface ScanStoreParts {
   /** The store's own folder inside the data directory. */
   readonly directory: string;
@@ -84,6 +105,8 @@ export interface ScanStoreParts {
 }
 
 const documentSuffix = ".scan";
+const searchableSuffix = ".searchable";
+const documentSuffixes = [documentSuffix, searchableSuffix];
 const recordSuffix = ".about";
 /** Encrypted data is buffered up to this size before being written. */
 const writeBufferBytes = 1024 * 1024;
@@ -141,15 +164,48 @@ export class ScanStore {
 
   /** Streams a scan's document. Throws a data-damaged Fault if it is corrupt. */
   read(id: ScanId): AsyncIterable<Uint8Array> {
-    return readDocument(this.#path(id, documentSuffix), asJob(id), this.#keys);
+    return readDocument(this.#path(id, suffixOf(this.get(id))), asJob(id), this.#keys);
   }
 
   async begin(): Promise<ArrivingScan> {
     const { clock, random } = this.#parts;
     const at = clock.now();
     const id = uuidv7(at, random) as ScanId;
-    const path = this.#path(id, documentSuffix);
-    const sealing = new SpoolFileSealer(this.#keys, random).begin({
+    const writer = await this.#createDocument(id, documentSuffix);
+    return {
+      ...writer,
+      end: async (format, about) => {
+        const scan: Scan = { ...about, id, at, format, bytes: await writer.end(format) };
+        // Writing the record commits the scan; a document without one is deleted at the next start.
+        await this.#saveRecord(scan);
+        return scan;
+      },
+    };
+  }
+
+  /** Writes a second document beside a scan's own. The record says which counts, so a crash leaves one whole. */
+  async beginSearchable(id: ScanId): Promise<ArrivingSearchable> {
+    const format = "application/pdf";
+    const writer = await this.#createDocument(id, searchableSuffix);
+    let mayBeRecorded = false;
+    return {
+      write: writer.write,
+      end: async (about) => {
+        const bytes = await writer.end(format);
+        await syncDirectory(this.#parts.directory);
+        mayBeRecorded = true;
+        const scan = await this.change(id, { ...about, format, bytes, recognition: "done" });
+        if (scan && !scan.arrived) await destroyFile(this.#path(id, documentSuffix));
+        else await this.#destroyDocuments(id);
+      },
+      // After a failed write of the record, only the next start can tell which document counts.
+      abort: async () => (mayBeRecorded ? undefined : writer.abort()),
+    };
+  }
+
+  async #createDocument(id: ScanId, suffix: string): Promise<DocumentWriter> {
+    const path = this.#path(id, suffix);
+    const sealing = new SpoolFileSealer(this.#keys, this.#parts.random).begin({
       id: asJob(id),
       person: "0".repeat(16),
       job: "{}",
@@ -173,16 +229,13 @@ export class ScanStore {
         if (sealing.waitingBytes >= writeBufferBytes) await flush();
         return undefined;
       },
-      end: async (format, about) => {
+      end: async (format) => {
         const document = sealing.end(format);
         await flush();
         await file.sync();
         await file.close();
-        const scan: Scan = { ...about, id, at, format, bytes: document.bytes };
         releaseBytes();
-        // Writing the record commits the scan; a document without one is deleted at the next start.
-        await this.#saveRecord(scan);
-        return scan;
+        return document.bytes;
       },
       abort: async () => {
         releaseBytes();
@@ -213,7 +266,7 @@ export class ScanStore {
       nextAt: undefined,
       problem: undefined,
     });
-    await destroyFile(this.#path(id, documentSuffix));
+    await this.#destroyDocuments(id);
   }
 
   destroy(id: ScanId): Promise<void> {
@@ -239,13 +292,17 @@ export class ScanStore {
         ...defined({ pages, owner, faxTo, isFromTerminal, problem }),
         isGone: true,
       });
-      await destroyFile(this.#path(id, documentSuffix));
+      await this.#destroyDocuments(id);
     });
+  }
+
+  async #destroyDocuments(id: ScanId): Promise<void> {
+    for (const suffix of documentSuffixes) await destroyFile(this.#path(id, suffix));
   }
 
   async #deleteFiles(id: ScanId): Promise<void> {
     this.#scans.delete(id);
-    await destroyFile(this.#path(id, documentSuffix));
+    await this.#destroyDocuments(id);
     await destroyFile(this.#path(id, recordSuffix));
   }
 
@@ -305,15 +362,16 @@ export class ScanStore {
         log.error("a scan cannot be opened", { file: name });
       }
     }
-    for (const name of names.filter((each) => each.endsWith(documentSuffix)))
-      if (
-        !this.get(name.slice(0, -documentSuffix.length)) &&
-        !unopened.has(name.replace(documentSuffix, recordSuffix))
-      )
-        await destroyFile(join(directory, name));
+    for (const { base, name: id, ext } of names.map((name) => parse(name))) {
+      const scan = this.get(id);
+      const isNeeded = scan ? !scan.arrived && ext === suffixOf(scan) : unopened.has(`${id}${recordSuffix}`);
+      if (documentSuffixes.includes(ext) && !isNeeded) await destroyFile(join(directory, base));
+    }
     await syncDirectory(directory);
   }
 }
+
+const suffixOf = (scan: Scan | undefined): string => (scan?.textLayer ? searchableSuffix : documentSuffix);
 
 const isUnbooked = ({ isBooked, isHeld, owner, pages = 0 }: Scan): boolean =>
   !isBooked && !isHeld && owner !== undefined && pages > 0;

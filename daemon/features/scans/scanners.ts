@@ -10,6 +10,7 @@ import {
   type Scanner,
   type ScanTarget,
 } from "../../domain/scan.ts";
+import { defaultScanPreferences, type ScanPreferences } from "../../domain/scan-preferences.ts";
 import { counterSupportOf } from "../copiers/index.ts";
 
 type State = Pick<Accounting, "query">;
@@ -73,17 +74,20 @@ export function allowedScanTargets(accounting: State, user: UserId, scanner?: st
     accounting.query({ name: "rights", groups, printer: machine }),
     groups,
     machine,
+    scanPreferencesOf(accounting, user).cloud !== undefined,
   );
 }
 
 /** Returns a user's default scan destination, or undefined if they may not scan. */
-export const defaultScanTarget = (
-  accounting: State,
-  user: UserId,
-  scanner?: string,
-): ScanTarget | undefined =>
-  chooseDefaultScanTarget(
+export function defaultScanTarget(accounting: State, user: UserId, scanner?: string): ScanTarget | undefined {
+  const allowed = allowedScanTargets(accounting, user, scanner);
+  if (allowed.includes("cloud") && scanPreferencesOf(accounting, user).prefersCloud) return "cloud";
+  return chooseDefaultScanTarget(
     accounting.query({ name: "scanning" }),
-    allowedScanTargets(accounting, user, scanner),
+    allowed,
     groupsOfUser(accounting, user),
   );
+}
+
+export const scanPreferencesOf = (accounting: State, user: UserId): ScanPreferences =>
+  accounting.query({ name: "scan-preferences", user }) ?? defaultScanPreferences;

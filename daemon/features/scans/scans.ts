@@ -6,6 +6,7 @@ import type { DocumentFacts, DocumentFormat } from "../../domain/document.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type CutReason, rightByScanTarget, type Scanner, type ScanTarget } from "../../domain/scan.ts";
+import { isRecipientAllowed, maxScanRecipients } from "../../domain/scan-preferences.ts";
 import { dayMs, minuteMs } from "../../domain/time-units.ts";
 import type { HoldTimes } from "../../printing/jobs/held-time-counter.ts";
 import type { Clock } from "../../runtime/clock.ts";
@@ -13,12 +14,13 @@ import type { Log } from "../../runtime/log.ts";
 import { toSafeFileName } from "../../runtime/outgoing/smb-client.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
+import { RecognitionQueue, type RecognitionQueueParts } from "./recognition-queue.ts";
 import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { allowedScanTargets, defaultScanTarget, listScanners } from "./scanners.ts";
 
-export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting"> {
+export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting">, RecognitionQueueParts {
   readonly store: ScanStore;
   readonly accounting: Pick<Accounting, "query">;
   readonly visits: Pick<TerminalSessionLog, "lately" | "follow">;
@@ -87,6 +89,7 @@ const undoMs = 10_000;
 export class Scans {
   readonly #parts: ScansParts;
   readonly #deliveries: ScanDeliveries;
+  readonly #recognition: RecognitionQueue;
   readonly #upkeep: ScheduledTask;
   readonly #unfollow: () => void;
   readonly #followers = new Set<() => void>();
@@ -101,6 +104,7 @@ export class Scans {
   constructor(parts: ScansParts) {
     this.#parts = parts;
     this.#deliveries = new ScanDeliveries(parts);
+    this.#recognition = new RecognitionQueue(parts, () => this.#deliveries.soon());
     this.#upkeep = runEvery(minuteMs, "old scans", () => this.#deleteExpired(), parts);
     this.#unfollow = parts.visits.follow((terminal, user) => void this.#offerRecentScans(terminal, user));
     void this.#upkeep.runNow();
@@ -110,7 +114,12 @@ export class Scans {
   async close(): Promise<void> {
     this.#unfollow();
     this.#closing.abort();
-    await Promise.all([this.#resumed, this.#upkeep.stop(), this.#deliveries.close()]);
+    await Promise.all([
+      this.#resumed,
+      this.#upkeep.stop(),
+      this.#recognition.close(),
+      this.#deliveries.close(),
+    ]);
     await this.#countAges(true);
   }
 
@@ -241,22 +250,27 @@ export class Scans {
   async assign(id: ScanId, user: UserId): Promise<Scan | Refusal> {
     const scan = this.#parts.store.get(id);
     if (!scan || scan.owner !== undefined) return unknownScan(id);
-    const owned = await this.#parts.store.change(id, { owner: user });
+    const queued = this.#provisional.has(id) ? {} : this.#recognition.plan(scan, user);
+    const owned = await this.#parts.store.change(id, { owner: user, ...queued });
     if (owned && !this.#provisional.has(id)) await this.#planDelivery(owned);
     this.#notify();
     return this.#parts.store.get(id) ?? unknownScan(id);
   }
 
-  /** Sends a scan again, or to another destination. */
-  async send(id: ScanId, to: ScanTarget): Promise<Scan | Refusal> {
+  /** Sends a scan again, or to another destination. With `mailTo`, a mail goes there instead of to the owner. */
+  async send(id: ScanId, to: ScanTarget, mailTo?: string): Promise<Scan | Refusal> {
     const { store, clock } = this.#parts;
     const scan = store.get(id);
     if (!scan?.owner || scan.arrived) return unknownScan(id);
     if (!this.targets(scan.owner, scan.scanner).includes(to))
       return refuse("right-missing", { function: rightByScanTarget[to], name: scan.scanner });
+    const refusal = mailTo === undefined ? undefined : this.#checkRecipient(scan, to, mailTo);
+    if (refusal) return refusal;
     if (this.#provisional.has(id)) await this.#confirmForOwner(id);
     const sent = await store.change(id, {
+      ...this.#recognition.plan(store.get(id) ?? scan),
       to,
+      mailTo,
       problem: undefined,
       tries: 0,
       nextAt: to === "portal" ? undefined : clock.now(),
@@ -311,7 +325,23 @@ export class Scans {
     await this.confirm(id);
   }
 
+  #checkRecipient(
+    { sentTo = [], nextAt, problem }: Scan,
+    to: ScanTarget,
+    address: string,
+  ): Refusal | undefined {
+    if (to !== "mail" || !isRecipientAllowed(this.#parts.accounting.query({ name: "scanning" }), address))
+      return refuse("scan-not-delivered", { detail: "recipient-denied" });
+    // A scan has one destination at a time, and the earlier one must not be dropped unnoticed.
+    if (nextAt !== undefined && problem === undefined)
+      return refuse("scan-not-delivered", { detail: "scan-under-way" });
+    return sentTo.length < maxScanRecipients
+      ? undefined
+      : refuse("scan-not-delivered", { detail: "recipient-count" });
+  }
+
   #notify(): void {
+    this.#recognition.soon();
     for (const changed of this.#followers) changed();
   }
 
@@ -335,7 +365,13 @@ export class Scans {
     try {
       const found = scan.pages === undefined ? await this.#count(scan) : {};
       if (this.#closing.signal.aborted) return;
-      const counted = await this.#parts.store.change(scan.id, { ...found, isHeld: undefined });
+      const current = this.#parts.store.get(scan.id) ?? scan;
+      const counted = await this.#parts.store.change(scan.id, {
+        // A late count may have seen the searchable PDF, without the blank pages.
+        ...(current.textLayer ? {} : found),
+        ...this.#recognition.plan({ ...current, ...found }),
+        isHeld: undefined,
+      });
       if (counted && isUnplanned(counted)) await this.#planDelivery(counted);
       this.#notify();
     } catch (error) {

@@ -18,13 +18,16 @@ import type { Printing } from "../../printing/start.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
+import type { HttpClient } from "../../runtime/outgoing/http-client.ts";
 import type { Random } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { Shutdown } from "../../runtime/shutdown.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import { say } from "../../words/index.ts";
+import { CloudFolders } from "./cloud-folders.ts";
 import { startFtpListener } from "./ftp-listener.ts";
 import { PersonalScans, type PersonalScansParts } from "./personal-scans.ts";
+import { findRecognizer } from "./recognition/recognition-process.ts";
 import { ScanBookings } from "./scan-charging.ts";
 import { ScanStore } from "./scan-store.ts";
 import { listScanners } from "./scanners.ts";
@@ -37,7 +40,8 @@ export interface ScansStart {
   readonly accounting: Accounting;
   readonly secrets: Pick<Secrets, "boxKey" | "unseal" | "verifySecret">;
   readonly mailer: Pick<Mailer, "isSetUp" | "attempt">;
-  readonly printing: Pick<Printing, "inspect" | "guard" | "spool">;
+  readonly printing: Pick<Printing, "inspect" | "guard" | "spool" | "releases">;
+  readonly http: HttpClient;
   readonly visits: TerminalSessionLog;
   readonly stay: (terminal: TerminalName) => void;
   readonly box: BoxId;
@@ -68,8 +72,13 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
       keepFreeBytes: config.spool.keepFreeBytes,
     },
   });
+  const recognizer = await findRecognizer();
+  const clouds = new CloudFolders({ ...parts, nextcloud: () => config.clouds.nextcloud });
   const scans = new Scans({
     ...parts,
+    recognizer,
+    clouds,
+    printingIdle: () => printing.releases.idle(),
     store,
     log,
     inspect: printing.inspect,
@@ -103,6 +112,8 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
   const port = await startFtpIfConfigured(parts, scans, log);
   return Object.assign(scans, {
     terminal,
+    clouds,
+    canRecognize: recognizer !== undefined,
     personal: new PersonalScans({ ...parts, scans, log }),
     signedIn: (name: TerminalName) => visits.now(name),
     scannerAt,
@@ -156,6 +167,9 @@ async function hasAddress({ address: configuredHost }: Scanner, address: string)
 
 export interface Scanning
   extends Pick<Scans, "all" | "targets" | "assign" | "remove" | "trial" | "take" | "usersAt"> {
+  /** Whether this box has the programs and the sandbox for text recognition. */
+  readonly canRecognize: boolean;
+  readonly clouds: Pick<CloudFolders, "nextcloudAccessOf" | "trial">;
   /** Access to a user's own scans, across all boxes. */
   readonly personal: Pick<PersonalScans, "list" | "act" | "read">;
   /** Scans that were started at terminals. */

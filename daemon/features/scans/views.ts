@@ -34,7 +34,17 @@ export const toScannerView = ({ ftpHash, ...scanner }: Scanner): ScannerView => 
 
 export function buildScanningView(
   { scans }: ScansContext,
-  { scanners, to, groups = {}, folder, mailBytes, version = 0 }: Scanning,
+  {
+    scanners,
+    to,
+    groups = {},
+    folder,
+    mailBytes,
+    version = 0,
+    searchable = false,
+    cloudServers = [],
+    recipients = [],
+  }: Scanning,
 ): ScanningView {
   return {
     scanners: scanners.map(toScannerView),
@@ -42,6 +52,10 @@ export function buildScanningView(
     groups,
     mailBytes,
     version,
+    searchable,
+    canRecognize: scans.canRecognize,
+    cloudServers: [...cloudServers],
+    recipients: [...recipients],
     ...(folder
       ? {
           folder: {
@@ -70,6 +84,8 @@ export function toScanView({
   problem,
   nextAt,
   arrived,
+  recognition,
+  textLayer,
 }: Scan): ScanView {
   return {
     id,
@@ -77,8 +93,14 @@ export function toScanView({
     scanner,
     at,
     bytes,
-    ...defined({ pages, cut: isCut, cutReason }),
+    ...defined({ pages, cut: isCut, cutReason, recognition, textLayer }),
     ...(to === "fax" ? defined({ faxTo }) : defined({ to })),
     ...(arrived ? { arrivedAt: arrived.at } : defined({ problem, nextAt })),
   };
 }
+
+/** Adds whom the scan was mailed to, which operators do not see. */
+export const toOwnScanView = (scan: Scan): ScanView => ({
+  ...toScanView(scan),
+  ...defined({ mailTo: scan.mailTo, sentTo: scan.sentTo && [...scan.sentTo] }),
+});

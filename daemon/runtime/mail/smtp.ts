@@ -10,6 +10,7 @@ import { isAboutOneMail, MailError, type MailFailure, type MailProblem } from ".
 
 export interface Mail {
   readonly to: string;
+  readonly replyTo?: string;
   readonly subject: string;
   readonly text: string;
   /** The HTML body. Generated from `text` if absent. */
@@ -37,7 +38,7 @@ const connectMs = 5_000;
 export function deliverMail(
   server: MailServer,
   tokens: MailTokens,
-  { to, subject, text, html, language, attachments = [] }: Mail,
+  { to, replyTo, subject, text, html, language, attachments = [] }: Mail,
   id: string,
   establishment?: Letterhead,
 ): Promise<MailFailure | undefined> {
@@ -49,6 +50,7 @@ export function deliverMail(
     transport.sendMail({
       from: letterhead ? { name: letterhead.name, address: server.sender } : server.sender,
       to: { name: "", address: to },
+      ...(replyTo ? { replyTo: { name: "", address: replyTo } } : {}),
       subject,
       ...(letterhead ? addLetterhead(body, letterhead) : body),
       messageId: `<${id}@${domainOf(server.sender)}>`,

@@ -2,6 +2,7 @@
 // services, certificate orders and updates. Each request has a connection of its own, a checked address, and
 // limits of time and size.
 import type { LookupFunction } from "node:net";
+import type { Readable } from "node:stream";
 import { getCACertificates } from "node:tls";
 import type { Dispatcher } from "undici";
 import type { Clock } from "../clock.ts";
@@ -13,6 +14,9 @@ export interface HttpRequest {
   readonly method: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;
+  /** A body that is too large for memory. The caller sets Content-Length. */
+  readonly stream?: Readable;
+  readonly signal?: AbortSignal | undefined;
   /**
    * For `send`, the limit for the whole exchange. For `open`, the limit until the response starts and for
    * each pause in its body. Defaults to ten seconds.
@@ -70,6 +74,9 @@ export function createHttpClient(parts: HttpClientParts): HttpClient {
     action: (signal: AbortSignal) => Promise<T>,
   ): Promise<T> => {
     const deadline = new AbortController();
+    request.signal?.throwIfAborted();
+    const abort = (): void => deadline.abort(request.signal?.reason);
+    request.signal?.addEventListener("abort", abort);
     const expired = new Promise<never>((_, reject) =>
       deadline.signal.addEventListener("abort", () => reject(deadline.signal.reason)),
     );
@@ -77,7 +84,10 @@ export function createHttpClient(parts: HttpClientParts): HttpClient {
       deadline.abort(errorWith("ETIMEDOUT", "the server does not answer in time")),
     );
     // Race against the deadline too, because a DNS lookup cannot be aborted.
-    return Promise.race([action(deadline.signal), expired]).finally(cancel);
+    return Promise.race([action(deadline.signal), expired]).finally(() => {
+      cancel();
+      request.signal?.removeEventListener("abort", abort);
+    });
   };
   return {
     open: (address, request) =>
@@ -156,7 +166,7 @@ async function exchange(
       path: `${url.pathname}${url.search}`,
       method: request.method,
       headers: { "user-agent": "Quoin", ...credentialsOf(url), ...request.headers },
-      body: request.body ?? null,
+      body: request.stream ?? request.body ?? null,
       // Asks for `Connection: close`.
       reset: true,
       headersTimeout: 0,

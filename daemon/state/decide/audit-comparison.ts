@@ -148,7 +148,12 @@ const comparisons: { readonly [Act in AuditAct]?: Comparison } = {
     subtitle,
     logo: logo && `${logo.width} × ${logo.height} (${logo.hash.slice(0, 6)})`,
   })),
-  "scans set": compare("/q/scanning", ({ to }) => ({ scansTo: to })),
+  "scans set": compare("/q/scanning", ({ to, searchable, cloudServers, recipients }) => ({
+    scansTo: to,
+    scansSearchable: searchable,
+    scanServers: cloudServers,
+    scanRecipients: recipients,
+  })),
   "retention changed": compare("/q/retention", ({ titles, history, log, money, backups }) => ({
     keepTitles: titles,
     keepHistory: history,

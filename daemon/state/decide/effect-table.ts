@@ -142,6 +142,7 @@ const effectReaders: { readonly [P in Prefix]: EffectReader<Records[P]> | "none"
   "/q/voucher-batch/": "none",
   "/q/print-room": "none",
   "/q/scanning": "none",
+  "/q/scan-preferences/": "none",
   "/q/order/": "none",
   "/q/notices": "none",
   "/q/retention": "none",

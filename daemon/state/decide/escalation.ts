@@ -99,7 +99,12 @@ const commandChecks: { readonly [N in Command["name"]]?: CommandCheck<Command<N>
     const before = earlier.get(keys.scanning) ?? noScanning;
     const after = { ...before, ...scanning, folder: scanning.folder };
     const isKept = (["to", "folder"] as const).every((field) => isEqual(before[field], after[field]));
-    return isKept && isEqual(before.groups ?? {}, after.groups ?? {}) ? undefined : notAllowed;
+    const areListsKept = (["cloudServers", "recipients"] as const).every((field) =>
+      isEqual(before[field] ?? [], after[field] ?? []),
+    );
+    return isKept && areListsKept && isEqual(before.groups ?? {}, after.groups ?? {})
+      ? undefined
+      : notAllowed;
   },
   "set-printer": ({ printer, groups }, earlier) =>
     groups !== undefined && wouldWidenRights(earlier, printer, groups)

@@ -357,6 +357,7 @@ function closeUser(command: Command<"close-user">, view: View, { at }: Stamp): U
   if (view.get(keys.messages(user.id))) view.delete(keys.messages(user.id));
   if (view.get(keys.pushAddresses(user.id))) view.delete(keys.pushAddresses(user.id));
   if (view.get(keys.secondFactor(user.id))) view.delete(keys.secondFactor(user.id));
+  if (view.get(keys.scanPreferences(user.id))) view.delete(keys.scanPreferences(user.id));
   if (view.get(keys.clouds(user.id))) view.delete(keys.clouds(user.id));
   const count = user.visit === undefined ? keys.userCount : keys.visitCount;
   view.put(count, Math.max(0, (view.get(count) ?? 0) - 1));

@@ -119,6 +119,7 @@ function eraseUser(
   if (view.get(keys.secondFactor(id))) view.delete(keys.secondFactor(id));
   if (view.get(keys.payer(id))) view.delete(keys.payer(id));
   if (view.get(keys.budgetMember(id))) view.delete(keys.budgetMember(id));
+  if (view.get(keys.scanPreferences(id))) view.delete(keys.scanPreferences(id));
   if (view.get(keys.clouds(id))) view.delete(keys.clouds(id));
   if (view.get(keys.messages(id))) view.delete(keys.messages(id));
   if (view.get(keys.pushAddresses(id))) view.delete(keys.pushAddresses(id));

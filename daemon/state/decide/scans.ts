@@ -1,8 +1,14 @@
 // Decides the scan settings: the scanners and where their scans go.
-import { isName } from "../../domain/ids.ts";
+import { isName, type UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { isHomePath, isScanPath, maxScanners, type ScanFolder, type Scanning } from "../../domain/scan.ts";
-import { featureLevelOf, widerDirectoriesFrom } from "../feature-levels.ts";
+import {
+  type CloudFolder,
+  defaultScanPreferences,
+  isCloudServerAllowed,
+  type ScanChoices,
+} from "../../domain/scan-preferences.ts";
+import { featureLevelOf, searchableScansFrom, widerDirectoriesFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import type { SeenVersion } from "../seen-version.ts";
 import type { View } from "../transaction-view.ts";
@@ -13,6 +19,11 @@ import { isStale, nextVersion } from "./optimistic-locking.ts";
 export interface ScanCommands {
   /** Replaces all scanners and scan destinations at once. */
   "set-scanning": { input: { scanning: Omit<Scanning, "version"> } & SeenVersion; answer: Scanning };
+  /** Changes what a person wants done with their scans. What is omitted stays unchanged. */
+  "set-scan-preferences": {
+    input: { user: UserId; choices?: Partial<ScanChoices>; cloud?: CloudFolder | "none" };
+    answer: { done: true };
+  };
 }
 
 export const scanCommands: CommandTable<ScanCommands> = {
@@ -21,6 +32,14 @@ export const scanCommands: CommandTable<ScanCommands> = {
     level: 2,
     observer: "administrator",
     permission: "queues.change",
+    offline: "never",
+    repeat: "by-id",
+  },
+  "set-scan-preferences": {
+    decide: setScanPreferences,
+    level: 3,
+    observer: "person",
+    permission: "administrator",
     offline: "never",
     repeat: "by-id",
   },
@@ -35,12 +54,18 @@ function checkFolder(view: View, { path, servers = [] }: ScanFolder): Refusal | 
   return servers.length === 0 ? refuse("bad-input", { field: "servers", detail: "home-servers" }) : undefined;
 }
 
+const needsNewerBoxes = ({ to, groups = {}, searchable, cloudServers, recipients }: Scanning): boolean =>
+  [to, ...Object.values(groups)].includes("cloud") ||
+  [searchable, cloudServers, recipients].some((field) => field !== undefined);
+
 function setScanning(command: Command<"set-scanning">, view: View): Scanning | Refusal {
   const before = view.get(keys.scanning);
   if (isStale(command, before)) return refuse("changed-meanwhile");
   const { scanning } = command;
   if (scanning.scanners.length > maxScanners)
     return refuse("bad-input", { field: "scanners", detail: "too-many", n: maxScanners });
+  if (needsNewerBoxes(scanning) && featureLevelOf(view.get(keys.meta)) < searchableScansFrom)
+    return refuse("upgrade-under-way");
   const unusable = scanning.folder && checkFolder(view, scanning.folder);
   if (unusable) return unusable;
   for (const { name, terminal } of scanning.scanners) {
@@ -54,4 +79,22 @@ function setScanning(command: Command<"set-scanning">, view: View): Scanning | R
   view.put(keys.scanning, after);
   appendAuditRow(view, command, "scans set", after.to, `${after.scanners.length}`);
   return after;
+}
+
+function setScanPreferences(
+  { user: id, choices, cloud }: Command<"set-scan-preferences">,
+  view: View,
+): { done: true } | Refusal {
+  const user = view.get(keys.user(id));
+  if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
+  if (
+    cloud !== "none" &&
+    cloud?.kind === "webdav" &&
+    !isCloudServerAllowed(view.get(keys.scanning) ?? {}, cloud.url)
+  )
+    return refuse("scan-not-delivered", { detail: "cloud-server" });
+  const { cloud: before, ...kept } = view.get(keys.scanPreferences(id)) ?? defaultScanPreferences;
+  const after = cloud === "none" ? undefined : (cloud ?? before);
+  view.put(keys.scanPreferences(id), { ...kept, ...choices, ...(after && { cloud: after }) });
+  return { done: true };
 }

@@ -47,6 +47,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "add-push",
     "remove-push",
     "set-cloud-access",
+    "set-scan-preferences",
     "remove-cloud-access",
     "choose-notice",
     "confirm-message",

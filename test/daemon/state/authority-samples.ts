@@ -207,6 +207,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     "nobody there",
     { signIn: { id: "s", proof: "p", provider: "cas" as ProviderName, named: "amelie" }, over: [] },
   ],
+  "set-scan-preferences": ["the person", { ...person, choices: { turnsPages: true } }],
   "set-cloud-access": ["the person", { ...person, access: nextcloud }],
   "remove-cloud-access": ["the person", { ...person, kind: "nextcloud" }],
   "add-passkey": [

@@ -230,6 +230,8 @@ test("only an administrator changes where scans go", () => {
   assert.equal(change(world, people, lea, { email: "a@school.example" }), "done", "nothing scans yet");
   for (const part of [{ folder }, { to: "mail" }, { groups: { staff: "mail" } }] as const)
     assert.equal(set(named("theo"), part), "no right");
+  for (const part of [{ cloudServers: ["https://dav.example"] }, { recipients: ["town.example"] }])
+    assert.equal(set(named("theo"), part), "no right");
   const scanners = [{ name: "hall" as ScannerName }];
   assert.equal(set(named("theo"), { scanners }), "done");
   assert.equal(change(world, people, lea, { email: "b@school.example" }), "scans");

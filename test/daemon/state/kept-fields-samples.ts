@@ -329,6 +329,7 @@ export const samples: Samples<CommandName> = {
     signIn: { id: `s${world.revision}`, proof: "p", provider: cas, named: "amelie" },
     over: [last(world, "/q/sign-in/")],
   }),
+  "set-scan-preferences": (_, n) => ({ by, user: amelie, choices: { turnsPages: n % 2 === 0 } }),
   "set-cloud-access": (_, n) => ({ by, user: amelie, access: { ...nextcloud, secret: `${n}` } }),
   "remove-cloud-access": () => ({ by, user: amelie, kind: "nextcloud" }),
   "add-passkey": (_, n) => ({

@@ -17,7 +17,7 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/terminals":
     "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk",
   "/admin/copiers": "photocopie, photocopieuse, photocopieur, photocopy, copier",
-  "/admin/scans": "scanner, scan, numériser, fax",
+  "/admin/scans": "scanner, scan, numériser, fax, ocr, webdav, pdf/a",
   "/admin/leases": "location, loueur, loyer, facture, forfait, coût copie, leasing, lessor, rent, invoice",
   "/admin/orders": "reliure, tirage, commande, print room, binding",
   "/admin/accounts":

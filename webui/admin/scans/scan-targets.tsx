@@ -25,37 +25,50 @@ import { GroupInput } from "../parts/unit-input.tsx";
 type Target = ScanningView["to"];
 const MB = 1_000_000;
 
+const toFormValues = (scanning: ScanningView) => ({
+  to: scanning.to,
+  groups: Object.entries(scanning.groups),
+  folder: {
+    path: scanning.folder?.path ?? "",
+    servers: scanning.folder?.servers?.join(", ") ?? "",
+    user: scanning.folder?.user ?? "",
+    password: "",
+  },
+  mailMegabytes: scanning.mailBytes / MB,
+  cloudServers: scanning.cloudServers.join(", "),
+  recipients: scanning.recipients.join(", "),
+});
+
+const isHomePath = (path: string): boolean => path.trim().startsWith("{home}");
+const splitList = (typed: string): string[] => typed.split(/[\s,;]+/).filter(Boolean);
+
+function saveTargets(scanning: ScanningView, values: ReturnType<typeof toFormValues>): Promise<ScanningView> {
+  const { to, groups, folder, mailMegabytes, cloudServers, recipients } = values;
+  const before = toFormValues(scanning);
+  const { password, servers, ...rest } = folder;
+  const folderSettings = isHomePath(folder.path)
+    ? { ...rest, servers: servers.split(/[\s,;\\/]+/).filter(Boolean) }
+    : rest;
+  const body = {
+    to,
+    mailBytes: Math.round(mailMegabytes * MB),
+    version: scanning.version,
+    groups: Object.fromEntries(groups.filter(([group]) => group.trim() !== "")),
+    ...(folder.path === "" && !scanning.folder
+      ? {}
+      : { folder: { ...folderSettings, ...(password === "" ? {} : { password }) } }),
+    // Only changed lists are sent, because a cluster with an older box refuses them.
+    ...(cloudServers === before.cloudServers ? {} : { cloudServers: splitList(cloudServers) }),
+    ...(recipients === before.recipients ? {} : { recipients: splitList(recipients) }),
+  };
+  return callApi("PUT /api/v1/scanning", { body });
+}
+
 export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
   const { say } = useWords();
-  const form = useForm({
-    initialValues: {
-      to: scanning.to,
-      groups: Object.entries(scanning.groups),
-      folder: {
-        path: scanning.folder?.path ?? "",
-        servers: scanning.folder?.servers?.join(", ") ?? "",
-        user: scanning.folder?.user ?? "",
-        password: "",
-      },
-      mailMegabytes: scanning.mailBytes / MB,
-    },
-  });
-  const { to, groups, folder, mailMegabytes } = form.values;
-  const isHome = folder.path.trim().startsWith("{home}");
-  const { mutate, error, isPending } = useAction(() => {
-    const { password, servers, ...rest } = folder;
-    const folderSettings = isHome ? { ...rest, servers: servers.split(/[\s,;\\/]+/).filter(Boolean) } : rest;
-    const body = {
-      to,
-      mailBytes: Math.round(mailMegabytes * MB),
-      version: scanning.version,
-      groups: Object.fromEntries(groups.filter(([group]) => group.trim() !== "")),
-      ...(folder.path === "" && !scanning.folder
-        ? {}
-        : { folder: { ...folderSettings, ...(password === "" ? {} : { password }) } }),
-    };
-    return callApi("PUT /api/v1/scanning", { body });
-  });
+  const form = useForm({ initialValues: toFormValues(scanning) });
+  const { groups, folder, mailMegabytes } = form.values;
+  const { mutate, error, isPending } = useAction(() => saveTargets(scanning, form.values));
 
   return (
     <Stack>
@@ -69,7 +82,7 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
             placeholder="//server/share/{login}"
             {...form.getInputProps("folder.path")}
           />
-          {isHome && (
+          {isHomePath(folder.path) && (
             <TextInput
               label={say("admin.scans.servers")}
               description={say("admin.scans.servers.hint")}
@@ -94,6 +107,17 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
             value={mailMegabytes}
             onChange={(value) => form.setValues({ mailMegabytes: Number(value) })}
           />
+          <TextInput
+            label={say("admin.scans.recipients")}
+            description={say("admin.scans.recipients.hint")}
+            {...form.getInputProps("recipients")}
+          />
+          <TextInput
+            label={say("admin.scans.cloud-servers")}
+            description={say("admin.scans.cloud-servers.hint")}
+            placeholder="https://dav.example.org"
+            {...form.getInputProps("cloudServers")}
+          />
           <ProblemNotice error={error} />
           <Group>
             <Button type="submit" loading={isPending}>
@@ -116,7 +140,7 @@ interface TargetSelectProps {
 
 function TargetSelect({ label, hidden = false, value, change }: TargetSelectProps) {
   const { say } = useWords();
-  const data = (["portal", "mail", "folder"] as const).map((target) => ({
+  const data = (["portal", "mail", "folder", "cloud"] as const).map((target) => ({
     value: target,
     label: say(`admin.scans.to.${target}`),
   }));

@@ -9,6 +9,7 @@ import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import type { ClientAnswer } from "../../../daemon/http/route.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
+import { RecognitionNote } from "../../shared/recognition-note.tsx";
 import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -17,6 +18,7 @@ import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";
+import { RecognitionSwitch } from "./recognition-switch.tsx";
 import { ScanTargets } from "./scan-targets.tsx";
 import { ScannerForm } from "./scanner-form.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
@@ -63,6 +65,7 @@ export function ScansPage() {
           {data.ftp === undefined && <SettingLink after="admin.scanner.ftp.off" />}
         </Text>
       )}
+      {data && data.scanners.length > 0 && <RecognitionSwitch scanning={data} />}
       <LatestScans />
       <Aside title={say("admin.scanner.add")} opened={aside.adding} close={aside.close}>
         <ScannerForm done={aside.close} />
@@ -191,6 +194,7 @@ const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) =
         >
           {say(`admin.scans.state.${stateOf(scan)}`)}
         </StatusBadge>
+        <RecognitionNote scan={scan} />
         {scan.problem !== undefined && (
           <Text size="sm" c="dimmed">
             {say(`detail.${scan.problem}`)}

@@ -66,8 +66,8 @@ type ExchangeField =
 
 /** Lists the external systems that send personal data to the box or receive it. */
 function collectDataExchanges({ accounting, settings, clock }: Core): Pick<RegisterFacts, ExchangeField> {
-  const { mail, scans } = settings.config;
-  const { scanners, folder } = accounting.query({ name: "scanning" });
+  const { mail, scans, clouds } = settings.config;
+  const { scanners, folder, cloudServers = [], recipients = [] } = accounting.query({ name: "scanning" });
   const server = folder && listFolderServers(folder).join(", ");
   return {
     directories: accounting.query({ name: "sources" }).map(({ name, title = name }) => title),
@@ -89,6 +89,8 @@ function collectDataExchanges({ accounting, settings, clock }: Core): Pick<Regis
       ? {
           scans: {
             days: scans.keepDays,
+            clouds: [clouds.nextcloud ?? [], cloudServers].flat().map(hostOf),
+            recipients,
             ...defined({ folder: server, faxes: scanners.find(({ ifax }) => ifax)?.ifax }),
           },
         }

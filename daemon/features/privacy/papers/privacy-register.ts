@@ -22,7 +22,13 @@ export interface RegisterFacts {
   readonly programs: readonly string[];
   readonly mailsReports: boolean;
   /** Scan settings. Absent if no scanner is set up. */
-  readonly scans?: { readonly days: number; readonly folder?: string; readonly faxes?: true };
+  readonly scans?: {
+    readonly days: number;
+    readonly folder?: string;
+    readonly faxes?: true;
+    readonly clouds?: readonly string[];
+    readonly recipients?: readonly string[];
+  };
   readonly mailToPrint: boolean;
   readonly visits: boolean;
   readonly holdHours: number;
@@ -136,6 +142,12 @@ function originsOf(facts: RegisterFacts): ComplianceSection {
       ...linesIf(mailsReports, "Rapports d'impression envoyés par e-mail."),
       ...clouds.map((name) => `Fichiers lus, à la demande de la personne, dans : ${name}.`),
       ...(scans?.folder === undefined ? [] : [`Numérisations déposées sur : ${scans.folder}.`]),
+      ...(scans?.clouds ?? []).map(
+        (name) => `Numérisations déposées, à la demande de la personne, dans : ${name}.`,
+      ),
+      ...(scans?.recipients ?? []).map(
+        (name) => `Numérisations envoyées, à la demande de la personne, à : ${name}.`,
+      ),
       ...linesIf(
         scans?.faxes === true,
         "Fax par Internet envoyés par e-mail au destinataire que choisit la personne.",

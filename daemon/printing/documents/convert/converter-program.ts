@@ -10,6 +10,7 @@ export interface ConverterLimits {
   /** CPU time limit, which stops documents crafted to exhaust the converter. */
   readonly cpuSeconds: number;
   readonly addressBytes?: number;
+  readonly isBackground?: boolean;
   /** Called with the end of the program's stderr, if the program succeeded. */
   readonly onStderr?: (stderrTail: string) => void;
 }
@@ -32,13 +33,20 @@ export async function runConverter(
   program: string,
   args: readonly string[],
   document: HeldDocument,
-  { mostBytes, cpuSeconds, addressBytes = defaultAddressBytes, onStderr: hear }: ConverterLimits,
+  {
+    mostBytes,
+    cpuSeconds,
+    addressBytes = defaultAddressBytes,
+    onStderr: hear,
+    isBackground,
+  }: ConverterLimits,
   codes: Readonly<Record<number, RefusalCode>> = {},
 ): Promise<HeldDocument | Refusal> {
   const child = startConfined(sandbox, program, args, {
     limits: { addressBytes, openFiles: maxOpenFiles, cpuSeconds, fileBytes: mostBytes },
     stdio: ["ignore", "pipe", hear ? "pipe" : "ignore", document.file()],
     nested: true,
+    isBackground,
   });
   let stderrTail = "";
   child.stderr

@@ -163,7 +163,8 @@ const buildImageStream = (page: TiffPage, gray: boolean, { about, bytes }: PdfSt
  */
 const remainingOrientation: Readonly<Record<number, number>> = { 5: 5, 6: 7, 7: 5, 8: 7 };
 
-function placeOnPage(
+/** Gives a picture the size and orientation that its TIFF page states. */
+export function placeOnPage(
   page: TiffPage,
   picture: PdfStream,
   remaining?: Readonly<Record<number, number>>,

@@ -12,6 +12,7 @@ import { startDovecot } from "../../../fakes/dovecot.ts";
 import { startNextcloud } from "../../../fakes/nextcloud.ts";
 import { startSamlProvider } from "../../../fakes/saml-provider.ts";
 import { startScriptedLdap } from "../../../fakes/scripted-ldap.ts";
+import { startWebdavServer } from "../../../fakes/webdav-server.ts";
 import { startFileServer } from "../../../fakes/smbd.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
 import { onePagePdf } from "../../one-page.ts";
@@ -202,6 +203,12 @@ const addScanFolder = onceFor(async ({ owner, servers }) => {
   return { body: { login: busiest } };
 });
 
+const addWebdavFolder = onceFor(async ({ owner, servers }) => {
+  const { origin, account } = servers.use(await startWebdavServer());
+  await owner.call("PUT /scanning", { body: { cloudServers: [origin] } });
+  return { body: { folder: { kind: "webdav", url: origin, ...account } } };
+});
+
 const addCloud = onceFor(async (campus) => {
   const cloud = campus.servers.use(await startNextcloud());
   await writeFile(join(cloud.files, "thesis.pdf"), onePagePdf());
@@ -266,6 +273,7 @@ export const serverRecipes: Recipes = {
   "POST /sign-in-services/{service}/refresh": addSaml,
   "POST /sources/trial": addDirectory,
   "POST /scanning/trial": addScanFolder,
+  "PUT /me/scanning/cloud": addWebdavFolder,
   "POST /me/clouds/{cloud}/sign-in": (campus) => addCloud(campus).then(() => ({ params })),
   "POST /me/clouds/{cloud}/permission": allowAtCloud,
   "DELETE /me/clouds/{cloud}/permission": withPermission({}),

@@ -63,6 +63,7 @@ export async function createScanFixture(
   t: TestContext,
   clock: Clock = systemClock,
   documentBytes = 1e6,
+  parts: Partial<ScansParts> = {},
 ): Promise<ScanFixture> {
   const directory = await mkdtemp(join(tmpdir(), "quoin-scans-"));
   const visits = new TerminalSessionLog(clock);
@@ -117,6 +118,10 @@ export async function createScanFixture(
         if (format === "image/tiff" && made.isTiffDamaged) return refuse("document-damaged");
         return { pages: [{ color: false, size: "A4" }], copies: 1 } as never;
       },
+      recognizer: undefined,
+      printingIdle: async () => undefined,
+      clouds: { deliver: async () => ({ problem: "cloud-off", told: "" }) },
+      ...parts,
     });
     open.push(scans);
     return scans;

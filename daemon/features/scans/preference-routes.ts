@@ -1,0 +1,99 @@
+// Routes by which people choose what is done with their scans, and connect their cloud folder.
+import { z } from "zod";
+import { defineRoutes, note } from "../../http/route.ts";
+
+const preferencesView = z
+  .object({
+    searchable: z.boolean(),
+    dropsBlankPages: z.boolean(),
+    turnsPages: z.boolean(),
+    prefersCloud: z.boolean(),
+    /** `place` is the folder's path in Nextcloud, or its WebDAV address. */
+    cloud: z.object({ kind: z.enum(["nextcloud", "webdav"]), place: z.string() }).exactOptional(),
+    /** Whether the site offers text recognition, and whether this box has the programs for it. */
+    recognition: z.enum(["off", "no-program", "on"]),
+    nextcloud: z.enum(["off", "signed-out", "signed-in"]),
+    cloudServers: z.array(z.string()),
+  })
+  .meta({ id: "ScanPreferences" });
+export type ScanPreferencesView = z.output<typeof preferencesView>;
+
+const cloudFolder = z.discriminatedUnion("kind", [
+  z.strictObject({ kind: z.literal("nextcloud"), path: z.string().max(200) }),
+  z.strictObject({
+    kind: z.literal("webdav"),
+    url: z.string().trim().max(500),
+    login: z
+      .string()
+      .trim()
+      .min(1)
+      .max(200)
+      .regex(/^[^:]*$/),
+    password: z.string().min(1).max(200).meta(note("an app password", "un mot de passe d'application")),
+  }),
+]);
+export type TypedCloudFolder = z.output<typeof cloudFolder>;
+
+const choice = z.boolean().exactOptional();
+
+export const preferenceRoutes = defineRoutes({
+  "GET /api/v1/me/scanning": {
+    summary: {
+      en: "What is done with my scans, and my cloud folder",
+      fr: "Le traitement de mes numérisations, et mon dossier cloud",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: preferencesView,
+  },
+  "PUT /api/v1/me/scanning": {
+    summary: {
+      en: "Choose what is done with my scans. What is not given stays as it is",
+      fr: "Choisir le traitement de mes numérisations. Ce qui n'est pas donné reste",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({
+      searchable: choice,
+      dropsBlankPages: choice,
+      turnsPages: choice,
+      prefersCloud: choice,
+    }),
+    answer: preferencesView,
+  },
+  "PUT /api/v1/me/scanning/cloud": {
+    summary: {
+      en: "Set the cloud folder for my scans. A small file is written there as a test",
+      fr: "Choisir le dossier cloud de mes numérisations. Un petit fichier y est écrit pour essai",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "always",
+    approval: "never",
+    repeat: "runs-again",
+    body: z.strictObject({ folder: cloudFolder }),
+    answer: preferencesView,
+  },
+  "DELETE /api/v1/me/scanning/cloud": {
+    summary: {
+      en: "Forget the cloud folder for my scans, and its password",
+      fr: "Oublier le dossier cloud de mes numérisations, et son mot de passe",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    answer: preferencesView,
+  },
+});

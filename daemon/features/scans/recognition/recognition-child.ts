@@ -1,0 +1,32 @@
+// The process that makes one scan searchable, in the sandbox. `protocol.ts` describes its input and output.
+import { once } from "node:events";
+import { Socket } from "node:net";
+import { holdWhole } from "./pictures.ts";
+import { NotRecognized, type RecognitionReport, type RecognitionTask } from "./protocol.ts";
+import { recognizeScan } from "./recognize-scan.ts";
+
+const pieceBytes = 1024 * 1024;
+const maxErrorLength = 200;
+const documents = new Socket({ fd: 3, allowHalfOpen: true });
+
+function waitForTurn(): Promise<unknown> {
+  process.stdout.write("\n");
+  return once(process.stdin, "data");
+}
+
+async function work(): Promise<RecognitionReport> {
+  const task = JSON.parse(process.argv[2] ?? "") as RecognitionTask;
+  const scan = await holdWhole(documents.iterator({ destroyOnReturn: false }));
+  const { pdf, ...report } = await recognizeScan(scan, task, waitForTurn);
+  for (let at = 0; at < pdf.length; at += pieceBytes)
+    await new Promise((resolve) => documents.write(pdf.slice(at, at + pieceBytes), resolve));
+  return { ...report, bytes: pdf.length };
+}
+
+const report = await work().catch(
+  (error: unknown): RecognitionReport => ({
+    failure: error instanceof NotRecognized ? error.failure : "failed",
+    told: String(error).slice(0, maxErrorLength),
+  }),
+);
+process.stdout.write(JSON.stringify(report), () => process.exit());

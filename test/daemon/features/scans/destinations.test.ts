@@ -1,0 +1,114 @@
+// Tests delivery to a real WebDAV server and to other mail addresses, and the lists by which a site allows them.
+import assert from "node:assert/strict";
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { test } from "node:test";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import {
+  isCloudServerAllowed,
+  isRecipientAllowed,
+  maxScanRecipients,
+} from "../../../../daemon/domain/scan-preferences.ts";
+import {
+  parseCloudServers,
+  parseNextcloudFolder,
+  parseWebdavFolder,
+} from "../../../../daemon/features/scans/typed-destinations.ts";
+import { deliverToWebdav } from "../../../../daemon/features/scans/webdav-client.ts";
+import { systemClock } from "../../../../daemon/runtime/clock.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
+import { createHttpClient } from "../../../../daemon/runtime/outgoing/http-client.ts";
+import { startWebdavServer } from "../../../fakes/webdav-server.ts";
+import { needs } from "../../../setup/tools.ts";
+import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
+
+test("a WebDAV folder gets whole files under free names, and each failure is named", {
+  skip: needs("rclone"),
+}, async () => {
+  await using server = await startWebdavServer();
+  const guard = new Guard();
+  const http = createHttpClient({
+    clock: systemClock,
+    settings: () => ({ withoutProxy: [] }),
+    closedAt: (port) => guard.atWeb(port),
+  });
+  const deliver = async (access = {}, file = {}): Promise<string> => {
+    const outcome = await deliverToWebdav(
+      http,
+      { url: `${server.origin}/Scans/`, ...server.account, ...access },
+      { name: "Été 1.pdf", id: "1", bytes: pdf.length, open: () => Readable.from([pdf]), ...file },
+    );
+    return "name" in outcome ? outcome.name : outcome.problem;
+  };
+  const folder = join(server.folder, "Scans");
+  assert.equal(await deliver(), "Été 1.pdf");
+  await writeFile(join(folder, "Été 1.pdf"), "edited");
+  const names = await Promise.all([deliver({}, { id: "2" }), deliver({}, { id: "3", name: "b.pdf" })]);
+  assert.deepEqual(names, ["Été 1 (2).pdf", "b.pdf"]);
+  assert.equal(await readFile(join(folder, "Été 1.pdf"), "utf8"), "edited");
+  assert.deepEqual(await readFile(join(folder, "Été 1 (2).pdf")), pdf);
+  assert.equal((await readdir(folder)).length, 3);
+  assert.equal(await deliver({}, { name: "half.pdf", bytes: 2 * pdf.length }), "cloud-away");
+  assert.ok(!(await readdir(folder)).includes("half.pdf"));
+  assert.equal(await deliver({ password: "wrong" }), "cloud-password");
+  assert.equal(await deliver({ url: `${server.origin}/a/b/` }), "cloud-missing");
+  guard.addOwnPorts([Number(new URL(server.origin).port)]);
+  assert.equal(await deliver(), "cloud-server");
+});
+
+test("a folder is allowed only with the scheme, host and port of a listed server", () => {
+  const cloudServers = parseCloudServers(["DAV.example"]);
+  assert.ok(!isRefusal(cloudServers));
+  const isAllowed = (typed: string): boolean => {
+    const url = parseWebdavFolder(typed);
+    return !isRefusal(url) && isCloudServerAllowed({ cloudServers }, url);
+  };
+  assert.ok(isAllowed("https://dav.example:443/Mes scans"));
+  for (const typed of [
+    "http://dav.example",
+    "dav.example:444",
+    "dav.example.test",
+    "dav.example@b.test",
+    "dav.example/?a",
+    "",
+  ])
+    assert.ok(!isAllowed(typed), typed);
+  for (const typed of ["dav.example/only-here", "*.example", "ftp://dav.example"])
+    assert.ok(isRefusal(parseCloudServers([typed])), typed);
+  for (const typed of ["../hugo", "/", "a\nb"]) assert.ok(isRefusal(parseNextcloudFolder(typed)), typed);
+});
+
+test("a recipient is allowed only by its whole domain or its whole address", () => {
+  const site = { recipients: ["school.example", "desk@town.example"] };
+  for (const address of ["Hugo@School.example", "desk@town.example"])
+    assert.ok(isRecipientAllowed(site, address));
+  for (const address of [
+    "a@town.example",
+    "a@myschool.example",
+    "a%b.test@school.example",
+    "a@b.test,c@school.example",
+  ])
+    assert.ok(!isRecipientAllowed(site, address), address);
+});
+
+test("a scan for somebody else names its sender, stays with her, and is sent a limited number of times", async (t) => {
+  const site = await createScanFixture(t);
+  const scan = await site.scans.take({ scanner, owner: amelie, document: Readable.from([pdf]) });
+  assert.ok(!isRefusal(scan));
+  await until(() => site.store.get(scan.id)?.to);
+  const isTaken = async (): Promise<boolean> =>
+    !isRefusal(await site.scans.send(scan.id, "mail", "desk@town.example"));
+  assert.ok(!(await isTaken()));
+  site.scanning = { ...site.scanning, recipients: ["town.example"] };
+  for (let count = 1; count <= maxScanRecipients; count++) {
+    assert.ok(await isTaken());
+    await until(() => site.store.get(scan.id)?.sentTo?.length === count);
+  }
+  assert.ok(!(await isTaken()));
+  const [first] = site.mails;
+  assert.deepEqual([first?.to, first?.replyTo], ["desk@town.example", "u-amelie@school.example"]);
+  assert.match(first?.text ?? "", /\(amelie\) sends you/);
+  await site.scans.send(scan.id, "mail");
+  assert.equal((await until(() => site.mails[maxScanRecipients])).to, "u-amelie@school.example");
+});

@@ -1,0 +1,127 @@
+// Tests that a scan is never lost or held for ever by its recognition, whatever the recognition process does.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { type TestContext, test } from "node:test";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Recognizer } from "../../../../daemon/features/scans/recognition/recognition-process.ts";
+import type { IncomingScan, ScansParts } from "../../../../daemon/features/scans/scans.ts";
+import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
+import { amelie, createScanFixture, marker, pdf, scanner, until } from "./scan-fixture.ts";
+
+const searchable = Buffer.concat([pdf, Buffer.from("with text")]);
+const facts = { words: 2, droppedPages: 0, turnedPages: 0, pdfA: true };
+
+const succeed: Recognizer = async ({ write, beforePage }) => {
+  await beforePage();
+  await write(searchable);
+  return { facts, scannedPages: 1, bytes: searchable.length };
+};
+const hang: Recognizer = async ({ write, signal }) => {
+  await write(pdf);
+  if (!signal.aborted) await once(signal, "abort");
+  throw signal.reason;
+};
+
+async function openSite(t: TestContext, parts: Partial<ScansParts>, clock: Clock = systemClock) {
+  const site = await createScanFixture(t, clock, 1e6, parts);
+  site.scanning = { ...site.scanning, searchable: true, to: "mail", mailBytes: 1_000 };
+  const take = async (incoming: Partial<IncomingScan> = { owner: amelie }) => {
+    const scan = await site.scans.take({ scanner, document: Readable.from([pdf]), ...incoming });
+    assert.ok(!isRefusal(scan));
+    return scan.id;
+  };
+  const mailed = async (): Promise<Buffer> =>
+    Buffer.from(await until(() => site.mails[0]?.attachments?.[0]?.data), "base64");
+  return { site, take, mailed };
+}
+
+const failures: readonly (readonly [string, string, Recognizer | undefined])[] = [
+  ["Tesseract is missing", "no-program", undefined],
+  [
+    "the process dies amid its PDF",
+    "failed",
+    ({ write }) => write(pdf).then(() => Promise.reject(new Error())),
+  ],
+  [
+    "the PDF finds no room",
+    "too-large",
+    (request) => request.write(Buffer.alloc(2e6)).then(() => succeed(request)),
+  ],
+  ["the PDF outgrows the mail", "too-large", async () => ({ facts, scannedPages: 1, bytes: 1_001 })],
+];
+for (const [cause, reason, recognizer] of failures)
+  test(`if ${cause}, the scan is mailed as it came, with the reason`, async (t) => {
+    const { site, take, mailed } = await openSite(t, { recognizer });
+    const id = await take();
+    assert.deepEqual(await mailed(), pdf);
+    assert.equal(site.store.get(id)?.recognition, reason);
+    assert.match(site.mails[0]?.text ?? "", /Not searchable|recognition failed/);
+  });
+
+test("a process that hangs is given up", async (t) => {
+  const clock: Clock = {
+    ...systemClock,
+    after: (ms, call) => systemClock.after(ms > 600_000 ? 1 : ms, call),
+  };
+  const { take, mailed } = await openSite(t, { recognizer: hang }, clock);
+  await take();
+  assert.deepEqual(await mailed(), pdf);
+});
+
+for (const [stops, expected] of [
+  [1, searchable],
+  [3, pdf],
+] as const)
+  test(`after ${stops} stops of the box amid recognition, the scan arrives ${stops === 1 ? "with" : "without"} text`, async (t) => {
+    let starts = 0;
+    const { site, take, mailed } = await openSite(t, {
+      recognizer: (request) => (++starts > stops ? succeed : hang)(request),
+    });
+    await take();
+    let { scans } = site;
+    for (let stop = 1; stop <= stops; stop++) {
+      await until(() => starts === stop);
+      await scans.close();
+      assert.equal(site.mails.length, 0);
+      scans = await site.again();
+    }
+    assert.deepEqual(await mailed(), expected);
+  });
+
+test("recognition waits for printing while the original can be read; then one encrypted document is left", async (t) => {
+  const printing = Promise.withResolvers<void>();
+  const printingIdle = t.mock.fn(() => printing.promise);
+  const { site, take } = await openSite(t, { recognizer: succeed, printingIdle });
+  const id = await take({ to: "portal" });
+  await site.scans.assign(id, amelie);
+  await until(() => printingIdle.mock.callCount() > 0);
+  assert.deepEqual(await buffer(site.scans.read(id)), pdf);
+  printing.resolve();
+  await until(() => site.store.get(id)?.textLayer);
+  await site.scans.close();
+  assert.deepEqual((await readdir(site.directory)).sort(), [`${id}.about`, `${id}.searchable`]);
+  assert.ok(!(await readFile(join(site.directory, `${id}.searchable`))).includes(marker));
+  assert.deepEqual(await buffer((await site.again()).read(id)), searchable);
+});
+
+test("a scan that is erased during its recognition leaves no file", async (t) => {
+  const printing = Promise.withResolvers<void>();
+  const printingIdle = t.mock.fn(() => printing.promise);
+  const { site, take } = await openSite(t, { recognizer: succeed, printingIdle });
+  const id = await take();
+  await until(() => printingIdle.mock.callCount() > 0);
+  await site.store.destroy(id);
+  printing.resolve();
+  await site.scans.close();
+  assert.deepEqual([await readdir(site.directory), site.mails], [[], []]);
+});
+
+test("an Internet fax leaves as it came", async (t) => {
+  const { take, mailed } = await openSite(t, { recognizer: succeed });
+  await take({ owner: amelie, faxTo: "fax@town.example" });
+  assert.deepEqual(await mailed(), pdf);
+});

@@ -1,0 +1,29 @@
+// Turns text recognition on or off for the site, and says so if this box lacks the programs for it.
+import { Stack, Switch, Text } from "@mantine/core";
+import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+
+export function RecognitionSwitch({ scanning }: { readonly scanning: ScanningView }) {
+  const { say } = useWords();
+  const { mutate, error } = useAction((searchable: boolean) =>
+    callApi("PUT /api/v1/scanning", { body: { searchable } }),
+  );
+  return (
+    <Stack gap="xs" mt="md">
+      <Allowed to="settings.change">
+        <Switch
+          label={say("admin.scans.searchable")}
+          description={say("admin.scans.searchable.hint")}
+          checked={scanning.searchable}
+          onChange={(event) => mutate(event.currentTarget.checked)}
+        />
+      </Allowed>
+      {!scanning.canRecognize && <Text size="sm">{say("admin.scans.searchable.missing")}</Text>}
+      <ProblemNotice error={error} />
+    </Stack>
+  );
+}

@@ -1,0 +1,176 @@
+// What the user wants done with their scans: text recognition, blank and turned pages, and a cloud folder.
+import {
+  Button,
+  Checkbox,
+  Group,
+  PasswordInput,
+  SegmentedControl,
+  Stack,
+  Text,
+  TextInput,
+  Title,
+} from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { type ChangeEvent, useState } from "react";
+import type { Contract } from "../../daemon/contract.ts";
+import type { ClientAnswer } from "../../daemon/http/route.ts";
+import { useAction } from "../shared/actions.ts";
+import { callApi } from "../shared/api.ts";
+import { ProblemNotice } from "../shared/states.tsx";
+import { useWords } from "../shared/words.tsx";
+import { CloudSignIn } from "./cloud-files.tsx";
+import { CollapsibleSection } from "./collapsible-section.tsx";
+
+type Preferences = ClientAnswer<Contract["GET /api/v1/me/scanning"]>;
+type Choice = "searchable" | "dropsBlankPages" | "turnsPages" | "prefersCloud";
+
+/** Below the key of the clouds, so that a sign-in to Nextcloud refreshes it. */
+const queryKey = ["me", "clouds", "scanning"];
+
+export function ScanSettings() {
+  const { say } = useWords();
+  const { data } = useQuery({ queryKey, queryFn: () => callApi("GET /api/v1/me/scanning") });
+  const choose = useAction((body: Partial<Record<Choice, boolean>>) =>
+    callApi("PUT /api/v1/me/scanning", { body }),
+  );
+  const disconnect = useAction(() => callApi("DELETE /api/v1/me/scanning/cloud"));
+  if (!data) return null;
+  const { cloud, recognition, nextcloud } = data;
+  const offersCloud = cloud !== undefined || nextcloud !== "off" || data.cloudServers.length > 0;
+  if (recognition === "off" && !offersCloud) return null;
+  const bindChoice = (choice: Choice) => ({
+    label: say(`portal.scanning.${choice}`),
+    checked: data[choice],
+    onChange: (event: ChangeEvent<HTMLInputElement>) =>
+      choose.mutate({ [choice]: event.currentTarget.checked }),
+  });
+  return (
+    <CollapsibleSection title={say("portal.scanning")}>
+      {recognition === "no-program" && <Text size="sm">{say("scan.recognition.no-program")}</Text>}
+      {recognition !== "off" && <Checkbox {...bindChoice("searchable")} />}
+      {recognition !== "off" && data.searchable && (
+        <>
+          <Checkbox
+            {...bindChoice("dropsBlankPages")}
+            description={say("portal.scanning.dropsBlankPages.hint")}
+          />
+          <Checkbox {...bindChoice("turnsPages")} />
+        </>
+      )}
+      {offersCloud && (
+        <Title order={3} size="h5">
+          {say("portal.scanning.cloud")}
+        </Title>
+      )}
+      {offersCloud && !cloud && <CloudChoice preferences={data} />}
+      {cloud && (
+        <>
+          <Text style={{ overflowWrap: "anywhere" }}>
+            {cloud.kind === "nextcloud" ? `Nextcloud · ${cloud.place}` : cloud.place}
+          </Text>
+          {cloud.kind === "nextcloud" && nextcloud === "signed-out" && <NextcloudSignIn />}
+          <Checkbox {...bindChoice("prefersCloud")} />
+          <Group>
+            <Button variant="default" loading={disconnect.isPending} onClick={() => disconnect.mutate()}>
+              {say("portal.scanning.disconnect")}
+            </Button>
+          </Group>
+        </>
+      )}
+      <ProblemNotice error={choose.error ?? disconnect.error} />
+    </CollapsibleSection>
+  );
+}
+
+function NextcloudSignIn() {
+  const { say } = useWords();
+  return <CloudSignIn kind="nextcloud" purpose={say("portal.scanning.sign-in")} />;
+}
+
+function CloudChoice({ preferences: { nextcloud, cloudServers } }: { readonly preferences: Preferences }) {
+  const { say } = useWords();
+  const [kind, setKind] = useState<string>(nextcloud === "off" ? "webdav" : "nextcloud");
+  const kinds = [
+    { value: "nextcloud", label: "Nextcloud" },
+    { value: "webdav", label: say("portal.scanning.webdav") },
+  ];
+  return (
+    <>
+      {nextcloud !== "off" && cloudServers.length > 0 && (
+        <SegmentedControl
+          aria-label={say("portal.scanning.cloud")}
+          data={kinds}
+          value={kind}
+          onChange={setKind}
+        />
+      )}
+      {kind === "nextcloud" && nextcloud === "signed-out" ? (
+        <NextcloudSignIn />
+      ) : (
+        <FolderForm key={kind} isNextcloud={kind === "nextcloud"} servers={cloudServers} />
+      )}
+    </>
+  );
+}
+
+function FolderForm({
+  isNextcloud,
+  servers,
+}: {
+  readonly isNextcloud: boolean;
+  readonly servers: readonly string[];
+}) {
+  const { say } = useWords();
+  const [values, setValues] = useState({ path: "Scans", url: "", login: "", password: "" });
+  const { path, ...account } = values;
+  const { mutate, error, isPending } = useAction(() =>
+    callApi("PUT /api/v1/me/scanning/cloud", {
+      body: { folder: isNextcloud ? { kind: "nextcloud", path } : { kind: "webdav", ...account } },
+    }),
+  );
+  const bindField = (field: keyof typeof values) => ({
+    label: say(`portal.scanning.${field}`),
+    required: true,
+    withAsterisk: false,
+    value: values[field],
+    onChange: (event: ChangeEvent<HTMLInputElement>) =>
+      setValues({ ...values, [field]: event.currentTarget.value }),
+  });
+  return (
+    <>
+      <Stack
+        component="form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          mutate();
+        }}
+      >
+        {isNextcloud ? (
+          <TextInput {...bindField("path")} />
+        ) : (
+          <>
+            <TextInput
+              {...bindField("url")}
+              inputMode="url"
+              description={say("portal.scans.allowed", { list: servers.join(", ") })}
+            />
+            <TextInput {...bindField("login")} autoComplete="off" autoCapitalize="none" />
+            <PasswordInput
+              {...bindField("password")}
+              autoComplete="new-password"
+              description={say("portal.scanning.password.hint")}
+            />
+          </>
+        )}
+        <ProblemNotice error={error} />
+        <Group>
+          <Button type="submit" loading={isPending}>
+            {say("portal.scanning.connect")}
+          </Button>
+        </Group>
+      </Stack>
+      {/* The app password may have been revoked in Nextcloud. */}
+      {isNextcloud && error && <NextcloudSignIn />}
+    </>
+  );
+}
