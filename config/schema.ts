@@ -222,6 +222,14 @@ export const configSchema = section({
       "Where old machines send documents as they are, to the default queue; absent: nowhere. Nothing says who sent one, so it waits until somebody claims it.",
       "0.0.0.0:9100",
     ).optional(),
+    ldaps: listenSetting(
+      "Where copiers ask by LDAP over TLS who signs in on their panel; absent: nowhere. The port is open only while a copier of this box is set up for it.",
+      "0.0.0.0:8636",
+    ).optional(),
+    ldap: listenSetting(
+      "The same for copiers that begin without TLS and switch to it by StartTLS; absent: nowhere.",
+      "0.0.0.0:8389",
+    ).optional(),
     announce: booleanSetting(
       true,
       "Whether the box tells its own network that it is there, as quoin-XXXX.local; never where it listens for this machine alone.",

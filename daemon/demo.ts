@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { DemoBox } from "./demo/box.ts";
+import { addPanelCopier, startCopierPanel } from "./demo/copier-panel.ts";
 import { drawCrestPng } from "./demo/crest.ts";
 import { DemoDirectory, findFreePort } from "./demo/directory.ts";
 import { buildDemoPdf } from "./demo/documents.ts";
@@ -103,6 +104,7 @@ async function runSchoolDemo(): Promise<DemoPrintResult> {
   await box.start(
     `${settingsOf(school)}mail: { server: 127.0.0.1, port: ${sinks.mailPort}, encryption: none, sender: impressions@lycee.example }
 scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
+listen: { ldaps: "127.0.0.1:0" }
 `,
     onNetwork ? "0.0.0.0" : "127.0.0.1",
   );
@@ -146,6 +148,8 @@ scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
   printLine(
     `Documents wait for their owners' cards. The printer “profs” is jammed. Mails land in ${join(data, "mail")}.`,
   );
+  const panel = servers.use(await startCopierPanel(box));
+  printLine(`The library's copier asks the box who signs in on its own panel: ${panel.address}`);
   printShellHints(box, printLine);
   return result;
 }
@@ -173,6 +177,7 @@ async function simulateHistory(password: string): Promise<School> {
     password,
     uriOf,
   });
+  addPanelCopier(past, now);
   await past.save();
   return school;
 }

@@ -176,7 +176,14 @@ async function startDocumentFeatures(
     cardReading,
     binding,
   });
-  const { identify, stay, terminalSessions } = terminalsService;
+  const { identify, stay, terminalSessions, terminalService } = terminalsService;
+  const copiersService = await copiers.startPanels(core, {
+    ...shared,
+    ...base.copiers,
+    releases: printing.releases,
+    terminalService,
+    terminalSessions,
+  });
   const scansService = await scans.start(core, {
     printing,
     visits: terminalSessions,
@@ -194,6 +201,7 @@ async function startDocumentFeatures(
   });
   return {
     terminals: terminalsService,
+    copiers: copiersService,
     scans: scansService,
     jobs: jobsService,
     printServers: printServers.start({ certificates, upload: jobsService.upload }),
@@ -235,6 +243,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
       cardClaims: base.people.cardClaims,
       payments: base.payments.payments,
       copiers: base.copiers.copiers,
+      panels: documents.copiers.panels,
       terminals: documents.terminals.terminals,
       backup: backupService,
       network: base.network.network,

@@ -45,16 +45,22 @@ export function chooseListenAddresses(
  * to other machines.
  */
 export const isReachable = (addresses: ListenAddresses, { listen }: Config): boolean =>
-  [...Object.values<Listen | undefined>({ ...addresses }), listen.lpd, listen.raw].some(
-    (each) => each !== undefined && isExternalHost(each.host),
-  );
+  [
+    ...Object.values<Listen | undefined>({ ...addresses }),
+    listen.lpd,
+    listen.raw,
+    listen.ldaps,
+    listen.ldap,
+  ].some((each) => each !== undefined && isExternalHost(each.host));
 
 /**
  * Says whether the box needs a certificate. The IPP port always offers TLS then. Only a box that takes jobs
  * from its own machine alone, and has no listener for TLS, does without.
  */
 export const usesTls = ({ https, ipp, ipps }: ListenAddresses, { listen, mailToPrint }: Config): boolean =>
-  (https ?? ipps ?? mailToPrint.listen) !== undefined || isExternalHost(ipp.host) || !listen.plainIpp;
+  (https ?? ipps ?? mailToPrint.listen ?? listen.ldaps ?? listen.ldap) !== undefined ||
+  isExternalHost(ipp.host) ||
+  !listen.plainIpp;
 
 /** Refuses to close plain IPP at a running box without TLS, where nobody could print any more. */
 export function findListenProblems(flags: ListenFlags, wanted: Config, running = wanted): SettingProblem[] {

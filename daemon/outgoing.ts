@@ -53,6 +53,8 @@ function createGuard({ accounting, config: { listen, cluster, printers } }: Guar
   guard.addOwnPorts([
     listen.lpd?.port,
     listen.raw?.port,
+    listen.ldaps?.port,
+    listen.ldap?.port,
     cluster.listen.port,
     cluster.etcdPeers.port,
     cluster.etcdClient,

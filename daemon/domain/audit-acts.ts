@@ -150,6 +150,8 @@ export const auditActs = {
   "invoice removed": { thing: "printers", detail: "text" },
   "copier set": { thing: "printers" },
   "copier removed": { thing: "printers" },
+  "copier panel set": { thing: "printers" },
+  "copier panel removed": { thing: "printers" },
   "copier codes given": { thing: "printers" },
   "copier codes downloaded": { thing: "printers" },
   "terminal set": { thing: "printers", detail: "text" },

@@ -1,4 +1,5 @@
 // Copiers beside terminals: how their pages are counted, and which functions a card unlocks.
+import type { PanelSetup } from "./copier-panel.ts";
 import type { BoxId, CopierName, PriceName, PrinterName, TerminalName } from "./ids.ts";
 import type { OfferRoom } from "./offer.ts";
 import type { Money } from "./money.ts";
@@ -46,6 +47,8 @@ export interface Copier {
   /** Ignore the scan counter, which on some models also counts the originals of copies. */
   readonly ignoreScans?: boolean;
   readonly trial?: CopierTrial;
+  /** Set if people sign in on the copier's own panel. Its terminal then opens no session at it. */
+  readonly panel?: PanelSetup;
   readonly found?: FoundCounters;
   readonly version?: number;
 }
@@ -167,10 +170,12 @@ function hasPassed(trial: CopierTrial): boolean {
 export function controlOf({
   interface: copierInterface,
   trial,
-}: Pick<Copier, "interface" | "trial">): CopierControl {
+  panel,
+}: Pick<Copier, "interface" | "trial" | "panel">): CopierControl {
   if (copierInterface === "none" || trial === undefined || !hasPassed(trial)) return "none";
   if (copierInterface === "codes") return "own-codes";
-  return copierInterface === "coin-box" && trial.locked ? "locked" : "counted";
+  const isLocked = copierInterface === "coin-box" ? trial.locked : panel?.trial?.locked;
+  return isLocked ? "locked" : "counted";
 }
 
 /** Functions that a card can unlock, as far as the copier distinguishes them. */

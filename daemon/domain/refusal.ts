@@ -112,6 +112,10 @@ export type RefusalCode =
   | "copier-counter-unknown" // the copier has no counter for the pages in this part of its test
   | "copier-profile-unknown" // the copier profile is not one of the known `profiles`
   | "copier-trial-first" // the copier must be tested with black copies first
+  | "panel-off" // sign-in on the copier's panel is not set up
+  | "panel-needs-counters" // sign-in on the panel needs the interface `counters`
+  | "panel-no-sign-in" // nobody signed in during the panel's trial
+  | "panel-trial-first" // a sign-in must be tried before a refusal
   | "copier-not-counted" // copier `name` counted nothing when tested with real copies
   | "orders-off" // the print room is not taking orders
   | "order-state" // the order was accepted, printed or canceled meanwhile

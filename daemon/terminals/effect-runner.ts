@@ -293,11 +293,11 @@ function listForUser(service: TerminalService, terminal: Terminal, user: UserId,
 }
 
 /** Quotes the jobs at this terminal's printers, and finds other printers where each job could go. */
-function* quotePrices(
+export function* quotePrices(
   service: TerminalService,
   { id, asks: queries }: Extract<Effect, { name: "price" }>,
   { printers }: Terminal,
-): LongWork<Input> {
+): LongWork<Extract<Input, { name: "priced" }>> {
   const answers = yield* service.quoteAll(queries);
   const prices = yield* mapInSteps(queries.entries(), ([n, query]): PricedOffer => {
     const { job, printer, ticket } = query;
@@ -316,7 +316,7 @@ const toActor = ({ login }: Person): Actor => ({ kind: "user", name: login });
 
 const toKnownInput = (id: number, user: User): Input => ({ name: "known", id, person: toPerson(user) });
 
-const toPerson = (user: User): Person => ({
+export const toPerson = (user: User): Person => ({
   id: user.id,
   login: user.login,
   name: user.name,

@@ -217,6 +217,10 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
     more: { named: ["profiles"] },
   }),
   "copier-trial-first": entry("copier-trial-first", "client-error-not-possible", 409),
+  "panel-off": entry("panel-off", "client-error-not-possible", 409),
+  "panel-needs-counters": entry("panel-needs-counters", "client-error-not-possible", 409),
+  "panel-no-sign-in": entry("panel-no-sign-in", "client-error-not-possible", 409),
+  "panel-trial-first": entry("panel-trial-first", "client-error-not-possible", 409),
   "copier-not-counted": entry("copier-not-counted", "client-error-not-possible", 409, {
     more: { named: ["name"] },
   }),

@@ -27,6 +27,7 @@ const featureIndex = "^daemon/features/[^/]+/index\\.ts$";
 const routeFiles = "^daemon/features/[^/]+/routes(\\.ts$|/)";
 const handlerFiles = "^daemon/features/[^/]+/handlers(\\.ts$|/)";
 const cliFiles = ["^daemon/cli/", "^daemon/features/[^/]+/cli(\\.ts$|/)"];
+const ldapServerFiles = "^daemon/features/copiers/panel/(ldap/|panel-)";
 
 const purityRules: readonly IForbiddenRuleType[] = [
   {
@@ -273,6 +274,13 @@ const startupRules: readonly IForbiddenRuleType[] = [
     comment: "yargs costs memory at start-up. Use it only in daemon/cli and in a feature's cli files.",
     from: { path: product, pathNot: cliFiles },
     to: { path: "^node_modules/yargs" },
+  },
+  {
+    name: "ldap-server-is-loaded-on-demand",
+    comment:
+      "Few boxes answer copiers' panels. Import panel-server.ts dynamically, and its parts only from there.",
+    from: { path: product, pathNot: ldapServerFiles },
+    to: { path: ldapServerFiles, dynamic: false, ...valuesOnly },
   },
   {
     name: "hardware-is-loaded-on-demand",

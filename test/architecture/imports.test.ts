@@ -276,6 +276,17 @@ const planted: Readonly<Record<string, PlantedImports>> = {
       valueImport("daemon/features/jobs/cli/list.ts", "yargs"),
     ],
   },
+  "ldap-server-is-loaded-on-demand": {
+    forbidden: [
+      valueImport("daemon/features/copiers/panel/panels.ts", "daemon/features/copiers/panel/panel-server.ts"),
+    ],
+    allowed: [
+      dynamicImport(
+        "daemon/features/copiers/panel/panels.ts",
+        "daemon/features/copiers/panel/panel-server.ts",
+      ),
+    ],
+  },
   "hardware-is-loaded-on-demand": {
     forbidden: [valueImport("devices/transport/hid.ts", "node-hid")],
     allowed: [

@@ -304,6 +304,21 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   await until("the charge", async () => ((await balance()) < before ? true : undefined));
 });
 
+test("a card on the library copier's own panel opens it, and the copy is charged", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const it = await getSharedSchool();
+  const balance = async (): Promise<number> => JSON.parse(await it.quoin("user", "show", "hugo")).balance;
+  const before = await balance();
+  const { page, picture } = await openWindow(t, await openBrowser(t), { size: "phone" });
+  await page.goto(/its own panel: (\S+)/.exec(it.said)?.[1] ?? assert.fail(it.said));
+  await picture("demo-copier-panel");
+  await page.getByRole("button", { name: "Hugo Lambert" }).click();
+  await page.getByRole("button", { name: "Faire une copie" }).click();
+  await until("the charge", async () => (await balance()) < before || undefined);
+});
+
 test("a guest pays on the simulated page, and gets a code", {
   skip: needs("chromium-headless-shell"),
   timeout,

@@ -307,6 +307,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     cutOff: neverCutOff,
     clouds: new Clouds({ accounting, secrets: seals, http, log, addressOf: () => undefined }),
     cardReading: fake.cardReading,
+    panels: { server: undefined, problem: "no-port", sync: async () => undefined },
     copiers: {
       point: () => undefined,
       running: async () => undefined,

@@ -3,6 +3,7 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { fuzzPrinterAnswer } from "./answers.ts";
 import { fuzzCardLines, fuzzKeyReports } from "./devices.ts";
 import { fuzzModuleAnswers } from "./io-module.ts";
+import { fuzzLdapRequest } from "./ldap.ts";
 import { fuzzPayfipAnswers, fuzzPayfipNotifications } from "./payfip.ts";
 import { fuzzCoinEvents, fuzzHopperAnswers, fuzzMdbLines, fuzzNotifications } from "./payments.ts";
 import { fuzzPcProxReports, fuzzPcscResponses, fuzzTwn4Responses } from "./polled-readers.ts";
@@ -20,6 +21,7 @@ type FuzzCase = (seed: number, index: number) => boolean | Promise<boolean>;
 
 export const kinds = {
   requests: fuzzRequest,
+  "requests by LDAP": fuzzLdapRequest,
   "answers by IPP": fuzzPrinterAnswer("ipp"),
   "answers by SNMP": fuzzPrinterAnswer("snmp"),
   "answers by DNS-SD": fuzzPrinterAnswer("dns-sd"),
@@ -62,6 +64,7 @@ export const countOf = (kind: Kind, count: number): number =>
  */
 export const parts = {
   requests: ["requests"],
+  panel: ["requests by LDAP"],
   printers: ["answers by IPP", "answers by SNMP", "answers by DNS-SD"],
   money: [
     "coins by ccTalk",

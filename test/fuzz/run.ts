@@ -2,7 +2,8 @@
 // each payment device, provider and card reader, and N/10 responses of I/O modules and printers. One request
 // in fifty also goes over a socket to a real box. Meanwhile faulty printers answer that box, and a
 // well-behaved client prints to it. Prints the counts; on any failure, exits 1 and says how to reproduce it.
-// Parts: requests, printers, money, readers (of files and mail, with N/50,000 random shapes each), box.
+// Parts: requests, printers, money, readers (of files and mail, with N/50,000 random shapes each), box,
+// panel (N LDAP requests, one in fifty also to a box of its own).
 import { fork, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -14,6 +15,7 @@ import { needsOwnNetwork, onWatchedCable } from "../setup/own-network.ts";
 import { type FuzzedBox, startFuzzedBox } from "./box.ts";
 import { type FuzzedAnswerCounts, runFaultyPrinters } from "./faulty-printers.ts";
 import type { GoodClient } from "./good-client.ts";
+import { fuzzPanelBox } from "./ldap-box.ts";
 import { countOf, type Kind, parts } from "./mass.ts";
 import type { MassReport } from "./mass-child.ts";
 import { fuzzReaders } from "./readers/processor-time.ts";
@@ -226,6 +228,7 @@ for (const [part, kinds] of Object.entries(parts)) {
   for (const kind of kinds) failures.push(...(await fuzzKind(kind, countOf(kind, count))));
 }
 if (isSelected("readers")) failures.push(...(await fuzzReaders(seed, Math.ceil(count / shapeShare))));
+if (isSelected("panel")) failures.push(...(await fuzzPanelBox(seed, Math.ceil(count / socketShare))));
 if (isSelected("box")) failures.push(...judge(await fuzzBox()));
 const failed = failures.filter((each) => each !== "");
 const replayArguments = [...positionals, `--seed ${seed} --count ${count}`].join(" ");

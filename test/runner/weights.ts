@@ -6,6 +6,7 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/coin-crash.test.ts": 105,
   "test/e2e/admin.test.ts": 90,
   "test/e2e/copier.test.ts": 80,
+  "test/e2e/copier-panel.test.ts": 60,
   "test/e2e/kiosk.test.ts": 75,
   "test/e2e/portal.test.ts": 75,
   "test/e2e/every-page.test.ts": 70,

@@ -50,6 +50,7 @@ export const debianPackages = {
   python3: "python3", // provides a reader for Apple's property lists, and an FTP client
   setpriv: "util-linux",
   slapd: "slapd", // an LDAP server
+  ldapsearch: "ldap-utils", // with ldapwhoami, a copier that asks who signs in
   smbclient: "smbclient", // writes scans to users' folders
   smbd: "samba", // an SMB file server
   snmpd: "snmpd", // a printer's SNMP agent

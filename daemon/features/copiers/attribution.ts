@@ -11,7 +11,7 @@ import type { CopierRecord, CounterSnapshot, UnbookedPages } from "./copier-stat
 import type { CounterAlarm, Counts } from "./counts.ts";
 import { addSides, type MadePages, pagesMadeBetween, type SizeRule } from "./made-pages.ts";
 import { findLayoutByName } from "./makers/registry.ts";
-import { filterUnsettledSessions, findSessionForPages } from "./sessions.ts";
+import { extendRunningSessions, filterUnsettledSessions, findSessionForPages } from "./sessions.ts";
 
 /** A reading of a copier's counters, with what is known about that copier. */
 export interface CounterReading extends CounterSnapshot {
@@ -49,7 +49,14 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
   if (typeof made === "string")
     return control === "none" ? next : { ...next, ...raiseCounterAlarm(record, { before, look, why: made }) };
   if (look.hasPrinted) return next;
-  return { ...next, unbooked: addUnbookedPages(record.unbooked, made, ownerOf(record, before, look), at) };
+  const visits = made.some(({ service }) => service === "copy")
+    ? extendRunningSessions(record.visits, { since: before.at, until: at, lateMs })
+    : record.visits;
+  return {
+    ...next,
+    visits: filterUnsettledSessions(visits, at, lateMs),
+    unbooked: addUnbookedPages(record.unbooked, made, ownerOf(record, before, look), at),
+  };
 }
 
 /**

@@ -7,6 +7,7 @@ import { defined } from "../../domain/defined.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { comparedParts, describeTrial } from "../../words/copier-trial.ts";
 import { type Language, say } from "../../words/index.ts";
+import { panelVerbs } from "./cli/panel.ts";
 import type { CopierView } from "./routes.ts";
 
 export const copierCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -110,6 +111,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       }),
     )
     .command("profiles", say(language, "cli.help.copier.profiles"), (y) => y, run(listProfiles))
+    .command("panel", say(language, "cli.help.copier.panel"), (panel) => panelVerbs(panel, run, language))
     .command(
       "set <name>",
       say(language, "cli.help.copier.set"),

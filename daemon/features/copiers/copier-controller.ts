@@ -65,6 +65,8 @@ export class CopierPoint {
   /** The counters at the last reading (possibly still moving), and when they first had these values. */
   #lastCounts: Counts | undefined;
   #lastCountsAt = 0;
+  /** When two readings in a row last differed. */
+  #movedAt = Number.NEGATIVE_INFINITY;
   /** When a reading was last processed, even if no counter had moved. */
   #processedAt: number;
   #printedAt: number;
@@ -106,6 +108,11 @@ export class CopierPoint {
 
   get record(): CopierRecord {
     return this.#parts.file.record;
+  }
+
+  /** Resolves when everything that was asked of the controller so far is done. */
+  get idle(): Promise<unknown> {
+    return this.#queue;
   }
 
   /** Starts a session and unlocks the copier for a user who signed in at its terminal. */
@@ -260,7 +267,10 @@ export class CopierPoint {
     if (meter.countsPrints && isPrinting()) this.#printedAt = clock.now();
     try {
       const counts = await meter.read(clock.timeout(responseTimeoutMs));
-      if (!areCountsEqual(counts, this.#lastCounts)) this.#lastCountsAt = clock.now();
+      if (!areCountsEqual(counts, this.#lastCounts)) {
+        this.#lastCountsAt = clock.now();
+        if (this.#lastCounts) this.#movedAt = this.#lastCountsAt;
+      }
       this.#lastCounts = counts;
       if (this.#silentSince !== undefined) log.info("a copier answers again", { copier: this.#name });
       this.#silentSince = undefined;
@@ -353,8 +363,11 @@ export class CopierPoint {
 
   async #end(): Promise<void> {
     await this.#updateLock();
-    if (this.record.visits.some(({ to }) => to === undefined))
-      await this.#write((record) => endOpenSessions(record, this.#parts.clock.now()));
+    if (this.record.visits.every(({ to }) => to !== undefined)) return;
+    const { copier, meter, clock } = this.#parts;
+    // A panel lets the next person in while the last one's run is still coming out.
+    const isRunning = copier.panel !== undefined && clock.now() - this.#movedAt < meter.lateMs;
+    await this.#write((record) => endOpenSessions(record, clock.now(), isRunning));
   }
 
   /** Unlocks the functions that the user may use and can afford, and locks the rest. */

@@ -152,9 +152,11 @@ export class CopierFile {
   }
 }
 
-export const endOpenSessions = (record: CopierRecord, to: number): CopierRecord => ({
+export const endOpenSessions = (record: CopierRecord, to: number, isRunning = false): CopierRecord => ({
   ...record,
   visits: record.visits.map((visit) =>
-    visit.to === undefined ? { ...visit, to: Math.max(visit.from, to) } : visit,
+    visit.to === undefined
+      ? { ...visit, to: Math.max(visit.from, to), ...(isRunning ? { isRunning } : {}) }
+      : visit,
   ),
 });

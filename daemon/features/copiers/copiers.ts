@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { Copier } from "../../domain/copier.ts";
+import { panelPlaceOf } from "../../domain/copier-panel.ts";
 import type { BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { deviceOf } from "../../domain/printing.ts";
@@ -92,7 +93,7 @@ export class Copiers {
    */
   visit(terminal: TerminalName, visitor: CopierUser): CopierSessionHandle | undefined {
     for (const copier of this.#copiersOfOtherBoxes())
-      if (copier.terminal === terminal) this.#missed.add(copier.name);
+      if (isOpenedAt(copier, terminal)) this.#missed.add(copier.name);
     const { accounting, box } = this.#parts;
     const isCounted = accounting
       .query({ name: "copiers" })
@@ -115,6 +116,15 @@ export class Copiers {
         for (const handle of visit.handles.values()) handle.end();
       },
     };
+  }
+
+  /** Starts the session of a user who signed in on a copier's own panel. `begun` resolves once it is on disk. */
+  visitAtPanel(
+    name: CopierName,
+    visitor: CopierUser,
+  ): { readonly begun: Promise<unknown>; readonly end: () => void } {
+    const handle = this.visit(panelPlaceOf(name), visitor);
+    return { begun: this.running(name).then((point) => point?.idle), end: () => handle?.end() };
   }
 
   /** Returns who pays for the copies of the user who is signed in at a terminal; undefined if it opens no copier. */
@@ -299,7 +309,8 @@ const serializeSetup = (copier: Copier | undefined): string =>
   JSON.stringify({ ...copier, found: undefined });
 
 const isOpenedAt = (copier: Copier, terminal: TerminalName): boolean =>
-  copier.terminal === terminal && (copier.interface === "counters" || copier.interface === "coin-box");
+  (copier.panel ? panelPlaceOf(copier.name) : copier.terminal) === terminal &&
+  (copier.interface === "counters" || copier.interface === "coin-box");
 
 function startSessionAt(
   { copier, point }: RunningCopier,

@@ -11,6 +11,8 @@ import { exportCodes } from "./codes/code-list.ts";
 import { importCounters } from "./codes/counter-import.ts";
 import type { CopierPoint } from "./copier-controller.ts";
 import { coinBoxWirings } from "./meters/coin-box.ts";
+import { setUpPanel, tryPanel } from "./panel/setup.ts";
+import { buildPanelView } from "./panel/view.ts";
 import { resolveProfile } from "./profile-choice.ts";
 import { copierProfiles } from "./profiles.ts";
 import type { routes } from "./routes.ts";
@@ -89,6 +91,29 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
       });
     }),
 
+  "GET /api/v1/copiers/{copier}/panel": (context, { params, language }) => {
+    const copier = findCopier(context, params.copier);
+    return isRefusal(copier) ? copier : buildPanelView(context, copier, language);
+  },
+
+  "PUT /api/v1/copiers/{copier}/panel": async (context, { params, body, by, language }) => {
+    const copier = findCopier(context, params.copier);
+    const outcome = isRefusal(copier) ? copier : await setUpPanel(context, copier, body, by);
+    return isRefusal(outcome) ? outcome : buildPanelView(context, outcome.saved, language, outcome.secret);
+  },
+
+  "DELETE /api/v1/copiers/{copier}/panel": async ({ accounting, panels }, { params: { copier }, by }) => {
+    const saved = await accounting.execute({ name: "set-copier-panel", by, copier, panel: "off" });
+    await panels.sync();
+    return isRefusal(saved) ? saved : { done: true };
+  },
+
+  "POST /api/v1/copiers/{copier}/panel/trial": (context, { params, body, by, signal, language }) =>
+    withLocalCopier(context, params.copier, async (copier, point) => {
+      const saved = await tryPanel(context, copier, point, { ...body, by, signal });
+      return isRefusal(saved) ? saved : buildPanelView(context, saved, language);
+    }),
+
   "GET /api/v1/me/copier-code": (context, { me }) => ownCodeView(context, me.id),
 
   "POST /api/v1/kiosk/copies": ({ copiers }, { terminal, body }) => {
@@ -98,6 +123,10 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
   },
 };
 
+const findCopier = ({ accounting }: Pick<CopiersContext, "accounting">, name: CopierName): Copier | Refusal =>
+  accounting.query({ name: "copiers" }).find((each) => each.name === name) ??
+  refuse("no-such-thing", { kind: "copier", name });
+
 /**
  * Runs `act` on a copier and its controller on this box. Refuses if another box reads that copier's counters.
  */
@@ -106,8 +135,8 @@ async function withLocalCopier<T>(
   name: CopierName,
   act: (copier: Copier, point: CopierPoint) => Promise<T | Refusal>,
 ): Promise<T | Refusal> {
-  const copier = accounting.query({ name: "copiers" }).find((each) => each.name === name);
-  if (!copier) return refuse("no-such-thing", { kind: "copier", name });
+  const copier = findCopier({ accounting }, name);
+  if (isRefusal(copier)) return copier;
   const point = await copiers.running(name);
   if (point) return act(copier, point);
   const box = copier.box && accounting.query({ name: "box", id: copier.box });

@@ -6,6 +6,8 @@ import { deriveSnmpUser } from "../../printing/printers/snmp/user.ts";
 import type { Spool } from "../../printing/spool/spool.ts";
 import { say } from "../../words/index.ts";
 import { Copiers } from "./copiers.ts";
+import type { PanelNeeds } from "./panel/panel-server.ts";
+import { Panels } from "./panel/panels.ts";
 
 export type { Copiers } from "./copiers.ts";
 export { handlers } from "./handlers.ts";
@@ -36,4 +38,15 @@ export function start(core: StartupCore, { nextNumber }: CopiersNeeds): { readon
   });
   core.shutdown.add("copiers", () => copiers.close());
   return { copiers };
+}
+
+/** Starts sign-in on the copiers' own panels. It comes after the terminals, whose automatic release it shares. */
+export async function startPanels(
+  core: StartupCore,
+  needs: PanelNeeds & { readonly copiers: Copiers },
+): Promise<{ readonly copiers: Copiers; readonly panels: Panels }> {
+  const panels = new Panels({ ...core, ...needs, log: core.log.child("copiers") });
+  core.shutdown.add("copiers' panels", () => panels.close());
+  await panels.sync();
+  return { copiers: needs.copiers, panels };
 }

@@ -13,6 +13,9 @@ import {
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
 import { defineRoutes, note } from "../../http/route.ts";
 import { done, priceName, printerName, terminalName, time, version } from "../../http/schemas/shapes.ts";
+import { panelRoutes } from "./routes/panel.ts";
+
+export type { PanelView } from "./routes/panel.ts";
 
 const support = {
   proof: z
@@ -79,6 +82,8 @@ export const copierView = z
         ),
       ),
     ignoreScans: z.boolean().exactOptional(),
+    /** Set if people sign in on the copier's own panel. */
+    panelSignIn: z.literal(true).exactOptional(),
     ...support,
     /**
      * True once `counters` was read from the copier or its counter file. Until then it holds what most models
@@ -113,6 +118,7 @@ const address = z
   .meta(note("name or address at which it answers SNMP", "nom ou adresse où il répond en SNMP"));
 
 export const routes = defineRoutes({
+  ...panelRoutes,
   "GET /api/v1/copiers": {
     summary: {
       en: "Every copier, and how far it is controlled",

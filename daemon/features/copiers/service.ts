@@ -2,9 +2,11 @@
 
 import type { Core } from "../../core.ts";
 import type { Copiers } from "./copiers.ts";
+import type { Panels } from "./panel/panels.ts";
 
 export interface CopiersService {
   readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel" | "missed">;
+  readonly panels: Pick<Panels, "server" | "problem" | "sync">;
 }
 
 export type CopiersContext = Core & CopiersService;

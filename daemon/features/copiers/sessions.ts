@@ -10,6 +10,8 @@ export interface CopierSession {
   readonly from: number;
   /** When the session ended. Absent while the user is still signed in. */
   readonly to?: number;
+  /** Set if pages were still coming out when the session ended. */
+  readonly isRunning?: true;
 }
 
 export interface ReadingInterval {
@@ -59,3 +61,16 @@ export const filterUnsettledSessions = (
   since: number,
   lateMs: number,
 ): readonly CopierSession[] => sessions.filter(({ to = Number.POSITIVE_INFINITY }) => to + lateMs > since);
+
+/**
+ * Moves the end of a session that ended during a run to the run's latest pages, counted between `since` and
+ * `until`. The rest of the run is then not taken for the next person's.
+ */
+export const extendRunningSessions = (
+  sessions: readonly CopierSession[],
+  { since, until, lateMs }: Omit<ReadingInterval, "isLocked">,
+): readonly CopierSession[] =>
+  sessions.map((session) => {
+    const { isRunning, to = until } = session;
+    return isRunning && to + lateMs > since ? { ...session, to: Math.max(to, until) } : session;
+  });

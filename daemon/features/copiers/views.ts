@@ -10,13 +10,14 @@ import type { CopierView } from "./routes.ts";
 import type { CopiersContext } from "./service.ts";
 
 export function buildCopierView({ copiers }: Pick<CopiersContext, "copiers">, record: Copier): CopierView {
-  const { version = 1, movedAt: _own, found, ...copier } = record;
+  const { version = 1, movedAt: _own, found, panel, ...copier } = record;
   const point = copiers.point(copier.name);
   return {
     ...copier,
     ...counterSupportOf(record),
     countersFound: found !== undefined,
-    control: controlOf(copier),
+    control: controlOf(record),
+    ...(panel ? { panelSignIn: true } : {}),
     ...defined({
       betterProfile: found?.betterProfile,
       silentSince: point?.silentSince,

@@ -1,6 +1,8 @@
 // English texts for copiers at terminals.
+import { panel } from "./words/panel.en.ts";
 
 export const copiers = {
+  ...panel,
   "thing.copier": "copier",
 
   "refused.copier-closed": "This copier is locked. Show your card first.",

@@ -1,9 +1,11 @@
 // French texts for copiers at terminals.
 
 import type { Translation } from "../../words/shape.ts";
+import { panel } from "./words/panel.fr.ts";
 import type { copiers as english } from "./words.en.ts";
 
 export const copiers: Translation<typeof english> = {
+  ...panel,
   "thing.copier": "copieur",
 
   "refused.copier-closed": "Ce copieur est verrouillé. Présentez d'abord votre carte.",

@@ -41,6 +41,8 @@ export function isCountedByCopier(accounting: State, name: string, isFromTermina
   const copier = copierOf(accounting, name);
   if (!copier) return false;
   if (copier.interface === "codes" && isFromTerminal) return false;
+  // A terminal opens no session at a copier that has sign-in on its panel.
+  if (copier.panel && isFromTerminal) return false;
   return copier.address.startsWith("simulated:") || counterSupportOf(copier).counters.scans !== "unknown";
 }
 

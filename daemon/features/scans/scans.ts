@@ -1,6 +1,7 @@
 // Manages this box's scans: receives them, assigns owners, counts pages, and keeps them encrypted until they
 // are delivered, downloaded or expire.
 import type { Accounting } from "../../accounting.ts";
+import { panelPlaceOf } from "../../domain/copier-panel.ts";
 import { defined } from "../../domain/defined.ts";
 import type { DocumentFacts, DocumentFormat } from "../../domain/document.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
@@ -132,7 +133,8 @@ export class Scans {
    */
   usersAt(scanner: ScannerName): readonly UserId[] {
     const terminal = this.scanner(scanner)?.terminal;
-    return terminal === undefined ? [] : this.#parts.visits.lately(terminal, attributionWindowMs);
+    const places = [panelPlaceOf(scanner), ...(terminal === undefined ? [] : [terminal])];
+    return [...new Set(places.flatMap((place) => this.#parts.visits.lately(place, attributionWindowMs)))];
   }
 
   /** Receives a scan and resolves once it is on disk. Counting and delivery follow in the background. */

@@ -1,5 +1,6 @@
 // Signs users in by password, card, code or PIN. A refusal never says which of the credentials was wrong. Wrong
 // tries that name a user count against that user, and those that name nobody against the reader and the box.
+import { isPanelPlace } from "../../domain/copier-panel.ts";
 import { normalizeLogin } from "../../domain/login.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { requiredCodeDigits } from "../../domain/sign-in-code-length.ts";
@@ -60,6 +61,8 @@ const addressSource = (address: string): TurnSource => ({
 const knownBrowsersSource = ({ id }: User): TurnSource => ({ name: `user ${id}`, mostWaiting: 32 });
 const terminalSource = (terminal: string): TurnSource => ({ name: `terminal ${terminal}`, mostWaiting: 4 });
 
+const wayOf = (place: string): "copier" | "terminal" => (isPanelPlace(place) ? "copier" : "terminal");
+
 const isFailure = (outcome: User | Refusal): boolean =>
   isRefusal(outcome) && outcome.refused === "sign-in-failed";
 
@@ -116,7 +119,7 @@ class CredentialCheck implements SignIn {
   async byPasswordOrPin(login: string, secret: string, place: string): Promise<User | Refusal> {
     const user = this.#findByLogin(login);
     const count = this.#countOfLogin(user, login);
-    const description = { way: "terminal", proof: "password", user, place } as const;
+    const description = { way: wayOf(place), proof: "password", user, place } as const;
     const found = await this.#tryInTurn(terminalSource(place), count, description, () =>
       this.#checkPinOrPassword(user, secret),
     );
@@ -126,7 +129,7 @@ class CredentialCheck implements SignIn {
   async byCard(number: string, place: string): Promise<User | Refusal> {
     const { accounting, secrets } = this.#parts;
     const indexes = secrets.cardIndexes(number);
-    const description = { way: "terminal", proof: "card", place } as const;
+    const description = { way: wayOf(place), proof: "card", place } as const;
     const mark = markOf(secrets, `card ${indexes[0]}`);
     const counts = this.#countsOfReader(place).map((count): TryCount => ({ ...count, mark, marked: "once" }));
     const found = await this.#tries.attempt(counts, description, () =>

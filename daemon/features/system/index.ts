@@ -37,6 +37,7 @@ interface SystemNeeds
     | "cardClaims"
     | "payments"
     | "copiers"
+    | "panels"
     | "upload"
     | "cluster"
     | "logFiles"

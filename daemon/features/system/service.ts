@@ -31,7 +31,7 @@ export interface SystemService
     Pick<PrintersService, "printers">,
     Pick<PeopleService, "cardClaims">,
     Pick<PaymentsService, "payments">,
-    Pick<CopiersService, "copiers">,
+    Pick<CopiersService, "copiers" | "panels">,
     Pick<TerminalsService, "terminals">,
     Pick<JobsService, "upload">,
     Pick<DirectoriesService, "sources">,

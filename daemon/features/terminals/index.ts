@@ -4,6 +4,7 @@ import type { StartupCore } from "../../core.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { Printing } from "../../printing/start.ts";
+import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
 import { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import type { Copiers } from "../copiers/index.ts";
 import type { CardBinding, CardReading } from "../people/index.ts";
@@ -35,6 +36,7 @@ interface TerminalsNeeds extends Pick<TerminalsService, "certificates" | "addres
 
 export interface StartedTerminals extends TerminalsService {
   readonly terminals: BoxDevices;
+  readonly terminalService: TerminalService;
   /** Tells who is signed in at each terminal. */
   readonly terminalSessions: TerminalSessionLog;
   /** Makes the terminals of a queue's printers draw attention to themselves (IPP's Identify-Printer). */
@@ -87,6 +89,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     printers: needs.printers,
     copiers,
     terminals: devices,
+    terminalService: service,
     ...(simulated ? { simulation: createSimulation({ ...core, ...printing, printers: simulated }) } : {}),
     terminalSessions,
     identify: (queue) => running.identify(queue),

@@ -14,6 +14,7 @@ import { type CloudCommands, cloudCommands } from "./clouds.ts";
 import { type ClusterCommands, clusterCommands } from "./cluster.ts";
 import type { CommandEntry, CommandOf, CommandTable } from "./command-table.ts";
 import { type CopyCommands, copyCommands } from "./copier-charges.ts";
+import { type CopierPanelCommands, copierPanelCommands } from "./copier-panel.ts";
 import { type CopierCommands, copierCommands } from "./copier-setup.ts";
 import { type CredentialCommands, credentialCommands } from "./credentials.ts";
 import { type IncidentCommands, incidentCommands } from "./incidents.ts";
@@ -126,6 +127,7 @@ export interface AllCommands
     PaymentCommands,
     PaymentFindingCommands,
     CopierCommands,
+    CopierPanelCommands,
     CopyCommands,
     ScanCommands,
     PrintRoomCommands,
@@ -213,6 +215,7 @@ const commands: CommandTable<AllCommands> = {
   ...paymentFindingCommands,
   // Copiers
   ...copierCommands,
+  ...copierPanelCommands,
   ...copyCommands,
   // Scans
   ...scanCommands,

@@ -1,5 +1,6 @@
 // Decides the commands that set up copiers.
 import type { Copier, FoundCounters } from "../../domain/copier.ts";
+import type { PanelSetup } from "../../domain/copier-panel.ts";
 import { defined } from "../../domain/defined.ts";
 import { type CopierName, isName, type UserId } from "../../domain/ids.ts";
 import { copierMeterName } from "../../domain/meter-reading.ts";
@@ -17,7 +18,7 @@ export interface CopierCommands {
   /** Adds or changes a copier. Omitted fields stay unchanged; an empty string removes a field. */
   "set-copier": {
     input: {
-      copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version" | "movedAt" | "found">>;
+      copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version" | "movedAt" | "found" | "panel">>;
     } & SeenVersion;
     answer: Copier;
   };
@@ -82,6 +83,17 @@ const refuseUnknown = (kind: string, name: string): Refusal => refuse("no-such-t
 const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
   ignoreScans === true || (trial?.color ?? trial?.scan ?? trial?.a3) !== undefined;
 
+/** The trial of a panel holds for one machine, and for the box that this machine asked. */
+function carryPanelOver(
+  panel: PanelSetup | undefined,
+  isSameMachine: boolean,
+  movedAt: number | undefined,
+): PanelSetup | undefined {
+  if (!panel || (isSameMachine && movedAt === undefined)) return panel;
+  const { trial: _discarded, ...untried } = panel;
+  return untried;
+}
+
 /**
  * Adds or changes a copier. A new copier's counters are read by the box that saves the copier, unless the
  * command names another box.
@@ -103,6 +115,7 @@ function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): 
     version: nextVersion(before),
   });
   if (copier.address === undefined) return refuse("bad-input", { field: "address", detail: "host" });
+  if (copier.panel && copier.interface !== "counters") return refuse("panel-needs-counters");
   const { terminal, printer, price } = copier;
   if (!view.get(keys.box(copier.box ?? box))) return refuseUnknown("box", copier.box ?? box);
   if (terminal !== undefined && !view.get(keys.terminal(terminal)))
@@ -120,6 +133,7 @@ function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): 
       movedAt,
       trial: command.copier.trial ?? (isSame ? trial : undefined),
       found: isSame ? found : undefined,
+      panel: carryPanelOver(before?.panel, isSame, movedAt),
     }),
   };
   view.put(keys.copier(name), saved);

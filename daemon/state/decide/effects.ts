@@ -175,6 +175,10 @@ export const readFactor: Reader<"/q/factor/"> = (change, view) =>
 export const readQueueToken: Reader<"/q/token/"> = ({ before, after }, view, by) =>
   when(!before && after && view.get(keys.user(after.user))?.login !== by.name, access);
 
+/** The secret of a copier's panel opens the session of any card. */
+export const readCopier: Reader<"/q/copier/"> = ({ before, after }) =>
+  when(after?.panel && after.panel.secretHash !== before?.panel?.secretHash, access);
+
 /** A box that joins receives the whole state and the site's keys. */
 export const readJoinToken: Reader<"/q/join/"> = ({ before, after }) => when(!before && after, access);
 

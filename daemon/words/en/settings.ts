@@ -30,6 +30,14 @@ export const settings = {
     label: "Printing to a bare port, for old machines",
     what: "Documents arrive in the default queue, without a sender. Empty: none.",
   },
+  "listen.ldaps": {
+    label: "Sign-in on copiers, by LDAP over TLS",
+    what: "Open only while a copier is set up for it. Empty: none.",
+  },
+  "listen.ldap": {
+    label: "Sign-in on copiers, by StartTLS",
+    what: "For copiers that connect unencrypted, then switch. Empty: none.",
+  },
   "listen.announce": {
     label: "Announce the box in its network",
     what: "Devices on the same network find the box as quoin-XXXX.local.",

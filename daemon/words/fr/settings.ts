@@ -50,6 +50,14 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     label: "Impression sur un port nu, pour d'anciennes machines",
     what: "Les documents arrivent dans la file par défaut, sans nom d'expéditeur. Vide : aucune.",
   },
+  "listen.ldaps": {
+    label: "Connexion sur les copieurs, par LDAP sur TLS",
+    what: "Adresse ouverte seulement si un copieur s'en sert. Vide : aucune.",
+  },
+  "listen.ldap": {
+    label: "Connexion sur les copieurs, par StartTLS",
+    what: "Pour les copieurs qui passent à TLS une fois connectés. Vide : aucune.",
+  },
   "listen.announce": {
     label: "Annoncer le boîtier sur son réseau",
     what: "Les appareils du même réseau trouvent le boîtier sous le nom quoin-XXXX.local.",

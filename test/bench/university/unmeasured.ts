@@ -17,6 +17,9 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "DELETE /restore",
     "POST /restore/start",
   ],
+  "it waits for a sign-in by LDAP, for which the university's box has no port": [
+    "POST /copiers/{copier}/panel/trial",
+  ],
   "it works once in the life of a box": ["POST /setup", "DELETE /box/disk/recovery-key"],
   "it founds or changes a cluster, and the university has one box": [
     "POST /cluster",

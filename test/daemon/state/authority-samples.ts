@@ -387,6 +387,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "assign-job": ["an administrator", { job: "j1" as JobId, user: ann, reason: "hers" }],
   "move-job": ["an administrator", { job: "j1" as JobId, queue: pages }],
   "set-copier": ["an administrator", { copier: { name: "c" as CopierName, address: "192.0.2.30" } }],
+  "set-copier-panel": ["an administrator", { copier: "c" as CopierName, panel: { secretHash: "h" } }],
   "remove-copier": ["an administrator", { copier: "c" as CopierName }],
   "report-copier": ["the box", { copier: "c" as CopierName, version: 1, found: { features: ["copies"] } }],
   "give-copier-codes": ["an administrator", { people: [{ user: ann, indexes: ["i"] }] }],

@@ -438,7 +438,11 @@ export const samples: Samples<CommandName> = {
   "set-terminal": (_, n) => ({ by, terminal: { name: terminal, printers: n % 2 ? [hall] : [] } }),
   "clear-overrun": () => ({ by, job: j1 }),
   "set-reader-profile": (_, n) => ({ by, profile: "office", form: { digits: n } }),
-  "set-copier": (_, n) => ({ by, copier: { name: copier, address: "192.0.2.30", title: `${n}` } }),
+  "set-copier": (_, n) => ({
+    by,
+    copier: { name: copier, address: "192.0.2.30", interface: "counters", title: `${n}` },
+  }),
+  "set-copier-panel": (_, n) => ({ by, copier, panel: { secretHash: `h${n}` } }),
   "remove-copier": () => ({ by, copier }),
   "report-copier": (world) => ({
     by,

@@ -15,6 +15,7 @@ import { PageHead } from "../parts/page-head.tsx";
 import { CopierCodes } from "./copier-codes.tsx";
 import { CopierCounters } from "./copier-counters.tsx";
 import { CopierForm } from "./copier-form.tsx";
+import { CopierPanel } from "./copier-panel.tsx";
 import { CopierTrial } from "./copier-trial.tsx";
 import { copiersQuery } from "./queries.ts";
 
@@ -49,6 +50,9 @@ export function CopiersPage() {
           <>
             {(selected.interface === "counters" || selected.interface === "coin-box") && (
               <CopierTrial copier={selected} />
+            )}
+            {selected.interface === "counters" && (
+              <CopierPanel key={`panel ${selected.name}`} copier={selected} />
             )}
             {selected.interface === "codes" && <CopierCodes copier={selected} />}
             {selected.interface !== "none" && <CopierCounters copier={selected} />}

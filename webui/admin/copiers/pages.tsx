@@ -16,7 +16,7 @@ export const copierPages: readonly ConsolePage[] = [
     help: "copiers",
     fixes: [
       {
-        codes: ["copier-alarm", "copier-elsewhere", "copier-profile"],
+        codes: ["copier-alarm", "copier-elsewhere", "copier-panel", "copier-profile"],
         label: "admin.fix.copier",
         at: copierAt,
       },

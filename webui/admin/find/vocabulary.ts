@@ -16,7 +16,7 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/queues": "file d'attente, pilote, airprint, queue, driver",
   "/admin/terminals":
     "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk",
-  "/admin/copiers": "photocopie, photocopieuse, photocopieur, photocopy, copier",
+  "/admin/copiers": "photocopie, photocopieuse, photocopieur, photocopy, copier, panneau, panel",
   "/admin/scans": "scanner, scan, numériser, fax, ocr, webdav, pdf/a",
   "/admin/leases": "location, loueur, loyer, facture, forfait, coût copie, leasing, lessor, rent, invoice",
   "/admin/orders": "reliure, tirage, commande, print room, binding",

@@ -44,7 +44,10 @@ const groups = {
     service: "network",
     names: ["names", ...under("network", "domains proxy withoutProxy reverseProxies authority directory")],
   },
-  ports: { service: "network", names: under("listen", "https http ipp ipps plainIpp lpd raw announce") },
+  ports: {
+    service: "network",
+    names: under("listen", "https http ipp ipps plainIpp lpd raw ldaps ldap announce"),
+  },
   "mail-to-print": {
     service: "mail-to-print",
     names: under(

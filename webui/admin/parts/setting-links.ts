@@ -24,6 +24,8 @@ export const settingLinks = {
   "source.problem.cloud-untrusted": settingUrl("network.authority"),
   "admin.certificate.names.none": settingUrl("names"),
   "admin.scanner.ftp.off": settingUrl("scans.ftp"),
+  "panel.problem.no-port": settingUrl("listen.ldaps"),
+  "panel.problem.port-closed": settingUrl("listen.ldaps"),
   "boxes.begin.needs.address": settingUrl("cluster.address"),
   "network.try.syslog.hint": settingUrl("log.syslog"),
   "plain.close.hint": settingGroupUrl("ports"),

@@ -20,7 +20,13 @@ const isKind = (kind: string): kind is SecurityEventKind => Object.hasOwn(securi
 
 /** Explains a reason with its own text, or else with the sentence that the caller was answered with. */
 function explainReason(reason: string, language: Language): string {
-  const text = findText(language, `audit.why.${reason}`, `door.${reason}`, `refused.${reason}`);
+  const text = findText(
+    language,
+    `audit.why.${reason}`,
+    `door.${reason}`,
+    `refused.${reason}`,
+    `panel.outcome.${reason}`,
+  );
   return text === undefined || text.includes("{") ? reason : text;
 }
 

@@ -119,6 +119,8 @@ export const auditActs = {
   "audit.act.invoice removed": "{by} removed an invoice for {subject}.",
   "audit.act.copier set": "{by} saved the copier {subject}.",
   "audit.act.copier removed": "{by} removed the copier {subject}.",
+  "audit.act.copier panel set": "{by} set up sign-in on the copier {subject}.",
+  "audit.act.copier panel removed": "{by} turned off sign-in on the copier {subject}.",
   "audit.act.copier codes given": "{by} gave people their copier codes.",
   "audit.act.copier codes downloaded": "{by} downloaded the codes of the copier {subject}.",
   "audit.act.terminal set": "{by} saved the terminal {subject}.",

@@ -120,6 +120,8 @@ export const auditActs: Translation<typeof english> = {
   "audit.act.invoice removed": "{by} a supprimé une facture de {subject}.",
   "audit.act.copier set": "{by} a enregistré le copieur {subject}.",
   "audit.act.copier removed": "{by} a supprimé le copieur {subject}.",
+  "audit.act.copier panel set": "{by} a réglé la connexion sur le copieur {subject}.",
+  "audit.act.copier panel removed": "{by} a désactivé la connexion sur le copieur {subject}.",
   "audit.act.copier codes given": "{by} a attribué des codes de copieur.",
   "audit.act.copier codes downloaded": "{by} a téléchargé les codes du copieur {subject}.",
   "audit.act.terminal set": "{by} a enregistré le terminal {subject}.",

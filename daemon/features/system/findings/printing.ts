@@ -48,7 +48,12 @@ export function* checkOverruns(core: Core): Iterable<FindingFacts> {
  * counters, or sign-ins at this box do not reach the copier. Also reports copiers for which there is a better
  * profile for reading their counters.
  */
-export function* checkCopiers({ accounting, copiers: counted }: SystemContext): Iterable<FindingFacts> {
+export function* checkCopiers({
+  accounting,
+  box,
+  panels,
+  copiers: counted,
+}: SystemContext): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject } of accounting.query({ name: "copiers" }))
     if (counted.point(subject)?.record.alarm)
       yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
@@ -62,6 +67,9 @@ export function* checkCopiers({ accounting, copiers: counted }: SystemContext): 
       };
   for (const { name: subject, title: name = subject } of counted.missed())
     yield { level: "needs", code: "copier-elsewhere", subject, facts: { name } };
+  for (const { name: subject, title: name = subject, ...copier } of accounting.query({ name: "copiers" }))
+    if (copier.panel && copier.box === box && panels.problem)
+      yield { level: "needs", code: "copier-panel", subject, facts: { name } };
 }
 
 export function* checkBasicSetup(core: Core): Iterable<FindingFacts> {

@@ -49,6 +49,17 @@ const tryCopier: Recipe = async (campus) => {
   return { params, body, meanwhile, undo: () => campus.owner.call("DELETE /copiers/{copier}", { params }) };
 };
 
+const addCopierWithPanel: Recipe = async (campus) => {
+  const { owner } = campus;
+  const params = { copier: newName(campus) };
+  await owner.call("PUT /copiers/{copier}", {
+    params,
+    body: { address: "simulated:panel", interface: "counters" },
+  });
+  await owner.call("PUT /copiers/{copier}/panel", { params, body: {} });
+  return { params, undo: () => owner.call("DELETE /copiers/{copier}", { params }) };
+};
+
 /** Sends a scan by FTP from a new scanner beside no terminal, so that the scan has no owner. */
 async function sendScanOfNobody(campus: Campus): Promise<RecipeInput & { params: { scan: string } }> {
   const { owner } = campus;
@@ -113,6 +124,9 @@ export const machineRecipes: Recipes = {
   "POST /discovery/printers": onceFor(async (campus) => ({ body: { address: await startPrinter(campus) } })),
   "POST /copiers/proposal": startSnmpCopier,
   "POST /copiers/{copier}/trial": tryCopier,
+  "GET /copiers/{copier}/panel": addCopierWithPanel,
+  "PUT /copiers/{copier}/panel": addCopierWithPanel,
+  "DELETE /copiers/{copier}/panel": addCopierWithPanel,
   "PUT /scans/{scan}/owner": sendScanOfNobody,
   "POST /me/scans/{scan}/claim": offerScan,
   "PUT /jobs/{job}/approval": printOverrun,

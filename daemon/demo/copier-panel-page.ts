@@ -1,0 +1,29 @@
+// The page that stands for a copier's own screen in the demonstration.
+import { schoolMembers } from "./school.ts";
+
+const escapeHtml = (text: string): string => text.replaceAll(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+const style = `body { font: 18px system-ui, sans-serif; background: #22303c; color: #fff; max-width: 640px; margin: auto; padding: 16px }
+form { display: flex; flex-wrap: wrap; gap: 8px; align-items: end }
+label { display: grid; gap: 4px }
+button, input { font: inherit; padding: 12px; border: 0; border-radius: 8px }
+[role=status] { min-height: 1.5em; color: #ffd479 }`;
+
+const cardButtons = schoolMembers
+  .map(({ name, card }) => `<button name="card" value="${card}">${escapeHtml(name)}</button>`)
+  .join("");
+
+const signInForms = `<h2>Présentez une carte</h2><form method="post">${cardButtons}</form>
+<h2>Ou connectez-vous</h2><form method="post">
+<label>Identifiant<input name="login" size="14" required></label>
+<label>Mot de passe<input name="password" type="password" size="14" required></label>
+<button>Se connecter</button></form>`;
+
+const drawCopyForm = (person: string): string => `<h2>${escapeHtml(person)}</h2>
+<form method="post"><button name="copy">Faire une copie</button><button name="leave">Se déconnecter</button></form>`;
+
+export const drawPanelPage = (title: string, person: string | undefined, notice: string): string =>
+  `<!doctype html><html lang="fr"><meta name="viewport" content="width=device-width"><title>${title}</title>
+<style>${style}</style><main><h1>${title}</h1>
+<p>Écran simulé. Il interroge le boîtier par LDAP.</p>
+<p role="status">${escapeHtml(notice)}</p>${person === undefined ? signInForms : drawCopyForm(person)}</main></html>`;

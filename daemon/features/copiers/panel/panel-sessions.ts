@@ -1,0 +1,130 @@
+// Admits or refuses the people who have proved who they are at a panel, and ends their sessions: LDAP has no
+// sign-out.
+import { type Copier, controlOf } from "../../../domain/copier.ts";
+import { type PanelOutcome, panelPlaceOf } from "../../../domain/copier-panel.ts";
+import type { CopierName, UserId } from "../../../domain/ids.ts";
+import { hasPermission } from "../../../domain/role-permissions.ts";
+import type { User } from "../../../domain/user.ts";
+import type { Log } from "../../../runtime/log.ts";
+import type { TerminalSessionLog } from "../../../terminals/terminal-session-log.ts";
+import { findCopyObstacle } from "../allowed-functions.ts";
+import type { Copiers } from "../copiers.ts";
+import { type ReleaseParts, releaseAutomaticJobs } from "./automatic-release.ts";
+
+export interface SessionParts extends ReleaseParts {
+  readonly copiers: Pick<Copiers, "visitAtPanel" | "point" | "running">;
+  readonly terminalSessions: Pick<TerminalSessionLog, "begin">;
+  readonly log: Log;
+}
+
+/** A session ends after this long without a page. The copier's own log-out has to come sooner. */
+export const restMs = 120_000;
+/** How long a panel waits for the counters to be read. Lexmark's shortest timeout is five seconds. */
+const maxBeginMs = 3_500;
+
+interface Session {
+  readonly user: UserId;
+  readonly begun: Promise<unknown>;
+  readonly ending: AbortController;
+  lastPageAt: number;
+  isReleasing: boolean;
+  cancelRest: () => void;
+}
+
+export class PanelSessions {
+  readonly #parts: SessionParts;
+  readonly #sessions = new Map<CopierName, Session>();
+  readonly #trials = new Map<CopierName, () => PanelOutcome>();
+
+  constructor(parts: SessionParts) {
+    this.#parts = parts;
+  }
+
+  /** A refusal leaves the open session alone: otherwise a refused card would make the rest of a run free. */
+  async admit(copier: Copier, user: User, proof: "card" | "password"): Promise<PanelOutcome> {
+    const trial = this.#trials.get(copier.name);
+    if (trial) return trial();
+    const obstacle = await this.#findObstacle(copier, user);
+    if (obstacle) return obstacle;
+    const open = this.#sessions.get(copier.name);
+    const session = open?.user === user.id ? open : this.#begin(copier, user.id);
+    this.#prolong(copier.name, session);
+    const { promise: waited, resolve } = Promise.withResolvers<void>();
+    await Promise.race([session.begun, waited]).finally(this.#parts.clock.after(maxBeginMs, resolve));
+    this.#release(copier, user, session, proof);
+    return "admitted";
+  }
+
+  /** Lets `decide` answer all right sign-ins until the returned function is called. They open and print nothing. */
+  divert(name: CopierName, decide: () => PanelOutcome): () => void {
+    this.#end(name);
+    this.#trials.set(name, decide);
+    return () => void this.#trials.delete(name);
+  }
+
+  /** Ends the sessions at all other copiers. */
+  keepOnly(copiers: readonly Copier[]): void {
+    for (const name of this.#sessions.keys())
+      if (!copiers.some((each) => each.name === name)) this.#end(name);
+  }
+
+  async #findObstacle({ name }: Copier, user: User): Promise<PanelOutcome | undefined> {
+    const { accounting, copiers } = this.#parts;
+    const record = (await copiers.running(name))?.record;
+    // Only trial copies end an alarm, so those who make them have to get in.
+    if (!record || (record.doubt && !hasPermission(user, "queues.change"))) return "alarm";
+    const terms = accounting.query({ name: "copier-terms", copier: name, user: user.id });
+    const unbooked = record.unbooked.filter((pages) => pages.user === user.id);
+    return terms ? findCopyObstacle(terms, unbooked) : "account";
+  }
+
+  #begin(copier: Copier, user: UserId): Session {
+    const { copiers, terminalSessions } = this.#parts;
+    const { name } = copier;
+    this.#end(name);
+    const { begun, end } = copiers.visitAtPanel(name, { user, copied: () => this.#notePages(name) });
+    const ending = new AbortController();
+    ending.signal.addEventListener("abort", end);
+    // At a copier that is not locked, a stranger's scan could go to somebody who has walked away.
+    if (controlOf(copier) === "locked")
+      ending.signal.addEventListener("abort", terminalSessions.begin(panelPlaceOf(name), user));
+    const session = { user, begun, ending, lastPageAt: 0, isReleasing: false, cancelRest: () => undefined };
+    this.#sessions.set(name, session);
+    return session;
+  }
+
+  /** Other people's prints and received faxes move counters too, but keep no session open. */
+  #notePages(name: CopierName): void {
+    const session = this.#sessions.get(name);
+    const made = this.#parts.copiers.point(name)?.record.unbooked.filter(({ received }) => !received) ?? [];
+    const lastPageAt = made.reduce((last, { at }) => Math.max(last, at), 0);
+    if (!session || lastPageAt <= session.lastPageAt) return;
+    session.lastPageAt = lastPageAt;
+    this.#prolong(name, session);
+  }
+
+  #prolong(name: CopierName, session: Session): void {
+    session.cancelRest();
+    if (session.ending.signal.aborted) return;
+    session.cancelRest = this.#parts.clock.after(restMs, () => this.#end(name));
+  }
+
+  #end(name: CopierName): void {
+    const session = this.#sessions.get(name);
+    this.#sessions.delete(name);
+    session?.cancelRest();
+    session?.ending.abort();
+  }
+
+  #release({ name, printer }: Copier, user: User, session: Session, proof: "card" | "password"): void {
+    const { accounting, log } = this.#parts;
+    if (printer === undefined || session.isReleasing) return;
+    if (proof === "card" && accounting.query({ name: "printer", printer })?.pinNeeded) return;
+    session.isReleasing = true;
+    void releaseAutomaticJobs(this.#parts, { user, copier: name, printer, ended: session.ending.signal })
+      .catch((error: unknown) => log.warn("jobs were not released at a panel", { copier: name, error }))
+      .finally(() => {
+        session.isReleasing = false;
+      });
+  }
+}

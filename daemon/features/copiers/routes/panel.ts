@@ -1,0 +1,106 @@
+// API routes for sign-in on a copier's own panel.
+import { z } from "zod";
+import { copierControls } from "../../../domain/copier.ts";
+import { cardNotations, panelMakes, panelOutcomes, panelTrialParts } from "../../../domain/copier-panel.ts";
+import { type CopierName, namePattern } from "../../../domain/ids.ts";
+import { defineRoutes, note } from "../../../http/route.ts";
+import { done, time } from "../../../http/schemas/shapes.ts";
+import { panelFields } from "../panel/makes.ts";
+
+const cards = z
+  .enum(cardNotations)
+  .meta(
+    note(
+      "how its reader writes a card's number; decimal: for cards registered in hexadecimal; hex: for those in decimal",
+      "comment son lecteur écrit un numéro de carte ; decimal : pour des cartes enregistrées en hexadécimal ; hex : en décimal",
+    ),
+  );
+
+const panelView = z
+  .object({
+    make: z.enum(panelMakes),
+    cards,
+    control: z.enum(copierControls),
+    /** Why this box does not answer the copier. */
+    problem: z.enum(["no-port", "port-closed", "elsewhere"]).exactOptional(),
+    ldapsPort: z.int().exactOptional(),
+    startTlsPort: z.int().exactOptional(),
+    /** Where the make's form is. */
+    menus: z.array(z.string()).readonly(),
+    /** What to type there. `field` is absent for what only this make has, and `value` where it is unknown. */
+    fields: z.array(
+      z.object({
+        field: z.enum(panelFields).exactOptional(),
+        label: z.string(),
+        value: z.string().exactOptional(),
+      }),
+    ),
+    secret: z
+      .string()
+      .exactOptional()
+      .meta(note("only in the answer that made it", "seulement dans la réponse qui l'a créé")),
+    trial: z.object({ at: time, locked: z.boolean().exactOptional() }).exactOptional(),
+    lastRequest: z
+      .object({ at: time, outcome: z.enum(panelOutcomes), betterCards: cards.exactOptional() })
+      .exactOptional(),
+  })
+  .meta({ id: "CopierPanel" });
+export type PanelView = z.output<typeof panelView>;
+
+/** A copier's secret opens the session of any card, so only administrators handle it. */
+const common = {
+  subject: "printers",
+  who: "operator",
+  permission: "settings.change",
+  freshProof: "never",
+  approval: "never",
+  repeat: "runs-again",
+  params: z.object({
+    copier: z
+      .string()
+      .regex(namePattern)
+      .transform((value) => value as CopierName),
+  }),
+} as const;
+
+export const panelRoutes = defineRoutes({
+  "GET /api/v1/copiers/{copier}/panel": {
+    ...common,
+    summary: {
+      en: "What to type into a copier for sign-in on its own panel, and what became of its last request",
+      fr: "Ce qu'il faut saisir dans un copieur pour la connexion sur son écran, et le sort de sa dernière demande",
+    },
+    permission: "queues.change",
+    answer: panelView,
+  },
+  "PUT /api/v1/copiers/{copier}/panel": {
+    ...common,
+    summary: {
+      en: "Turn on or change sign-in on a copier's panel, by LDAP. The first answer holds the copier's secret",
+      fr: "Activer ou modifier la connexion sur l'écran d'un copieur, par LDAP. La première réponse contient son secret",
+    },
+    body: z.strictObject({
+      make: z.enum(panelMakes).exactOptional(),
+      cards: cards.exactOptional(),
+      newSecret: z.boolean().exactOptional(),
+    }),
+    answer: panelView,
+  },
+  "DELETE /api/v1/copiers/{copier}/panel": {
+    ...common,
+    summary: {
+      en: "Turn off sign-in on a copier's panel",
+      fr: "Désactiver la connexion sur l'écran d'un copieur",
+    },
+    answer: done,
+  },
+  "POST /api/v1/copiers/{copier}/panel/trial": {
+    ...common,
+    summary: {
+      en: "Wait for somebody to sign in at the panel and copy. `refused`: the box refuses them, and no copy may come out",
+      fr: "Attendre que quelqu'un se connecte sur l'écran et copie. `refused` : le boîtier refuse, et aucune copie ne doit sortir",
+    },
+    body: z.strictObject({ part: z.enum(panelTrialParts).default("admitted") }),
+    answer: panelView,
+  },
+});

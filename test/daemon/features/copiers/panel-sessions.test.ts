@@ -1,0 +1,140 @@
+// Tests the sessions that a copier's panel opens, and its trial, against `snmpd` on a clock that the test advances.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { type Copier, controlOf } from "../../../../daemon/domain/copier.ts";
+import { type PanelTrialPart, panelPlaceOf } from "../../../../daemon/domain/copier-panel.ts";
+import type { TerminalName } from "../../../../daemon/domain/ids.ts";
+import type { User } from "../../../../daemon/domain/user.ts";
+import { PanelSessions, restMs } from "../../../../daemon/features/copiers/panel/panel-sessions.ts";
+import {
+  type PanelTrialRequest,
+  runPanelTrial,
+} from "../../../../daemon/features/copiers/panel/panel-trial.ts";
+import { TerminalSessionLog } from "../../../../daemon/terminals/terminal-session-log.ts";
+import { needs } from "../../../setup/tools.ts";
+import { library, startSnmpCopierBox } from "./copier-fixture.ts";
+
+const skip = needs("snmpd");
+/** How long a Kyocera's counters may lag. */
+const lateMs = 5_000;
+
+async function startPanelBox(t: TestContext) {
+  const place = await startSnmpCopierBox(t, "kyocera", { printer: "" as never });
+  const { it, clock, copiers, call, world, passUntil } = place;
+  const { deps } = it.box;
+  const terminalSessions = new TerminalSessionLog(clock);
+  // The copier is no printer, so nothing is released.
+  const sessions = new PanelSessions({
+    ...deps,
+    copiers,
+    terminalSessions,
+    terminalService: {} as never,
+    releases: {} as never,
+  });
+  const copier = (): Copier => deps.accounting.query({ name: "copiers" })[0] as Copier;
+  const applySetup = async (): Promise<void> => {
+    it.box.tell({ kind: "config", revision: world.revision });
+    await (await copiers.running(library))?.idle;
+  };
+  await call("PUT", "copiers/library/panel", {});
+  await call("POST", "users", { login: "bob", name: "Bob", limited: false });
+  await applySetup();
+  /** Lets time pass in steps, and waits after each for the box to read the counters. */
+  const pass = async (ms: number, stepMs = 1_000): Promise<void> => {
+    for (let left = ms; left > 0; left -= stepMs) {
+      clock.advance(stepMs);
+      await copiers.point(library)?.idle;
+      await new Promise(setImmediate);
+    }
+  };
+  const admit = (login: string) =>
+    sessions.admit(copier(), deps.accounting.query({ name: "user-by-login", login }) as User, "card");
+  /** Runs a part of the trial by the API, with `act` as the operator at the copier. */
+  const tryPanel = async (part: PanelTrialPart, act: () => Promise<unknown>) => {
+    const started = Promise.withResolvers<void>();
+    const runTrial = ({ meter, ...request }: PanelTrialRequest) =>
+      runPanelTrial(
+        { ...request, meter: { ...meter, open: async () => started.resolve() } },
+        sessions,
+        clock,
+      );
+    const server = { runTrial, portOf: () => 636, known: { lastRequestOf: () => undefined } };
+    Object.assign(deps.panels, { server, problem: undefined });
+    const answer = call("POST", "copiers/library/panel/trial", { part });
+    await Promise.race([started.promise.then(act), answer]);
+    const { json } = await place.during(answer);
+    await applySetup();
+    return json.code ?? json.control;
+  };
+  const pagesByOwner = async (): Promise<Record<string, number>> => {
+    await pass(60_000, 10_000);
+    await passUntil("the booking", () => place.record()?.unbooked.length === 0);
+    const sums: Record<string, number> = {};
+    for (const { login, review, impressions } of place.jobs()) {
+      const owner = review ?? login ?? "";
+      sums[owner] = (sums[owner] ?? 0) + impressions;
+    }
+    return sums;
+  };
+  const scansFor = () => terminalSessions.now(panelPlaceOf(library));
+  return { ...place, copier, pass, admit, tryPanel, pagesByOwner, scansFor };
+}
+
+test("a session lasts while pages come, and ends at the next sign-in or when the counters rest", {
+  skip,
+}, async (t) => {
+  const { machine, admit, pass, pagesByOwner, call, copiers, ann } = await startPanelBox(t);
+  assert.equal(copiers.visit("hall" as TerminalName, { user: ann, copied: () => undefined }), undefined);
+  await call("POST", "users", { login: "eve", name: "Eve", limited: true });
+  assert.equal(await admit("ann"), "admitted");
+  for (let n = 0; n < 3; n++) {
+    await machine.press({ copy: 1 });
+    await pass(restMs - 20_000, 10_000);
+    assert.equal(await admit("eve"), "credit");
+  }
+  await admit("bob");
+  await pass(lateMs + 2_000);
+  await machine.press({ copy: 5 });
+  await pass(restMs + 40_000, 10_000);
+  await machine.press({ copy: 7 });
+  assert.deepEqual(await pagesByOwner(), { ann: 3, bob: 5, "copied-by-nobody": 7 });
+});
+
+test("a run that goes on after the next sign-in is not charged to the next person", { skip }, async (t) => {
+  const { machine, admit, pass, pagesByOwner } = await startPanelBox(t);
+  const run = async (pages: number): Promise<void> => {
+    for (let n = 0; n < pages; n++) await machine.press({ copy: 1 }).then(() => pass(1_000));
+  };
+  await admit("ann");
+  await run(4);
+  await admit("bob");
+  await run(20);
+  await pass(lateMs + 4_000);
+  await run(2);
+  assert.deepEqual(await pagesByOwner(), { ann: 4, "copied-by-two": 20, bob: 2 });
+  await machine.set({ copy: 5 });
+  await pass(3_000);
+  assert.equal(await admit("ann"), "alarm");
+});
+
+test("a copier is locked only after a sign-in led to a copy and a refusal to none", { skip }, async (t) => {
+  const { machine, admit, tryPanel, pagesByOwner, copier, call, scansFor, ann } = await startPanelBox(t);
+  const copy = () => machine.press({ copy: 1 });
+  const signIn = async (outcome: string): Promise<void> => assert.equal(await admit("ann"), outcome);
+  await signIn("admitted");
+  assert.equal(scansFor(), undefined);
+  assert.equal(await tryPanel("refused", copy), "panel-trial-first");
+  assert.equal(await tryPanel("admitted", copy), "panel-no-sign-in");
+  assert.equal(await tryPanel("admitted", () => signIn("admitted").then(copy)), "counted");
+  assert.equal(await tryPanel("refused", async () => undefined), "panel-no-sign-in");
+  assert.equal(await tryPanel("refused", () => signIn("trial").then(copy)), "counted");
+  assert.equal(await tryPanel("refused", () => signIn("trial")), "locked");
+  assert.deepEqual(await pagesByOwner(), {});
+  await signIn("admitted");
+  assert.equal(scansFor(), ann);
+
+  await call("PUT", "copiers/library", { title: "Library" });
+  assert.equal(controlOf(copier()), "locked");
+  await call("PUT", "copiers/library", { address: "simulated:other" });
+  assert.deepEqual(Object.keys(copier().panel ?? {}).sort(), ["cards", "make", "secretHash"]);
+});

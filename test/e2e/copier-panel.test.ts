@@ -1,0 +1,353 @@
+// Tests sign-in on a copier's own panel at a whole box, with ldapsearch and ldapwhoami as the copier.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { dateAt } from "../../daemon/domain/calendar.ts";
+import { dayMs } from "../../daemon/domain/time-units.ts";
+import { attribute, nameValue } from "../../daemon/ipp-protocol/build.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
+import { portOf } from "../../daemon/runtime/addresses.ts";
+import { sendIpp } from "../daemon/ipp/ipp-client.ts";
+import { tags } from "../../daemon/ipp-protocol/message.ts";
+import { systemClock } from "../../daemon/runtime/clock.ts";
+import { onePagePdf } from "../bench/one-page.ts";
+import { startCopier } from "../fakes/copier.ts";
+import { fuzzPanelListener } from "../fuzz/ldap-box.ts";
+import { isSweep } from "../runner/sweeps.ts";
+import { needs } from "../setup/tools.ts";
+import { addPerson, fetchEndedJobs, printJob, type TestBox } from "./box-process.ts";
+import {
+  fetchHeldJobs,
+  fetchUser,
+  restartBoxProcess,
+  shareHall,
+  startHall,
+  startHallInOwnProcess,
+  waitForEndedJobs,
+  waitForPricedJobs,
+} from "./hall.ts";
+import { addCopier, connectPanel, panelConfig } from "./panel-box.ts";
+
+const skip = needs("ldapsearch");
+const password = "a long enough sécret";
+const params = { copier: "library" as never };
+const amelie = { login: "amelie" };
+const ameliesName = "uid=amelie,ou=people,dc=quoin";
+const ameliesEntry = `dn: ${ameliesName}\nuid: amelie`;
+
+const setPassword = (box: TestBox, login: string) =>
+  box.client.call("PUT /api/v1/users/{login}/password", { params: { login }, body: { password } });
+const lastRequest = async (box: TestBox) =>
+  (await box.client.call("GET /api/v1/copiers/{copier}/panel", { params })).lastRequest;
+const heldTitles = async (box: TestBox) => (await fetchHeldJobs(box)).map(({ title }) => title).sort();
+
+/** Returns a user's personal address. */
+async function personalAddress(box: TestBox, login = "amelie"): Promise<string> {
+  const body = { queue: "school" as never };
+  const { token } = await box.client.call("POST /api/v1/users/{login}/queue-tokens", {
+    params: { login },
+    body,
+  });
+  return `${box.ready.ipp}/school/${token}`;
+}
+
+/** Marks a job as its owner does in the portal. */
+async function markConfidential(box: TestBox, job: string | undefined): Promise<void> {
+  const send = (method: string, path: string, body: object, headers = {}) =>
+    fetch(new URL(`/api/v1/${path}`, box.ready.http), {
+      method,
+      headers: { "content-type": "application/json", ...headers },
+      body: JSON.stringify(body),
+    });
+  const session = await send("POST", "session", { ...amelie, password });
+  const { csrf } = (await session.json()) as { csrf: string };
+  const headers = { cookie: session.headers.get("set-cookie")?.split(";")[0], "quoin-csrf": csrf };
+  assert.equal((await send("PATCH", `me/jobs/${job}`, { confidential: true }, headers)).status, 200);
+}
+
+const setRelease = (box: TestBox, release: "automatic" | "manual") =>
+  box.client.call("PATCH /api/v1/users/{login}", { params: amelie, body: { release } });
+
+test("a card at the panel releases what waits and opens the session that pays; without credit it is refused", {
+  skip: skip || needs("snmpd"),
+}, async (t) => {
+  const copier = await startCopier("kyocera");
+  t.after(() => copier.close());
+  const config = `${panelConfig}snmp:\n  port: ${copier.port}\n`;
+  // A sweep also kills the box during the session.
+  const killable = isSweep ? (await startHallInOwnProcess(t, { box: { config } })).box : undefined;
+  const box = killable ?? (await startHall(t, { box: { config } })).box;
+  await addCopier(box, "127.0.0.1");
+  const trial = box.client.call("POST /api/v1/copiers/{copier}/trial", { params, body: {} });
+  await copier.press({ copy: 3 }, 3_000);
+  await trial;
+  const { panel, secret } = await connectPanel(box);
+
+  await box.quoin("user", "add", "hugo", "--name", "Hugo", "--limited");
+  await box.quoin("card", "add", "hugo", "0BADCAFE");
+  await setPassword(box, "hugo");
+  for (const refused of [await panel.showCard("0BADCAFE"), await panel.bind("hugo", password)]) {
+    assert.deepEqual([refused.code, refused.output], [49, ""]);
+    assert.match(refused.error, /cr[eé]dit/i);
+  }
+
+  await setRelease(box, "automatic");
+  await printJob(await personalAddress(box), onePagePdf());
+  await waitForPricedJobs(box, 1);
+  assert.equal((await panel.showCard("C0FFEE")).output, ameliesEntry);
+  await waitForEndedJobs(box);
+  await copier.press({ copy: 7 });
+  await killable?.kill();
+  assert.ok(![secret, password, "C0FFEE"].some((each) => killable?.log().includes(each)));
+
+  const restarted = killable && (await restartBoxProcess(t, box.data, { config }));
+  const next = restarted ?? box;
+  const rows = await waitForEndedJobs(next, 2);
+  assert.deepEqual(
+    rows.map(({ login, impressions, charged }) => [login, impressions, charged]),
+    [
+      ["amelie", 1, 500],
+      ["amelie", 7, 3_500],
+    ],
+  );
+  assert.equal((await fetchUser(next)).balance, 46_000);
+  assert.equal((await (await connectPanel(next, secret)).panel.showCard("C0FFEE")).output, ameliesEntry);
+  assert.ok(!JSON.stringify([await next.rows(), await next.quoin("copier", "list")]).includes("secret"));
+  await restarted?.kill();
+});
+
+test("a panel prints no named, delegated, confidential or PIN job, nothing by card where a PIN is wanted, and nothing for manual release", {
+  skip,
+}, async (t) => {
+  const { box, printer } = await startHall(t, { box: { config: panelConfig } });
+  await addCopier(box);
+  const { panel } = await connectPanel(box);
+  await setPassword(box, "amelie");
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" },
+    body: { uri: printer.uri, cleared: true, pinNeeded: true },
+  });
+  await box.quoin("rule", "add", "marks", "--when", "title=*Ruled*", "--then", "confidential");
+  const own = await personalAddress(box);
+  const send = (to: string, title: string) =>
+    printJob(to, Buffer.concat([onePagePdf(), Buffer.from(`%${title}\n`)]), "amelie", title);
+  await send(box.ready.ipp, "Named");
+  await addPerson(box, { login: "hugo", name: "Hugo", card: "0BADCAFE" });
+  await box.client.call("PUT /api/v1/users/{login}/delegations/{to}", {
+    params: { login: "hugo", to: "amelie" },
+    body: { until: dateAt(systemClock.now() + 2 * dayMs, "UTC") },
+  });
+  await send(await personalAddress(box, "hugo"), "Delegated");
+  await send(own, "Confidential");
+  await send(own, "Ruled");
+  await sendIpp(portOf(own), {
+    code: operations.printJob,
+    printer: new URL(own).pathname,
+    operation: [
+      nameValue("job-name", "Pin"),
+      attribute("job-password", tags.octetString, Buffer.from("2468")),
+    ],
+    document: onePagePdf(),
+  });
+  await send(own, "Plain");
+  const marked = (await waitForPricedJobs(box, 6)).find(({ title }) => title === "Confidential");
+  await markConfidential(box, marked?.id);
+  const assertNothingPrints = async (signIn: Promise<{ code: number }>): Promise<void> => {
+    assert.equal((await signIn).code, 0);
+    await systemClock.sleep(700);
+    assert.equal((await heldTitles(box)).length, 6);
+  };
+  await setRelease(box, "manual");
+  await assertNothingPrints(panel.bind("amelie", password));
+  await setRelease(box, "automatic");
+  await assertNothingPrints(panel.showCard("C0FFEE"));
+  await assertNothingPrints(panel.search("(uid=amelie)"));
+
+  await panel.bind("amelie", password);
+  await waitForEndedJobs(box);
+  assert.deepEqual(
+    (await fetchEndedJobs(box)).map(({ title }) => title),
+    ["Plain"],
+  );
+  assert.deepEqual(await heldTitles(box), ["Confidential", "Delegated", "Named", "Pin", "Ruled"]);
+});
+
+const hall = shareHall({ box: { config: panelConfig } });
+
+/** Each test has a new secret and the default notation. */
+async function freshPanel() {
+  const { box } = await hall();
+  await addCopier(box);
+  await box.quoin("copier", "panel", "off", "library");
+  await setPassword(box, "amelie");
+  return { box, ...(await connectPanel(box)) };
+}
+
+test("a copier searches and binds in the forms of the makers' manuals", { skip }, async () => {
+  const { panel, plain } = await freshPanel();
+  for (const filter of [
+    "(&(objectClass=person)(uid=Amelie))",
+    "(&(objectCategory=person)(objectClass=user)(sAMAccountName=amelie))",
+    "(|(cn=amelie)(uid=amelie)(employeeNumber=amelie))",
+    "(&(|(objectClass=posixAccount)(objectClass=*))(!(objectClass=computer))(userPrincipalName=amelie@school.example))",
+    "(|(cardNumber=c0ffee)(cardNumber=C0FFEE))",
+    "(&(objectClass=user)(pager=c0:ff:ee))",
+  ])
+    assert.equal((await panel.search(filter, "uid")).output, ameliesEntry, filter);
+  assert.equal((await panel.search("-b", ameliesName, "-s", "base", "uid")).output, ameliesEntry);
+  assert.equal(
+    (await panel.search("-b", "OU=People, DC=quoin", "-P", "2", "(uid=amelie)", "uid")).output,
+    ameliesEntry,
+  );
+  assert.equal(
+    (await plain.search("-ZZ", "-E", "!pr=10/noprompt", "(uid=amelie)", "uid")).output,
+    ameliesEntry,
+  );
+  for (const name of [
+    ameliesName,
+    "CN=amelie, DC=quoin",
+    "amelie",
+    "SCHOOL\\amelie",
+    "amelie@school.example",
+    "amelie,dc=quoin",
+  ])
+    assert.equal((await panel.bind(name, password)).output, `dn:${ameliesName}`, name);
+  assert.equal((await plain.bind("amelie", password, "-ZZ")).output, `dn:${ameliesName}`);
+  assert.match(
+    (await plain.run("ldapsearch", "-b", "", "-s", "base", "+")).output,
+    /namingContexts: dc=quoin/,
+  );
+});
+
+test("nothing lists people, and an entry holds only what a sign-in needs", { skip }, async () => {
+  const { box, panel } = await freshPanel();
+  for (const filter of [
+    "(objectClass=*)",
+    "(uid=*)",
+    "(uid=am*)",
+    "(cardNumber>=0)",
+    "(!(uid=amelie))",
+    "(|(uid=amelie)(objectClass=person))",
+    "(|(cardNumber=C0FFEE)(cardNumber=C0FFEF))",
+    "(|(uid=C0FFEE)(cardNumber=C0FFEE))",
+    "(&(uid=amelie)(cardNumber=C0*))",
+    `${"(&".repeat(8)}(uid=amelie)${")".repeat(8)}`,
+    `(&${"(uid=amelie)".repeat(64)})`,
+  ]) {
+    const { code, output } = await panel.search(filter);
+    assert.deepEqual([code, output], [53, ""], filter);
+  }
+  const { output } = await panel.search("(uid=amelie)", "*", "+", "cardNumber", "userPassword");
+  assert.deepEqual(
+    [...new Set(output.match(/^\w+/gm))],
+    ["dn", "objectClass", "uid", "sAMAccountName", "cn", "displayName"],
+  );
+  assert.equal((await panel.search("(&(objectClass=group)(cardNumber=C0FFEE))")).output, "");
+  assert.equal((await panel.run("ldapdelete", ...panel.account, ameliesName)).code, 53);
+  assert.equal((await panel.search("-e", "!noop", "(uid=amelie)")).code, 12);
+
+  await addPerson(box, { login: "noe", name: "Noé", card: "A1B2C3D4" });
+  const search = (...options: string[]) =>
+    panel.run("ldapsearch", "-LLL", "-b", "dc=quoin", ...options, "uid");
+  const asAmelie = ["-D", "amelie", "-w", password];
+  assert.equal((await search("(uid=amelie)")).code, 50);
+  assert.equal((await search(...asAmelie, "(uid=amelie)")).output, ameliesEntry);
+  assert.equal((await search(...asAmelie, "(uid=noe)")).output, "");
+  assert.equal((await search(...asAmelie, "(cardNumber=A1B2C3D4)")).code, 50);
+});
+
+test("only the named copier is answered, with its own secret, over TLS, and until it is turned off", {
+  skip,
+}, async () => {
+  const { box, panel, plain, secret } = await freshPanel();
+  assert.equal((await plain.showCard("C0FFEE")).code, 13);
+  assert.equal((await plain.bind("amelie", password)).code, 13);
+  assert.equal((await lastRequest(box))?.outcome, "not-encrypted");
+  assert.equal((await panel.bind("amelie", "")).code, 49);
+
+  await box.quoin("copier", "set", "other", "--address", "simulated:other", "--interface", "counters");
+  const othersSecret = String((await box.quoin("copier", "panel", "set", "other"))["secret"]);
+  assert.equal((await panel.with({ secret: othersSecret }).showCard("C0FFEE")).code, 49);
+  assert.equal((await panel.bind("amelie", password)).code, 49);
+  assert.equal((await lastRequest(box))?.outcome, "shared-address");
+  await box.quoin("copier", "remove", "other");
+
+  const renewed = panel.with({
+    secret: String((await box.quoin("copier", "panel", "set", "library", "--new-secret"))["secret"]),
+  });
+  assert.equal((await panel.with({ secret }).showCard("C0FFEE")).code, 49);
+  assert.equal((await renewed.showCard("C0FFEE")).code, 0);
+  await assert.rejects(box.quoin("copier", "set", "library", "--interface", "none"));
+  await box.quoin("copier", "panel", "off", "library");
+  assert.equal((await renewed.showCard("C0FFEE")).code, 255);
+});
+
+test("a reader that writes numbers in another notation is noticed, and understood once that is chosen", {
+  skip,
+}, async () => {
+  const { box, panel } = await freshPanel();
+  await addPerson(box, { login: "ines", name: "Inès", card: "00A1B2C3" });
+  await box.quoin("card", "add", "ines", "0305419896");
+  for (const [notation, number] of Object.entries({
+    reversed: "C3B2A100",
+    decimal: "10597059",
+    "decimal-reversed": "3283263744",
+    hex: "12345678",
+    "hex-reversed": "78563412",
+  })) {
+    assert.equal((await panel.showCard(number)).output, "");
+    assert.equal((await lastRequest(box))?.betterCards, notation);
+    await box.quoin("copier", "panel", "set", "library", "--cards", notation);
+    assert.match((await panel.showCard(number)).output, /uid: ines/);
+  }
+});
+
+test("the panel refuses a card without its owner's PIN, a spent quota, a missing right and a closed account", {
+  skip,
+}, async () => {
+  const { box, panel } = await freshPanel();
+  await addPerson(box, { login: "lea", name: "Léa", card: "1EA1EA" });
+  await box.client.call("PUT /api/v1/users/{login}/pin", { params: { login: "lea" }, body: { pin: "7391" } });
+  const outcomeOf = async (signIn: Promise<{ code: number }>) => [
+    (await signIn).code,
+    (await lastRequest(box))?.outcome,
+  ];
+  assert.deepEqual(await outcomeOf(panel.showCard("1EA1EA")), [49, "needs-login"]);
+  assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [0, "admitted"]);
+  await box.quoin("quota", "set", "user:lea", "--pages", "0", "--period", "month");
+  assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [49, "quota"]);
+  await box.quoin("group", "set", "juniors");
+  await box.quoin("group", "add", "juniors", "lea");
+  for (const right of ["copy", "copy-color"]) await box.quoin("right", "set", "juniors", right, "no");
+  assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [49, "right"]);
+  await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "lea" } });
+  assert.equal((await panel.bind("lea", "7391")).code, 49);
+  assert.equal((await panel.search("(uid=lea)")).output, "");
+});
+
+test("five wrong passwords lock the login, and twenty unknown cards the panel's reader, until it is lifted", {
+  skip,
+}, async () => {
+  const { box, panel } = await freshPanel();
+  await addPerson(box, { login: "yanis", name: "Yanis", card: "FACADE" });
+  await setPassword(box, "yanis");
+  for (let n = 0; n < 5; n++) await panel.bind("yanis", `wrong ${n}`);
+  assert.equal((await panel.bind("yanis", password)).code, 49);
+  assert.equal((await lastRequest(box))?.outcome, "locked-out");
+  assert.match((await panel.showCard("FACADE")).output, /yanis/);
+  for (let n = 0; n < 20; n++) await panel.showCard(`DEAD${n}`);
+  assert.deepEqual(await panel.showCard("FACADE"), await panel.showCard("DEADBEEF"));
+  assert.equal((await panel.bind("amelie", password)).code, 0);
+  await box.client.call("DELETE /api/v1/locks/{kind}/{name}", {
+    params: { kind: "reader", name: "copier:library" },
+  });
+  assert.match((await panel.showCard("FACADE")).output, /yanis/);
+});
+
+test("after 90 damaged requests no connection is stuck, and a login still works", { skip }, async () => {
+  const { box, ...access } = await freshPanel();
+  const { answered, stuck } = await fuzzPanelListener(access, 11, 90);
+  assert.deepEqual(stuck, []);
+  assert.ok(answered > 30, `${answered} were answered`);
+  assert.equal((await access.panel.bind("amelie", password)).code, 0);
+  assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
+});
