@@ -102,7 +102,7 @@ async function runSchoolDemo(): Promise<DemoPrintResult> {
   const sinks = servers.adopt(await startSinks(join(data, "mail")), (started) => started.close());
   const ftpPort = await findFreePort();
   await box.start(
-    `${settingsOf(school)}mail: { server: 127.0.0.1, port: ${sinks.mailPort}, encryption: none, sender: impressions@lycee.example }
+    `${settingsOf(school)}mail: { server: 127.0.0.1, port: ${sinks.mailPort}, encryption: none, sender: impressions@lycee.example, anomalies: [intendance@lycee.example] }
 scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
 listen: { ldaps: "127.0.0.1:0" }
 `,

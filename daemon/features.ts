@@ -136,7 +136,6 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     documentFormats: printing.reads,
   });
   credit.start(core);
-  meters.start(core, printersService);
   return {
     network: networkService,
     signIn: signInService,
@@ -217,6 +216,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
   const { unreachableBox, deletions, upload } = documents.jobs;
   const printerAccess = base.printers.printers;
   notifications.start(core, { certificates, addresses, printers: printerAccess, cluster });
+  meters.start(core, base.printers);
   const backupService = await backup.start(core, {
     ...platform.restoring,
     ledger,

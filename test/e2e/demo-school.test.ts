@@ -172,6 +172,7 @@ const listsByRoute = {
   leases: "leases",
   "leases/profs/invoices": "invoices",
   "limits/exceptions": "people",
+  "meter-readings": "readings",
   orders: "orders",
   payments: "payments",
   "print-approvals": "requests",
@@ -202,6 +203,25 @@ test("every feature has something in it", { timeout }, async () => {
   assert.equal(((await rules.json()) as { now: { rules: unknown[] } }).now.rules.length, 5);
   await until("a mail", async () => (await readdir(join(it.data, "../mail")))[0]);
   await until("a backup", async () => (await readdir(join(it.data, "../backups")))[0]);
+});
+
+test("a printer's page tells its toner in days, and the reading of any day", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  const it = await getSharedSchool();
+  const { page } = await openWindow(t, await openBrowser(t));
+  const at = (path: string): string => new URL(path, linkOf(it, "guest")).href;
+  await page.request.post(at("/api/v1/session"), { data: { login: "k.lebon", password: "quoin-demo" } });
+  await page.goto(at("/admin/printers/profs"));
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: /jaune.*environ \d+.jours/i })
+    .waitFor();
+  await page.getByRole("link", { name: say("fr", "meter.tab"), exact: true }).click();
+  const [first] = JSON.parse(await it.quoin("meter", "list", "--printer", "profs")).readings;
+  await page.getByLabel(say("fr", "meter.up-to")).fill(first.day);
+  await page.getByRole("cell", { name: first.total.toLocaleString("fr"), exact: true }).waitFor();
 });
 
 test("one click shows the pages as somebody else, and the box itself offers no such thing", {

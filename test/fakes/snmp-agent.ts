@@ -45,6 +45,8 @@ export interface FakeTray {
 export interface FakePrinterMib {
   readonly model?: string;
   readonly serial?: string;
+  /** A maker's own values, by their OID below `enterprises`. Served only if the agent was started with some. */
+  readonly enterprises?: Readonly<Record<string, number | string>>;
   /** The printer's location, served as SNMP's sysLocation. */
   readonly place?: string;
   /** hrDeviceStatus: 2 running, 3 warning, 5 down. */
@@ -128,6 +130,8 @@ export function mibOf(state: FakePrinterMib): Record<string, MibValue> {
     mib[row(7)] = ["integer", code];
     mib[row(8)] = ["string", description];
   });
+  for (const [oid, value] of Object.entries(state.enterprises ?? {}))
+    mib[`1.3.6.1.4.1.${oid}`] = [typeof value === "number" ? "counter" : "string", value];
   if (state.serial !== undefined) mib[`${printer}.5.1.1.17.1`] = ["string", state.serial];
   if (state.brotherRecords !== undefined)
     mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", state.brotherRecords];
@@ -196,6 +200,7 @@ export async function startSnmpAgent(
   if (first.color !== undefined)
     lines.push(`sysObjectID .${hp}.1`, `override .${hp}.4.2.1.4.1.2.7.0 counter ${first.color}`);
   if (first.brotherRecords !== undefined) lines.push(`pass_persist -p 1 .${brother} ${program}`);
+  if (first.enterprises) lines.push(`pass_persist -p 1 .1.3.6.1.4.1 ${program}`);
   const admit = (readers: typeof access): Promise<void> =>
     writeFile(
       settings,

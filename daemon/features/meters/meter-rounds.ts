@@ -9,6 +9,7 @@ import { dayAt } from "../../runtime/days.ts";
 import { filterInTurns } from "../../runtime/event-loop.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { levelOfCommand } from "../../state/commands.ts";
+import { findIncidentRecipients } from "../notifications/index.ts";
 import type { PrintersService } from "../printers/index.ts";
 import { listDevices } from "./readings.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
@@ -130,16 +131,11 @@ export class MeterRounds {
 
   /** Sends the waiting readings in order, until the cluster cannot be reached. */
   async #record(devices: readonly MeteredDevice[]): Promise<void> {
-    const { accounting, box, mailer, cutOff, log } = this.#parts;
+    const { accounting, box, cutOff, log } = this.#parts;
     if (this.#waiting.length === 0 || cutOff.since() !== undefined) return;
-    // A cartridge has one mail, which must not be spent while no box can send it.
-    const canMail = mailer.isSetUp || accounting.query({ name: "boxes" }).length > 1;
-    const firstOfEachHost = new Set(
-      new Map(devices.toReversed().map(({ host, name }) => [host, name])).values(),
-    );
     for (const reading of [...this.#waiting]) {
       if (this.#closing.signal.aborted) return;
-      const mail = canMail && firstOfEachHost.has(reading.printer) ? ({ ordersToner: true } as const) : {};
+      const mail = this.#mayOrderToner(devices, reading.printer) ? ({ ordersToner: true } as const) : {};
       try {
         const by = { kind: "box", name: box } as const;
         const outcome = await accounting.execute({ name: "record-meter", by, box, reading, ...mail });
@@ -153,6 +149,22 @@ export class MeterRounds {
       }
       this.#waiting.shift();
     }
+  }
+
+  /**
+   * A cartridge has one mail, which must not be spent while nobody would get it. Of the printers that are one
+   * machine, the first with readings orders.
+   */
+  #mayOrderToner(devices: readonly MeteredDevice[], printer: string): boolean {
+    const { accounting, mailer } = this.#parts;
+    const host = devices.find(({ name }) => name === printer)?.host;
+    const isRead = (name: string): boolean =>
+      this.#done.has(name) || accounting.query({ name: "meter", printer: name }) !== undefined;
+    if (devices.find((each) => each.host === host && isRead(each.name))?.name !== printer) return false;
+    // A box without a mail server leaves its mails to the others.
+    return mailer.isSetUp
+      ? findIncidentRecipients(this.#parts, `toner ${printer}`).length > 0
+      : accounting.query({ name: "boxes" }).length > 1;
   }
 
   async #saveWaiting(): Promise<void> {

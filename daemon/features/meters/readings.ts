@@ -73,7 +73,7 @@ export async function listReadings(
     return { readings: found.slice(0, limit).map(({ last }) => last), more: found.length > limit };
   }
   const { from = allDays.from, to = dayAt(core.clock.now(), core.zone) } = period;
-  if (from > to) return refuse("bad-input", { field: "to", detail: "period" });
+  if (from > to) return refuse("bad-input", { field: "from", detail: "period" });
   const unknown = await checkMeterName(core, printer);
   if (unknown) return unknown;
   const found = await core.books.meterReadings({ from, to, ...selectPrinter(printer) }, limit + 1);

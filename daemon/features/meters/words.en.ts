@@ -12,6 +12,7 @@ export const meters = {
   "meter.blackLarge": "A3 black",
   "meter.colorLarge": "A3 colour",
   "meter.now": "Total now",
+  "meter.remark": "Remark",
   "meter.pages": "Pages",
   "meter.since": "Since",
   "meter.serial": "Serial number",

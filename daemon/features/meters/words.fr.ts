@@ -15,6 +15,7 @@ export const meters: Translation<typeof english> = {
   "meter.blackLarge": "A3 noir",
   "meter.colorLarge": "A3 couleur",
   "meter.now": "Total actuel",
+  "meter.remark": "Remarque",
   "meter.pages": "Pages",
   "meter.since": "Depuis le",
   "meter.serial": "N° de série",

@@ -1,5 +1,6 @@
 // Sends queued incident mails, and users' notifications by mail or push. Each is sent by the one box that
 // claims it.
+import type { Core } from "../../core.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import { maySeePrinter } from "../../domain/role-permissions.ts";
 import { hash } from "node:crypto";
@@ -160,8 +161,8 @@ async function buildIncidentMails(
  * users who have it, except those whose sites do not include the printer that the incident is about. The id
  * of an incident's mail begins with the finding's code and its subject.
  */
-function findIncidentRecipients(
-  context: NotificationsContext,
+export function findIncidentRecipients(
+  context: Core,
   id: string,
 ): readonly { readonly to: string; readonly language: Language }[] {
   const configured = context.settings.config.mail.anomalies;

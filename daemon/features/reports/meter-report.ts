@@ -49,6 +49,7 @@ export async function buildMeterReport(
       { head: say(language, "meter.pages"), kind: "count" },
       { head: say(language, "meter.since"), kind: "date" },
       { head: say(language, "meter.serial"), kind: "text" },
+      { head: say(language, "meter.remark"), kind: "text" },
     ],
     rows: lines.map(({ title, last, since, clicks }) => ({
       key: last.printer,
@@ -59,13 +60,17 @@ export async function buildMeterReport(
         clicks?.total ?? null,
         clicks ? parseTimestamp(since) : null,
       ],
-      texts: [last.serial ?? ""],
+      // A CSV file has no notes, so the line itself says that pages are missing.
+      texts: [
+        last.serial ?? "",
+        [...new Set(clicks?.breaks.map((each) => say(language, `meter.break.${each.cause}`)))].join(", "),
+      ],
     })),
     total: {
       key: "",
       name: say(language, "report.total"),
       values: [null, ...counters.map(() => null), pages, null],
-      texts: [""],
+      texts: ["", ""],
     },
     notes: [
       ...(await flatMapInTurns(lines, (line) => listNotes(language, line, lastDay))),

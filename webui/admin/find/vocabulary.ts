@@ -69,6 +69,7 @@ export const otherNames: Readonly<Record<string, string>> = {
 /** Other names of the detailed reports. */
 export const reportNames: Readonly<Partial<Record<ReportName, string>>> = {
   costs: "coût, dépense, bilan, rapport, statistique, cost, spending, report, statistic",
+  meters: "relevé, compteur, numéro de série, meter, reading, counter, serial number",
   users: "consommation, pages imprimées, usage",
   groups: "consommation par classe, usage by class",
   "largest-users": "gros consommateur, classement, qui imprime le plus, top, who prints most",

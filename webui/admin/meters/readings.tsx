@@ -93,17 +93,16 @@ function ReadingsTable({ readings }: { readonly readings: readonly ReadingView[]
             <tr key={reading.row}>
               <th scope="row" title={when(reading.at)}>
                 {days.format(Date.parse(reading.day))}
+                {reading.break && (
+                  <div>
+                    <StatusBadge tone="waiting">{say(`meter.break.${reading.break}`)}</StatusBadge>
+                  </div>
+                )}
               </th>
               {counters.map((name) => (
                 <td key={name}>{format(reading[name])}</td>
               ))}
-              <td>
-                {reading.break ? (
-                  <StatusBadge tone="waiting">{say(`meter.break.${reading.break}`)}</StatusBadge>
-                ) : (
-                  format(reading.pages)
-                )}
-              </td>
+              <td>{format(reading.pages)}</td>
               <td>{reading.serial}</td>
               <td title={`${say("meter.hash")} ${reading.hash}`}>{count(reading.row)}</td>
             </tr>

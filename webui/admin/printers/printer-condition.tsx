@@ -16,6 +16,7 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { printerUrl } from "../parts/urls.ts";
+import { JamDays } from "./jam-days.tsx";
 import { PrinterCounters } from "./printer-counters.tsx";
 import { PrinterDrawing } from "./printer-drawing.tsx";
 import classes from "./printer-page.module.css";
@@ -76,7 +77,7 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
         </div>
         {history && <PrinterCounters printer={printer.name} reading={reading} counter={counter} />}
         <LeaseCard printer={printer.name} />
-        <Section title={say("printer.history")} beside={jams}>
+        <Section title={say("printer.history")} beside={jams} aside={history && <JamDays {...history} />}>
           {!history && (error ? <ProblemNotice error={error} /> : <Skeleton h={96} />)}
           {history?.total === 0 && <Text c="dimmed">{say("printer.history.none")}</Text>}
           {history && history.total > 0 && (

@@ -1,6 +1,7 @@
 // SNMP counters of Kyocera TASKalfa and ECOSYS models: by function, colour and paper size. Monochrome models
 // have only a total per function.
 import { countedSizes } from "../../../domain/copier.ts";
+import { mibColumns } from "../../../printing/printers/snmp/mib.ts";
 import {
   type CopierMaker,
   type CounterLayout,
@@ -80,9 +81,12 @@ export const kyocera: CopierMaker = {
   layouts: [byColor, blackOnly],
   totals: async (source) => {
     const papers = await source.rows([paperNames]);
-    // The columns of the papers are 7 for black and 8 for full colour.
+    // The columns of the papers are 6 for all sides, 7 for black and 8 for full colour.
     const large = (column: number) =>
       selectRows(papers, `${paperTable}.${column}.1`, ([name]) => isDoubleSize(name));
+    const [inks] = [...(await source.rows(mibColumns.inks)).values()].flat();
+    if (inks === 1)
+      return { black: selectRows(papers, `${paperTable}.6.1`, () => true), blackLarge: large(6) };
     // The functions are 1 for prints, 2 for copies and 4 for faxes.
     const ofAllFunctions = (color: number) => [1, 2, 4].map((kind) => `${counters}.2.1.1.${kind}.${color}`);
     return {

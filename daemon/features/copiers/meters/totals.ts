@@ -9,7 +9,7 @@ import { readReportedMaker, sumCounters } from "./snmp.ts";
 export type MakerTotals = Partial<MeterCounters> & { readonly source: string };
 
 const subtract = (total?: number, part?: number): number | undefined =>
-  total === undefined || part === undefined || part > total ? undefined : total - part;
+  total === undefined || part === undefined ? undefined : total - part;
 
 /**
  * Returns undefined if the machine has the totals of no known make. Machines are often rebranded, so all
@@ -23,6 +23,9 @@ export const readMakerTotals = (
   new CopierAgent(address, deps).look(signal, async (reader) => {
     for (const maker of new Set([await readReportedMaker(reader), ...copierMakers])) {
       const sums = await sumCounters<keyof MeterCounters>(reader, (await maker.totals?.(reader)) ?? {});
+      // Parts that exceed their total are not the counters that they were taken for.
+      if (sums.total !== undefined && Math.max(sums.black ?? 0, sums.color ?? 0) > sums.total)
+        return { total: sums.total, source: maker.name };
       const { black = subtract(sums.total, sums.color), color = subtract(sums.total, sums.black) } = sums;
       if ((sums.total ?? black) !== undefined)
         return { ...sums, ...defined({ black, color }), source: maker.name };

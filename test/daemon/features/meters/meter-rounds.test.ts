@@ -14,7 +14,7 @@ import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { byBox, operator } from "../../state/school.ts";
 import { box } from "../../state/world.ts";
-import { readingOf } from "./readings-fixture.ts";
+import { readingOf, yellowAt } from "./readings-fixture.ts";
 
 async function createSite(t: TestContext) {
   const clock = new ManualClock(Date.UTC(2026, 2, 1, 8));
@@ -24,7 +24,7 @@ async function createSite(t: TestContext) {
   const device = { total: 100, isOn: true, questions: 0 };
   const read = async () => {
     device.questions++;
-    return device.isOn ? { total: device.total, source: "standard", supplies: [] } : undefined;
+    return device.isOn ? { total: device.total, source: "standard", supplies: yellowAt(5) } : undefined;
   };
   const site = {
     deps,
@@ -157,7 +157,7 @@ test("the lessor's file has each machine once, and names a changed board and wha
     table.rows.map(({ key }) => key),
     ["hall"],
   );
-  assert.match(reportToCsv(table, "en"), /\nhall,2026-03-04,10,,,,,57,2026-03-01,"?'=B2/);
+  assert.match(reportToCsv(table, "en"), /\nhall,2026-03-04,10,,,,,57,2026-03-01,"?'=B2"?,new serial number/);
   assert.deepEqual(table.notes, [
     "hall: new serial number. Pages between 2 March 2026 and 3 March 2026 are unknown.",
     "hall: last read on 4 March 2026.",
@@ -171,4 +171,20 @@ test("the lessor's file has each machine once, and names a changed board and wha
     [50, "replaced", 7],
   );
   assert.ok(isRefusal(await listReadings(deps, { printer: "none", limit: 3 })));
+});
+
+test("the toner mail waits for somebody to get it, and names a machine once that is two printers", async (t) => {
+  const { startBox, addPrinter, pass, deps } = await createSite(t);
+  addPrinter("hall-raw", "192.0.2.5");
+  const mailer = { ...deps.mailer, isSetUp: true };
+  for (const anomalies of [[], ["office@school.example"]]) {
+    const config = { ...deps.config, mail: { ...deps.config.mail, anomalies } };
+    pass(dayMs);
+    await startBox({ mailer, settings: { ...deps.settings, config } }).run();
+  }
+  const orders = deps.accounting.query({ name: "mail-orders", ways: ["mail"] });
+  assert.deepEqual(
+    orders.map(({ id }) => id),
+    ["toner hall 2026-03-03"],
+  );
 });
