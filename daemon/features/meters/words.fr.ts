@@ -55,6 +55,6 @@ export const meters: Translation<typeof english> = {
   "cli.help.meter.list": "Lister les relevés quotidiens des appareils",
   "cli.help.meter.toner": "Afficher les jours restant à chaque toner",
   "cli.option.meter-printer": "Seulement cette imprimante",
-  "cli.option.meter-day": "Le relevé de chaque appareil à ce jour, au format AAAA-MM-JJ",
+  "cli.option.meter-day": "Le relevé de chaque appareil ce jour-là, par exemple 2026-11-30",
   "cli.meter.more": "Les relevés plus anciens sont omis. Choisissez des jours avec --from et --to.",
 };

@@ -24,6 +24,7 @@ const withoutRow: Readonly<Record<string, readonly CommandName[]>> = {
     "report-box",
     "report-incident",
     "report-alert",
+    "record-meter",
     "report-printer",
     "claim-mail-orders",
     "claim-received-mail",

@@ -26,6 +26,7 @@ const rareLives: readonly (readonly CommandName[])[] = [
   ["ask-approval", "judge-act"],
   ["set-quota", "convert-quota"],
   ["put-scim-resource", "change-scim-members"],
+  ["add-user", "close-user", "remove-user", "erase-user"],
   ["allocate-budget", "set-payer", "reserve", "settle", "move-charge"],
 ];
 
