@@ -34,6 +34,7 @@ import { runBenchmarks as schoolYear } from "./school-year.ts";
 import { runBenchmarks as spool } from "./spool.ts";
 import { runBenchmarks as store } from "./store.ts";
 import { runBenchmarks as university } from "./university/run.ts";
+import { runBenchmarks as watermark } from "./watermark.ts";
 
 const { values, positionals } = parseArgs({
   options: {
@@ -49,6 +50,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   decide,
   inspect,
   convert,
+  watermark,
   ipptool,
   door: printJobRate,
   flood,

@@ -25,8 +25,10 @@ import {
   restartBoxProcess,
   startHall,
   startHallInOwnProcess,
+  tapCard,
   waitForEndedJobs,
   waitForPricedJobs,
+  waitForScreen,
 } from "./hall.ts";
 
 const run = promisify(execFile);
@@ -60,13 +62,12 @@ test("a rule stamps name, date and a number that leads back to the job, within r
   skip,
 }, async (t) => {
   const { box: first, printer } = await startHallInOwnProcess(t);
-  await first.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
   await printJob(first.ready.ipp, buildCalibrationPdf("Exam"), "amelie", "Exam");
   const [unstamped] = await waitForPricedJobs(first, 1);
   await first.quoin("rule", "add", "exams", "--when", "title=Exam", "--then", "watermark=Do not copy");
   await releaseWithCard(first);
   const [row] = await waitForEndedJobs(first);
-  assert.deepEqual([row?.charged, row?.verified], [unstamped?.price, true]);
+  assert.deepEqual([row?.charged, row?.review, printer.paper.length], [unstamped?.price, undefined, 3]);
   const number = readWatermark(printer.documents.at(-1), 3, /Do not copy Amélie .*\d{4}, \d\d:\d\d hall/);
 
   await first.stop();
@@ -85,7 +86,7 @@ test("a rule stamps name, date and a number that leads back to the job, within r
   const limited = { department: "maths", roles: ["operator"], scope: { sites: [], departments: ["maths"] } };
   assert.equal((await lookUpAs(box, "maths", limited, number)).status, 404);
 
-  await box.quoin("payout", "record", "amelie", "--reference", "left");
+  await box.quoin("adjust", "amelie", "-4.70", "--reason", "left");
   await box.quoin("privacy", "erase", "amelie", "--yes");
   const erased = await box.quoin("job", "show", number);
   assert.equal(erased["id"], row?.job);
@@ -135,6 +136,24 @@ test("an administrator adds the rule in the console, and types the number of a s
 });
 
 if (isSweep) {
+  test("a queue without cards holds a job whose watermark has no font, and tells the owner", {
+    skip,
+  }, async (t) => {
+    const { box, printer } = await startHall(t);
+    await box.client.call("PUT /api/v1/queues/{queue}", {
+      params: { queue: "school" },
+      body: { mode: "tracked", printers: ["hall"] },
+    });
+    await box.quoin("rule", "add", "all", "--then", "watermark=\u{11f12}");
+    await printJob(box.ready.ipp, buildCalibrationPdf("Exam"));
+    await until("the failure", async () =>
+      (await box.rows()).find((row) => row.kind === "attempt" && row.reason === "watermark-failed"),
+    );
+    await tapCard(box, "C0FFEE");
+    await waitForScreen(box, /can't add one/);
+    assert.deepEqual([printer.documents.length, (await fetchHeldJobs(box)).length], [0, 1]);
+  });
+
   test("a job is stamped by the box that releases it, and found at the one that took it", {
     skip: skip || needs("etcd"),
     timeout,

@@ -8,7 +8,7 @@ import type { Actor } from "../../domain/ledger.ts";
 import { isPool } from "../../domain/pool.ts";
 import { approvedAt } from "../../domain/print-approval.ts";
 import { isPaused } from "../../domain/printing.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -376,6 +376,8 @@ export class Arrivals {
       ? this.#deps.accounting.query({ name: "job", id: running.job.id })
       : undefined;
     if (!job || !mayAutoPrint(this.#deps, job) || this.#stopped) return;
+    if (settled?.reasons?.includes("watermark-failed") && !running.job.unsent)
+      await this.#tellOwner(job, refuse("watermark-unavailable"));
     const avoid = [...tried, running.reservation.printer];
     if (this.#hasReachablePrinter(job, avoid)) await this.#autoRelease(job, false, avoid);
     // Mark the job as stalled only if the printer caused the failure. A stalled job holds up the documents
@@ -401,13 +403,16 @@ export class Arrivals {
     if (running.refused === "pool-stopped") this.#stalled.add(job.id);
     this.#deps.log.info("held", { job: job.id, refused: running.refused });
     if (running.refused === "queue-paused") this.#paused.add(job.id);
-    const user = job.sender.user;
     // The sender of a scheduled or approved job expects it to print, so notify them if its release is refused.
     // Do that only on the first attempt.
     const isExpected = job.holdUntil !== undefined || job.approvals !== undefined;
     const isAwaited = isSenderWaiting || (isExpected && this.#retries.get(job.id)?.times === 1);
-    if (user === undefined || !isAwaited) return;
-    const notice = { user, job: job.id, title: job.title, refusal: running };
+    if (isAwaited) await this.#tellOwner(job, running);
+  }
+
+  async #tellOwner({ id, title, sender: { user } }: Job, refusal: Refusal): Promise<void> {
+    if (user === undefined) return;
+    const notice = { user, job: id, title, refusal };
     await this.#withRetry(() =>
       this.#deps.accounting.execute({ name: "tell-refusal", ...notice, by: this.#actor }),
     );

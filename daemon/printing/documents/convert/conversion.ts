@@ -10,7 +10,6 @@ import { Fault } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
 import { stripDriverCommands } from "../driver-files/strip-job-commands.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
-import { streamHeldDocument } from "./convert-at-release.ts";
 import { Scratch } from "./encrypted-temp-file.ts";
 import { type GhostscriptRun, needsLandscape, planGhostscriptRuns, planStampedRuns } from "./ghostscript.ts";
 import { ghostscriptInputPath, runGhostscript } from "./ghostscript-run.ts";
@@ -127,7 +126,7 @@ export function createConversion(parts: ConversionOptions): Conversion {
     const { gs, sandbox } = await machine;
     if (gs === undefined) throw new Fault("engine-failed", "Ghostscript is gone", { retry: "later" });
     const runs = [...(stamp ? planStampedRuns : planGhostscriptRuns)(order, ghostscriptInputPath)];
-    const last = runs.at(-1) === "stamp" ? undefined : (runs.pop() as GhostscriptRun);
+    const last = runs.pop() as GhostscriptRun;
     const runPass = (each: GhostscriptRun, source: HeldDocument) =>
       runGhostscript({ gs, sandbox, clock }, each, source.file(), signal);
     let held = await loadIntoMemory(document());
@@ -138,7 +137,7 @@ export function createConversion(parts: ConversionOptions): Conversion {
         else if (stamp) held = await stamp(previous);
         previous.close();
       }
-      yield* last ? correctPcl5Output(order, runPass(last, held)) : streamHeldDocument(held);
+      yield* correctPcl5Output(order, runPass(last, held));
     } finally {
       held.close();
     }

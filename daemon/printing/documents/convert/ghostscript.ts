@@ -126,15 +126,16 @@ const faithfulPdfArguments = [
 
 /**
  * Lists the steps of a conversion with a watermark. The runs before `stamp` write a PDF with one page for each
- * side of one copy. The run after it is left out if the printer can take that PDF.
+ * side of one copy. The last run is needed even for a printer of PDF, because the stamped file still holds the
+ * unstamped pages as an earlier revision.
  */
 export function planStampedRuns(
   conversion: ConversionSpec,
   document: string,
 ): readonly (GhostscriptRun | "stamp")[] {
   const { layout, pageRanges: _, ...finished } = conversion;
-  const { sheet, ...unfitted } = conversion;
-  const { target, copies, impressions } = conversion;
+  const { sheet: __, ...unfitted } = conversion;
+  const { copies, impressions } = conversion;
   const toRun = (spec: ConversionSpec): GhostscriptRun => ({
     args: [
       ...(spec.target === "application/pdf" ? faithfulPdfArguments : []),
@@ -149,12 +150,12 @@ export function planStampedRuns(
           ...unfitted,
           target: "application/pdf",
           back: "normal",
+          gray: false,
           copies: 1,
           impressions: impressions / copies,
         }),
       ];
-  const isReady = target === "application/pdf" && copies === 1 && !sheet;
-  return [...before, "stamp", ...(isReady ? [] : [toRun(finished)])];
+  return [...before, "stamp", toRun(finished)];
 }
 
 const countSidesProcedure = `/EndPage { exch pop 2 ne dup { (${sideDoneMarker}\\n) print flush } if }`;

@@ -18,11 +18,14 @@ import type { JobId } from "../../../../../daemon/domain/ids.ts";
 import { type Capabilities, defaultCapabilities } from "../../../../../daemon/domain/printer-capabilities.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { type Watermark, watermarkNumberOf } from "../../../../../daemon/domain/watermark.ts";
+import { group, integer } from "../../../../../daemon/ipp-protocol/build.ts";
+import { type Message, tags } from "../../../../../daemon/ipp-protocol/message.ts";
 import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
 import { withWatermarks } from "../../../../../daemon/printing/documents/convert/watermark-delivery.ts";
 import { writePdf } from "../../../../../daemon/printing/documents/convert/write-pdf.ts";
 import { sniffFormat } from "../../../../../daemon/printing/documents/format-detection.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
+import { readAnnouncedCapabilities } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import type { Pixels } from "../../../../fixtures/blocks.ts";
 import { fixture } from "../../../../fixtures/make.ts";
@@ -182,7 +185,9 @@ test("the watermark stands at the foot of every page, whatever its rotation, cro
 test("pages that are fitted to the paper get a watermark of full size, inside the printer's margin", {
   skip,
 }, async (t) => {
-  const pdf = await print(t, oddPages, { ticket: { media: a4 }, printer: { margin: 1270 } });
+  const groups = [group(tags.printer, [integer("media-bottom-margin-supported", 0, 1270, 99_999)])];
+  const { margin = 0 } = readAnnouncedCapabilities({ groups } as Partial<Message> as Message, 1);
+  const pdf = await print(t, oddPages, { ticket: { media: a4 }, printer: { margin } });
   assertStamped(pdf, 8);
   for (const page of await renderPages(pdf)) {
     const { left, right, top, bottom } = measureMargins(page);
