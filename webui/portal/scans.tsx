@@ -216,6 +216,7 @@ function RecipientForm({ id, allowed, done }: RecipientFormProps) {
         <TextInput
           flex={1}
           type="email"
+          autoFocus
           required
           withAsterisk={false}
           label={say("portal.scans.other.address")}

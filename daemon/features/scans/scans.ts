@@ -434,8 +434,10 @@ export class Scans {
   async #deleteExpired(): Promise<void> {
     const { accounting, store, clock, keepDays, holds } = this.#parts;
     await this.#countAges();
-    for (const { id, owner, arrived, nextAt, leavingSince } of store.list()) {
-      const days = nextAt !== undefined && !arrived ? Math.max(maxUndeliveredDays, keepDays()) : keepDays();
+    for (const { id, owner, to, arrived, nextAt, leavingSince } of store.list()) {
+      // A cloud that was away for weeks may then refuse its password, which ends the retries.
+      const isUndelivered = !arrived && (nextAt !== undefined || to === "cloud");
+      const days = isUndelivered ? Math.max(maxUndeliveredDays, keepDays()) : keepDays();
       const user = owner && accounting.query({ name: "user", id: owner });
       const isGone = owner !== undefined && (!user || user.erasedAt !== undefined);
       const isLeft = leavingSince !== undefined && clock.now() - leavingSince > undoMs;

@@ -10,7 +10,7 @@ export const scans: Translation<typeof english> = {
   "refused.scan-not-made": "La numérisation a échoué. Réessayez.",
   "refused.scan-not-made.detail": "La numérisation a échoué : {detail}.",
   "refused.scan-not-delivered": "La numérisation n'a pas pu être remise. Réessayez plus tard.",
-  "refused.scan-not-delivered.detail": "Non remise : {detail}.",
+  "refused.scan-not-delivered.detail": "Envoi impossible : {detail}.",
 
   "detail.scan-busy": "le scanner est occupé",
   "detail.scan-jam": "du papier est coincé dans le scanner",
@@ -138,7 +138,7 @@ export const scans: Translation<typeof english> = {
   "portal.scans.sending.cloud": "En route vers votre cloud",
   "portal.scans.arrived.cloud": "Rangée dans votre cloud",
   "portal.scans.other": "Envoyer à quelqu'un",
-  "portal.scans.other.address": "Adresse e-mail du destinataire",
+  "portal.scans.other.address": "E-mail du destinataire",
   "portal.scans.other.send": "Envoyer",
   "portal.scans.other.sending": "En route vers {address}",
   "portal.scans.other.sent": "Envoyée à {address}",

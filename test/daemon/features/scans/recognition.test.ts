@@ -2,6 +2,7 @@
 // kinds of scans, and has veraPDF judge each claim of PDF/A if `verapdf` is on the PATH.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { degrees, PDFDocument, PDFName } from "@cantoo/pdf-lib";
@@ -153,6 +154,41 @@ if (isSweep) {
       const strip = scan.subarray(firstTagValue(page, tiffTags.stripOffsets, 0));
       assert.ok(pdf.includes(strip.subarray(0, firstTagValue(page, tiffTags.stripBytes, 0))));
     });
+
+  test("a compact PDF of 10 MB, with its letters as a mask over a picture with a profile, is PDF/A", {
+    skip,
+  }, async () => {
+    const document = await PDFDocument.create();
+    const { context } = document;
+    const page = document.addPage([288, 144]);
+    const profile = readFileSync(new URL("data/sRGB_IEC61966_2_1.icc", import.meta.resolve("pdfkit")));
+    const ColorSpace = ["ICCBased", context.register(context.flateStream(profile, { N: 3 }))];
+    const paper = context.stream(Buffer.alloc(2600 * 1300 * 3, 240), {
+      Subtype: "Image",
+      Width: 2600,
+      Height: 1300,
+      BitsPerComponent: 8,
+      ColorSpace,
+    });
+    const bits = scanSheet(letterLines, { device: ["pbmraw"] }).subarray(-100 * 400);
+    const letters = context.flateStream(bits, {
+      Subtype: "Image",
+      Width: 800,
+      Height: 400,
+      ImageMask: true,
+      Decode: [1, 0],
+    });
+    page.node.setXObject(PDFName.of("Paper"), context.register(paper));
+    page.node.setXObject(PDFName.of("Text"), context.register(letters));
+    page.node.addContentStream(
+      context.register(context.stream("288 0 0 144 0 0 cm /Paper Do 0 0 .4 rg /Text Do")),
+    );
+    const scan = await document.save();
+    const { pdf, pdfA } = await makeSearchable(scan);
+    assert.ok(pdfA);
+    assertTextInPlace(pdf);
+    assert.ok(pdf.includes(Buffer.from(letters.contents)) && pdf.length > paper.contents.length);
+  });
 
   test("a scan of blank pages keeps them", { skip }, async () => {
     const { words, droppedPages } = await makeSearchable(scanSheet([]), { dropsBlankPages: true });

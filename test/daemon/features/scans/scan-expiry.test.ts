@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { dayMs } from "../../../../daemon/domain/time-units.ts";
-import type { Clock } from "../../../../daemon/runtime/clock.ts";
+import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
-import { createScanFixture, scanner } from "./scan-fixture.ts";
+import { amelie, createScanFixture, pdf, scanner, until } from "./scan-fixture.ts";
 
 test("a scan outlasts a step of the clock, and goes after fourteen days of which the box was off for most", async (t) => {
   const steady = new ManualClock();
@@ -32,4 +32,19 @@ test("a scan outlasts a step of the clock, and goes after fourteen days of which
   assert.equal(await countAfterStart(), 1);
   aheadMs = 15 * dayMs;
   assert.equal(await countAfterStart(), 0);
+});
+
+test("a scan that its cloud did not take is kept for ninety days, also without further tries", async (t) => {
+  let days = 0;
+  const fixture = await createScanFixture(t, { ...systemClock, now: () => systemClock.now() + days * dayMs });
+  fixture.time.state = "network";
+  await fixture.scans.take({ scanner, owner: amelie, to: "cloud", document: Readable.from([pdf]) });
+  await until(() => fixture.store.list()[0]?.problem === "cloud-off");
+  await fixture.scans.close();
+  const counts: number[] = [];
+  for (days of [15, 91]) {
+    await (await fixture.again()).close();
+    counts.push(fixture.store.list().length);
+  }
+  assert.deepEqual(counts, [1, 0]);
 });
