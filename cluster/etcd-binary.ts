@@ -136,6 +136,11 @@ export function unpackEtcd(folder: string, architecture?: string): string {
   const [archive] = readdirSync(work).filter((name) => name.endsWith(".deb"));
   if (archive === undefined) throw new StoreUnavailable(`${mirror} has no etcd-server in ${debianSuite}`);
   runProgram("dpkg-deb", ["-x", archive, "new"], work);
+  // Only the control file names the libraries in the binary, which the list of components needs.
+  writeFileSync(
+    join(work, "new/usr/share/doc/etcd-server/control"),
+    runProgram("dpkg-deb", ["--field", archive], work),
+  );
   rmSync(join(folder, "usr"), { recursive: true, force: true });
   renameSync(join(work, "new", "usr"), join(folder, "usr"));
   rmSync(work, { recursive: true });

@@ -14,6 +14,7 @@ import {
 } from "./entries.ts";
 import { mail, mailToPrint } from "./mail.ts";
 import { scanSettings } from "./scans.ts";
+import { securityContact } from "./security-contact.ts";
 import { snmp } from "./snmp.ts";
 import { inspect, spool } from "./spool.ts";
 import { isAddressOrNetwork } from "./addresses.ts";
@@ -367,6 +368,7 @@ export const configSchema = section({
         mustBe: "one or more certificates as PEM, without a private key",
         example: '"-----BEGIN CERTIFICATE----- … -----END CERTIFICATE-----"',
       }),
+    securityContact,
   }),
   updates: section({
     directory: z.string().min(1).max(4096).optional().meta({

@@ -59,6 +59,7 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
   "network.withoutProxy",
   "network.reverseProxies",
   "network.authority",
+  "network.securityContact",
   "people.printFromAnywhere",
   "clouds.nextcloud",
   "log.syslog",

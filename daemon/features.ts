@@ -322,6 +322,7 @@ export function createWebApp(core: Core, services: Services): WebApp {
       signIn.isSignInServiceMessage(request) || payments.isPaymentCallback(request),
     addOtherAddresses(server, languageFor) {
       network.addHstsHeader(server, { ...core, ...services.network });
+      network.addSecurityTxt(server, { ...core, ...services.network });
       network.addTrustRoutes(server, { ...core, ...services.network });
       printers.addInstallers(server, { ...core, ...services.printers }, languageFor);
       signIn.addSignInServices(server, { ...core, ...services.signIn });

@@ -8,15 +8,34 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import about from "../package.json" with { type: "json" };
+import { digestOf, endFailuresWithSentence, findBuildTime } from "./build-command.ts";
+import { formatCycloneDx } from "./components/cyclonedx.ts";
+import { listServerPackages } from "./components/debian.ts";
+import {
+  installedListPath,
+  listEtcd,
+  listNode,
+  listNpmPackages,
+  listPagePackages,
+} from "./components/product.ts";
+import { ocrPackages, officePackages } from "./disk/packages.ts";
+import { requirePackages } from "./host-packages.ts";
 import { fetchProcessorParts } from "./processor-parts.ts";
 
 const root = join(import.meta.dirname, "..");
 const sources = join(import.meta.dirname, "debian");
 const tree = join(root, "built", "debian");
+endFailuresWithSentence();
 const { values, positionals } = parseArgs({
   options: { arch: { type: "string" }, quick: { type: "boolean" } },
   allowPositionals: true,
 });
+const madeAt = findBuildTime();
+const out = positionals[0] ?? root;
+// The keyring proves the etcd that is fetched from Debian.
+if (process.env["QUOIN_ETCD"] === undefined)
+  requirePackages("the package", ["debian-archive-keyring", "dpkg"]);
+await mkdir(out, { recursive: true });
 const { architecture, processor, project, node, etcd } = await fetchProcessorParts(values.arch);
 
 /** Programs without which a box refuses some kinds of document, and the fonts for plain text and for names. */
@@ -41,18 +60,10 @@ const dependencies = [
   "libusb-1.0-0",
 ];
 /**
- * Optional packages: for office documents, scans to people's folders, PC/SC readers, and permissions on
- * plugged-in devices.
+ * Optional packages: for office documents, searchable scans, scans to people's folders, PC/SC readers, and
+ * permissions on plugged-in devices.
  */
-const recommended = [
-  "libccid",
-  "libreoffice-calc",
-  "libreoffice-impress",
-  "libreoffice-writer",
-  "pcscd",
-  "smbclient",
-  "udev",
-];
+const recommended = ["libccid", ...officePackages, "pcscd", "smbclient", ...ocrPackages, "udev"];
 
 interface LockedPackage {
   readonly dev?: boolean;
@@ -175,18 +186,33 @@ await installFile(join(root, "image/udev/70-quoin-devices.rules"), "lib/udev/rul
 for (const [file, name] of [
   ["README.md", "README.md"],
   ["config/SETTINGS.md", "SETTINGS.md"],
+  ["SECURITY.md", "SECURITY.md"],
   ["LICENSE", "copyright"],
 ] as const)
   await installFile(join(root, file), `usr/share/doc/quoin/${name}`);
 for (const script of ["postinst", "prerm", "postrm"])
   await installFile(join(sources, script), `DEBIAN/${script}`, 0o755);
+const components = [
+  ...listNpmPackages(join(tree, "usr/lib/quoin")),
+  ...listPagePackages(join(root, "webui")),
+  ...listNode(),
+  ...listEtcd(etcd),
+  ...listServerPackages(dependencies, "required"),
+  ...listServerPackages(recommended, "optional"),
+];
+const subject = { type: "application", madeAt } as const;
+await writeFile(join(tree, installedListPath), formatCycloneDx(subject, components));
 await writeFile(join(tree, "DEBIAN/conffiles"), "/etc/quoin/quoin.yaml\n");
 await writeFile(join(tree, "DEBIAN/control"), buildControlFile(await bytesIn(tree)));
 
-const file = join(positionals[0] ?? root, `quoin_${about.version}_${architecture}.deb`);
+const file = join(out, `quoin_${about.version}_${architecture}.deb`);
 const packing = values.quick ? ["-Znone"] : ["-Zxz", "-z6"];
 execFileSync("dpkg-deb", ["--root-owner-group", ...packing, "--build", tree, file], {
   stdio: ["ignore", 2, 2],
 });
 await rm(join(root, "built"), { recursive: true, force: true });
+await writeFile(
+  `${file}.cdx.json`,
+  formatCycloneDx({ ...subject, sha256: await digestOf(file) }, components),
+);
 process.stdout.write(`${file}\n`);

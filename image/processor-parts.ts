@@ -1,9 +1,10 @@
 // Provides the processor-specific binaries for Quoin's Debian package. For this machine's processor they come
 // from the checkout. For the other processor, the same versions are installed under `.image/`.
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import process from "node:process";
+import { thisMachine } from "./host-packages.ts";
 
 const root = join(import.meta.dirname, "..");
 /** Maps Debian's name of a processor to Node's. */
@@ -21,10 +22,14 @@ export interface ProcessorParts {
   readonly etcd: string;
 }
 
-const fetchEtcd = (...args: readonly string[]): string =>
-  execFileSync(process.execPath, [join(root, "test/setup/bring-etcd.ts"), ...args], {
-    encoding: "utf8",
-  }).trim();
+function fetchEtcd(...args: readonly string[]): string {
+  const command = [join(root, "test/setup/bring-etcd.ts"), ...args];
+  const first = spawnSync(process.execPath, command, { encoding: "utf8" });
+  if (first.status === 0) return first.stdout.trim();
+  // On a fresh machine apt names no mirror until it has fetched its lists.
+  if (thisMachine.root) thisMachine.apt("update");
+  return execFileSync(process.execPath, command, { encoding: "utf8" }).trim();
+}
 
 /** Returns the parts for a Debian architecture, by default this machine's, and fetches what is missing. */
 export async function fetchProcessorParts(

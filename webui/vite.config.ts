@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import react from "@vitejs/plugin-react";
 import type { InlineConfig } from "vite";
+import { bundledPackagesPlugin } from "./bundled-packages.ts";
 import { catalogueParts } from "./catalogue-parts.ts";
 import { weightsPlugin } from "./weights.ts";
 
@@ -34,7 +35,7 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   root: webRoot,
   base: "/pages/",
   publicDir: join(webRoot, "shared/public"),
-  plugins: [catalogueParts(), react(), weightsPlugin()],
+  plugins: [catalogueParts(), react(), weightsPlugin(), bundledPackagesPlugin(page)],
   // Replace the daemon's translation catalogues with lazily loaded ones, so that a page downloads only the
   // language in use.
   resolve: { alias: [{ find: /^\.\/catalogues\.ts$/, replacement: join(webRoot, "shared/catalogues.ts") }] },

@@ -43,6 +43,12 @@ export interface Sandbox {
    * listed.
    */
   readonly bubblewrap?: string;
+  /**
+   * Set where the kernel refuses bubblewrap a new /proc because parts of ours are covered, as in a container.
+   * Helpers then get ours, read-only. It shows them command lines; their user namespace keeps them from the files,
+   * memory and environment of other processes.
+   */
+  readonly sharesProc?: boolean;
 }
 
 /** One sandbox protection, as the `doctor` command reports it. */
@@ -151,6 +157,7 @@ const systemLinks = ["/bin", "/sbin", "/lib", "/lib32", "/lib64"];
 
 function buildBubblewrapCommand(
   bubblewrap: string,
+  { sharesProc }: Sandbox,
   visiblePaths: readonly string[],
   scratchBytes = 1024 * 1024,
 ): string[] {
@@ -160,8 +167,7 @@ function buildBubblewrapCommand(
     ...isolationFlags,
     "--die-with-parent",
     "--new-session",
-    "--proc",
-    "/proc",
+    ...(sharesProc ? ["--unshare-user", "--ro-bind", "/proc", "/proc"] : ["--proc", "/proc"]),
     "--dev",
     "/dev",
   ];
@@ -209,6 +215,23 @@ let sandboxProbe: Promise<Sandbox> | undefined;
 /** Returns this machine's confinement tools, probed once per process. */
 export const findSandbox = (): Promise<Sandbox> => (sandboxProbe ??= probeSandbox());
 
+async function probeBubblewrap(bubblewrap: string): Promise<Sandbox> {
+  for (const sandbox of [{ bubblewrap }, { bubblewrap, sharesProc: true }]) {
+    const [, ...args] = buildBubblewrapCommand(bubblewrap, sandbox, []);
+    if (await succeeds(bubblewrap, [...args, "true"])) return sandbox;
+  }
+  return {};
+}
+
+/** How far helpers are confined: not at all, by limits, also from the network, or also from the box's files. */
+export type SandboxLevel = "none" | "limits" | "network" | "full";
+
+export function rateSandbox({ prlimit, network, bubblewrap }: Sandbox): SandboxLevel {
+  if (prlimit === undefined) return "none";
+  if (bubblewrap !== undefined) return "full";
+  return network === undefined ? "limits" : "network";
+}
+
 /** Probes each confinement tool, which takes a few ms each. */
 async function probeSandbox(): Promise<Sandbox> {
   const programs = ["prlimit", "setpriv", "unshare", "bwrap"].map(findProgram);
@@ -232,10 +255,8 @@ async function probeSandbox(): Promise<Sandbox> {
     if (scratch === undefined && (await succeeds(line[0] ?? "false", [...line.slice(1), "4096", "true"])))
       scratch = line;
   }
-  const [bubblewrap = "", ...bubblewrapArgs] = bwrap === undefined ? [] : buildBubblewrapCommand(bwrap, []);
-  const files = bwrap !== undefined && (await succeeds(bubblewrap, [...bubblewrapArgs, "true"]));
   return {
-    ...(files ? { bubblewrap: bwrap } : {}),
+    ...(bwrap === undefined ? {} : await probeBubblewrap(bwrap)),
     ...(limits ? { prlimit } : {}),
     ...(ends ? { setpriv } : {}),
     ...(network ? { network } : {}),
@@ -309,7 +330,7 @@ export function buildConfinedCommand(
     if (limits.dataBytes !== undefined) line.push(`--data=${limits.dataBytes}`);
   }
   if (sandbox.bubblewrap !== undefined && usesBubblewrap)
-    line.push(...buildBubblewrapCommand(sandbox.bubblewrap, options.sees ?? [], scratchBytes));
+    line.push(...buildBubblewrapCommand(sandbox.bubblewrap, sandbox, options.sees ?? [], scratchBytes));
   return [...line, program, ...args];
 }
 

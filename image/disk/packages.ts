@@ -12,6 +12,14 @@ const sources = [
   { uri: "http://deb.debian.org/debian-security", suites: "trixie-security" },
 ];
 
+/** Tesseract, which makes scans searchable, with its languages and its detection of a page's orientation. */
+export const ocrPackages = [
+  "tesseract-ocr",
+  "tesseract-ocr-eng",
+  "tesseract-ocr-fra",
+  "tesseract-ocr-osd",
+] as const;
+
 /**
  * Packages that a computer needs to boot and run as a box. Those for handling documents are listed in
  * debian-package.ts.
@@ -34,6 +42,7 @@ export const systemPackages = [
   // Copies nightly backups and scans to file servers, because an operator cannot mount a disk on an
   // appliance.
   "smbclient",
+  ...ocrPackages,
   // For PC/SC readers. pcscd pulls in polkit and D-Bus, which customize.sh keeps from running.
   "libccid",
   "pcscd",
@@ -45,6 +54,18 @@ export const systemPackages = [
   "libtss2-rc0t64",
   "libtss2-tcti-device0t64",
 ] as const;
+/** What a container needs besides the dependencies of Quoin's package. */
+export const containerPackages = [
+  "ca-certificates",
+  "mount",
+  "netbase",
+  "smbclient",
+  "tini",
+  "tzdata",
+  ...ocrPackages,
+] as const;
+/** Packages for Word, Excel and PowerPoint documents. */
+export const officePackages = ["libreoffice-calc", "libreoffice-impress", "libreoffice-writer"] as const;
 /** Packages for showing a terminal on a touch screen. */
 export const touchPackages = ["cage", "chromium", "libgl1-mesa-dri", "seatd"] as const;
 /**
@@ -95,12 +116,18 @@ export async function fetchPackages(
   };
   apt("update");
   apt("install", "--yes", "--download-only", "?essential", ...names);
-  apt("download", ...loader);
+  if (loader.length > 0) apt("download", ...loader);
   await mkdir(folder, { recursive: true });
   for (const from of ["archives", "loader"])
     for (const file of (await readdir(join(work, from))).filter((name) => name.endsWith(".deb")))
       if (!existsSync(join(folder, file))) await link(join(work, from, file), join(folder, file));
   await rm(work, { recursive: true });
+}
+
+/** Deletes the kept packages, and leaves whatever else the folder holds. */
+export async function emptyCache(folder: string): Promise<void> {
+  for (const file of await readdir(folder).catch(() => []))
+    if (/\.deb$|^(Packages|Release)$/.test(file)) await rm(join(folder, file));
 }
 
 /** Makes a folder of packages a source for apt. */

@@ -4,6 +4,7 @@ import { execFile } from "node:child_process";
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { checkListOf } from "../image/cyclonedx-schema.ts";
 
 const run = promisify(execFile);
 const root = join(import.meta.dirname, "../..");
@@ -42,7 +43,7 @@ systemd-nspawn --register=no --keep-unit --private-network --directory "$copy" -
 cp -r "$copy/root/asked" "$1/told"
 `;
 
-/** Writes Quoin's Debian package to `folder/given/quoin.deb`. */
+/** Writes Quoin's Debian package to `folder/given/quoin.deb`, and checks its list of components. */
 export async function writePackage(folder: string, ...options: readonly string[]): Promise<void> {
   for (const each of ["disk", "given"]) await mkdir(join(folder, each));
   const given = join(folder, "given");
@@ -54,6 +55,7 @@ export async function writePackage(folder: string, ...options: readonly string[]
       maxBuffer: 1 << 24,
     },
   );
+  await checkListOf(made.stdout.trim(), []);
   await copyFile(made.stdout.trim(), join(given, "quoin.deb"));
 }
 

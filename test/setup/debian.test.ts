@@ -1,7 +1,8 @@
 // Tests that the tests' Debian packages are installed when running as root, and otherwise listed as missing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { installDebianPackages, type Machine, missingPackages } from "./debian.ts";
+import { type Machine, requirePackages } from "../../image/host-packages.ts";
+import { installDebianPackages, missingPackages } from "./debian.ts";
 import { debianPackages, needs, toolPath } from "./tools.ts";
 
 function machine(options: { root: boolean; hasApt?: boolean; missing: string[]; brings?: string[] }) {
@@ -52,6 +53,21 @@ test("not root: nothing is installed; one command that would bring it is said", 
   assert.equal(
     printed.at(-1),
     "this brings them: sudo apt-get update && sudo apt-get install -y --no-install-recommends socat",
+  );
+});
+
+test("a build installs what it lacks as root, and otherwise ends with the command that brings it", () => {
+  const missing = ["mtools"];
+  const { made, ran } = machine({ root: true, missing });
+  requirePackages("the image", missing, made);
+  assert.equal(ran.at(-1), "install -y --no-install-recommends mtools");
+  assert.throws(
+    () => requirePackages("the image", missing, machine({ root: false, missing }).made),
+    /the image needs mtools; this brings them: sudo apt-get .* mtools$/,
+  );
+  assert.throws(
+    () => requirePackages("the image", missing, machine({ root: true, hasApt: false, missing }).made),
+    /has no apt-get/,
   );
 });
 

@@ -146,6 +146,10 @@ async function powerOn({
     },
   );
   endWithTest(child);
+  // Nothing awaits the machine itself, so end the test here instead of letting its polls time out.
+  child.once("exit", (code) => {
+    if (code) throw new Error(`QEMU ended with code ${code}, for the reason above`);
+  });
   return { child, monitor: await Monitor.open(socket) };
 }
 

@@ -10,14 +10,14 @@ const inside = "QUOIN_VM_NETWORK";
 const names = { address: "127.0.0.1", port: 53 };
 
 /** Re-executes this program in a network namespace that has only loopback, and exits when that run does. */
-export function rerunInPrivateNetwork(): void {
+export function rerunInPrivateNetwork(args: readonly string[] = process.argv.slice(2)): void {
   if (process.env[inside] !== undefined) return;
   const file = join(mkdtempSync(join(tmpdir(), "quoin-vm-names-")), "resolv.conf");
   writeFileSync(file, `nameserver ${names.address}\n`);
   const line = `ip link set lo up && mount --bind ${file} "$(readlink -f /etc/resolv.conf)" && exec "$0" "$@"`;
   const { status } = spawnSync(
     "unshare",
-    ["--net", "--mount", "sh", "-c", line, process.execPath, ...process.argv.slice(1)],
+    ["--net", "--mount", "sh", "-c", line, process.execPath, process.argv[1] ?? "", ...args],
     {
       stdio: "inherit",
       env: { ...process.env, [inside]: "1" },

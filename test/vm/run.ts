@@ -9,12 +9,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
-import about from "../../package.json" with { type: "json" };
+import { endFailuresWithSentence } from "../../image/build-command.ts";
 import { screenshotFolder } from "../e2e/browser.ts";
+import { checkListOf } from "../image/cyclonedx-schema.ts";
 import { RemoteBox } from "./box.ts";
 import { openCoinLine } from "./coins.ts";
 import { cutPower } from "./cuts.ts";
@@ -24,6 +25,7 @@ import { followGuide } from "./guide.ts";
 import { Machine, makeDisk, makeStick, stickPluggedOptions } from "./machine.ts";
 import { tryPcscReader } from "./pcsc-reader.ts";
 import { takeFirstPage, takeUpdates } from "./pictures.ts";
+import { prepareHost } from "./prerequisites.ts";
 import { rerunInPrivateNetwork, serveNames } from "./private-network.ts";
 import {
   checkKeysAreHidden,
@@ -44,8 +46,7 @@ import {
 import { tryUpdates } from "./updates.ts";
 
 const root = join(import.meta.dirname, "../..");
-rerunInPrivateNetwork();
-serveNames();
+endFailuresWithSentence();
 const { values, positionals } = parseArgs({
   options: {
     cuts: { type: "string", default: "2" },
@@ -58,7 +59,12 @@ const { values, positionals } = parseArgs({
   },
   allowPositionals: true,
 });
-const image = resolve(positionals[0] ?? join(root, `quoin-${about.version}.img`));
+const keyPlace = (["stick", "disk"] as const).find((each) => each === values.key);
+if (keyPlace !== values.key) throw new Error("--key is stick or disk");
+if (!/^\d+$/.test(values.cuts)) throw new Error("--cuts is a whole number");
+const image = prepareHost(positionals[0], { usesBrowser: Boolean(values.guide || values.pictures) });
+rerunInPrivateNetwork();
+serveNames();
 const folder = values.kept ?? (await mkdtemp(join(tmpdir(), "quoin-vm-")));
 const startedAt = clock.monotonic();
 const formatSecondsSince = (since: number): string => ((clock.monotonic() - since) / 1000).toFixed(0);
@@ -95,8 +101,6 @@ const stick = await makeStick({
   text: `code: ${stickCode}\nsettings:\n  language: en\n`,
 });
 const coins = await openCoinLine(folder);
-const keyPlace = (["stick", "disk"] as const).find((each) => each === values.key);
-if (keyPlace !== values.key) throw new Error("--key is stick or disk");
 const keyStick =
   keyPlace === "stick"
     ? [
@@ -138,6 +142,10 @@ const site: Site = {
 type Steps = Readonly<Record<string, (on: Site) => Promise<void>>>;
 
 const usualSteps: Steps = {
+  components: async () => {
+    const { length } = await checkListOf(image, ["linux-image-amd64", "shim-signed"]);
+    say(`the image's ${length} components are valid CycloneDX`);
+  },
   first: completeFirstBoot,
   claim,
   keys: checkKeysAreHidden,
@@ -179,7 +187,8 @@ try {
   say("everything works");
 } catch (error) {
   console.log((await site.machine.console()).slice(-6000));
-  throw error;
+  console.error(error);
+  process.exitCode = 1;
 } finally {
   await site.machine.cutPower();
   printer.stop();
@@ -187,3 +196,5 @@ try {
   if (values.keep || values.kept !== undefined) console.log(`the machine is kept in ${folder}`);
   else await rm(folder, { recursive: true });
 }
+// A step that failed may have left its polls running.
+process.exit();

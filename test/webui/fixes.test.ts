@@ -53,7 +53,7 @@ test("every finding has a page of the console or a command", async () => {
   });
   // Add by hand the problem codes that this test cannot trigger. The box never reports them together with the
   // other problems of the same kind.
-  for (const code of ["no-poppler", "sandbox-limits"]) commands.set(code, "");
+  for (const code of ["no-poppler", "sandbox-limits", "sandbox-network"]) commands.set(code, "");
   const all = await codes();
   assert.ok(all.length > 35, `${all.length} codes were read`);
   const lost = all.filter((code) => findFix(code, "hall") === undefined && !commands.has(code));

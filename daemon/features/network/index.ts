@@ -27,6 +27,7 @@ export { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "./dn
 export { handlers } from "./handlers.ts";
 export { describeTestResult, toClockView } from "./network-view.ts";
 export { publicOrigin } from "./public-origin.ts";
+export { addSecurityTxt } from "./security-txt.ts";
 export type { NetworkService } from "./service.ts";
 export { addHstsHeader, addTrustRoutes } from "./trust.ts";
 

@@ -9,7 +9,7 @@ import type { PrinterCondition, PrinterMonitor } from "../../printing/printers/p
 import type { Spool } from "../../printing/spool/spool.ts";
 import type { LoopWatch } from "../../runtime/loop-watch.ts";
 import { memoryBytes } from "../../runtime/memory.ts";
-import { findProgram, findSandbox } from "../../runtime/sandbox.ts";
+import { findProgram, findSandbox, rateSandbox, type SandboxLevel } from "../../runtime/sandbox.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { DeviceCondition } from "../terminals/index.ts";
 import type { SelfTestState } from "./updates/boot-health-check.ts";
@@ -40,8 +40,10 @@ export interface StatusParts {
  */
 async function detectMachineCapabilities(): Promise<Pick<BoxStatus, "engines" | "sandbox">> {
   const [poppler, sandbox] = await Promise.all([findProgram("pdftoppm"), findSandbox()]);
-  const kind = sandbox.prlimit === undefined ? "none" : sandbox.network === undefined ? "limits" : "full";
-  return { engines: [...(poppler === undefined ? [] : ["poppler"]), "pdfium"], sandbox: kind };
+  return {
+    engines: [...(poppler === undefined ? [] : ["poppler"]), "pdfium"],
+    sandbox: rateSandbox(sandbox),
+  };
 }
 
 function buildLedgerStatus({ books, keeper, verifier }: StatusParts): BoxStatus["books"] {
@@ -166,7 +168,7 @@ export interface BoxStatus {
    * How helper programs are confined: `full` is no network plus resource limits, and `limits` is resource
    * limits only.
    */
-  readonly sandbox: "full" | "limits" | "none";
+  readonly sandbox: SandboxLevel;
   readonly memoryBytes: number;
   /** Longest event-loop stall since the start, and the number and total length of noticeable ones. */
   readonly loop: { readonly longestMs: number; readonly long: number; readonly totalMs: number };

@@ -301,6 +301,10 @@ export const settings = {
     label: "Reverse proxies",
     what: "Web servers that pass requests on to the box. The box believes them about who is asking.",
   },
+  "network.securityContact": {
+    label: "Security contact",
+    what: "Whom to tell about a security flaw: a mail address or a web page. Anybody can read it.",
+  },
   "network.domains": {
     label: "Domains of the box's certificate",
     what: "Devices trust the box for every name below them. Empty: only its own names.",

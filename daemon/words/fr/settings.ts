@@ -450,6 +450,11 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     what: "Serveurs web qui relaient les demandes vers le boîtier. Il les croit sur l'origine de chaque demande.",
     mustBe: "une liste d'adresses et de réseaux",
   },
+  "network.securityContact": {
+    label: "Contact de sécurité",
+    what: "L'adresse e-mail ou la page web où signaler une faille de sécurité. Tout le monde peut la lire.",
+    mustBe: "une adresse e-mail, une adresse en https://, ou tel:+ et un numéro",
+  },
   "network.domains": {
     label: "Domaines du certificat du boîtier",
     what: "Les appareils font confiance au boîtier pour tous leurs noms. Vide : ses seuls noms.",

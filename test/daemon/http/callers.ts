@@ -442,6 +442,7 @@ export const pageCallers: Readonly<Record<string, string>> = {
   "GET /trust/quoin.pem": "apmkts",
   "GET /trust/quoin.crt": "apmkts",
   "GET /trust/quoin.mobileconfig": "apmkts",
+  "GET /.well-known/security.txt": "apmkts",
   "GET /.well-known/acme-challenge/{token}": "apmkts",
   "GET /add/{queue}/{token}/quoin.mobileconfig": "apmkts",
   "GET /": "apmkts",

@@ -22,6 +22,7 @@ test("every route answers exactly those the matrix names", async () => {
     "trust/quoin.pem",
     "trust/quoin.crt",
     "trust/quoin.mobileconfig",
+    ".well-known/security.txt",
     ".well-known/acme-challenge/{token}",
   ];
   const profile = "add/{queue}/{token}/quoin.mobileconfig";

@@ -15,6 +15,7 @@ import {
   hasScratch,
   killGroup,
   type Limits,
+  rateSandbox,
   type Sandbox,
   scratchFolder,
   startConfined,
@@ -59,6 +60,22 @@ test("doctor hears of each part, whether it works or not", () => {
     assert.ok(parts.every(({ sentence }) => sentence.endsWith(".")));
   }
   assert.ok(describeSandbox({}).every(({ works }) => !works));
+});
+
+test("a sandbox is full only where it hides the box's files", () => {
+  const prlimit = "prlimit";
+  const sandboxes = [{}, { prlimit }, { prlimit, network: ["unshare"] }, { prlimit, bubblewrap: "bwrap" }];
+  assert.deepEqual(sandboxes.map(rateSandbox), ["none", "limits", "network", "full"]);
+});
+
+test("with a container's /proc, a helper reads its own entry, and nothing private of the daemon", {
+  skip: !bubblewrap,
+}, async () => {
+  const ours = ["environ", "mem", `root${import.meta.filename}`].map(
+    (name) => `/proc/${process.pid}/${name}`,
+  );
+  const script = `for file in /proc/self/environ ${ours.join(" ")}; do (: < $file) && echo $file; done`;
+  assert.equal((await run({ ...found, sharesProc: true }, script)).out, "/proc/self/environ\n");
 });
 
 test("without anything installed the program is started as it is", () => {

@@ -42,7 +42,10 @@ const groups = {
   },
   network: {
     service: "network",
-    names: ["names", ...under("network", "domains proxy withoutProxy reverseProxies authority directory")],
+    names: [
+      "names",
+      ...under("network", "domains proxy withoutProxy reverseProxies authority securityContact directory"),
+    ],
   },
   ports: {
     service: "network",

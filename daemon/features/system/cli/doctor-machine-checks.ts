@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { Context, Settings } from "../../../cli/context.ts";
-import { findProgram, findSandbox } from "../../../runtime/sandbox.ts";
+import { findProgram, findSandbox, rateSandbox } from "../../../runtime/sandbox.ts";
 import type { Key } from "../../../words/en.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Language } from "../../../words/index.ts";
@@ -109,9 +109,8 @@ async function checkDataDirectory(data: string): Promise<MachineFinding[]> {
 async function checkTools(): Promise<MachineFinding[]> {
   const findings: MachineFinding[] = [];
   if ((await findProgram("pdftoppm")) === undefined) findings.push(adviceFinding("no-poppler"));
-  const sandbox = await findSandbox();
-  if (sandbox.prlimit === undefined) findings.push(adviceFinding("sandbox-none"));
-  else if (sandbox.network === undefined) findings.push(adviceFinding("sandbox-limits"));
+  const level = rateSandbox(await findSandbox());
+  if (level !== "full") findings.push(adviceFinding(`sandbox-${level}`));
   return findings;
 }
 

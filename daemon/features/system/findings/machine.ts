@@ -58,6 +58,8 @@ export function* checkMachine(status: BoxStatus): Iterable<FindingFacts> {
     yield { level: "advice", code: "sandbox-none", command: buildInstallCommand("util-linux") };
   if (status.sandbox === "limits")
     yield { level: "advice", code: "sandbox-limits", command: "sysctl kernel.unprivileged_userns_clone=1" };
+  if (status.sandbox === "network")
+    yield { level: "advice", code: "sandbox-network", command: buildInstallCommand("bubblewrap") };
   if (status.ipps === undefined || status.https === undefined) yield { level: "advice", code: "no-tls" };
 }
 

@@ -1,0 +1,35 @@
+// Serves /.well-known/security.txt (RFC 9116), which says where to report a flaw found at this box.
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { dayMs } from "../../domain/time-units.ts";
+import { dateOf } from "../../runtime/clock.ts";
+import type { NetworkContext } from "./service.ts";
+
+/** The file is written from the settings at each request, so a copy of it need not last long. */
+const validMs = 30 * dayMs;
+
+/** Returns the origin of the box's pages for this client, with TLS if the box has it. */
+function findOrigin({ protocol, host }: FastifyRequest, { addresses }: NetworkContext): string {
+  const { http, https } = addresses();
+  if (protocol !== "https" && https !== undefined) return new URL(https).origin;
+  // Behind a proxy or a container's published port, only the client knows the name and port that work.
+  return (URL.parse(`${protocol}://${host}`) ?? new URL(https ?? http)).origin;
+}
+
+/** Adds the route. Until the site names a contact, that is the section of the manual that says whom to tell. */
+export function addSecurityTxt(app: FastifyInstance, context: NetworkContext): void {
+  app.get("/.well-known/security.txt", async (request, reply) => {
+    const { language, network } = context.config;
+    const policy = `${findOrigin(request, context)}/help/${language}/network#flaws`;
+    const contact = network.securityContact ?? policy;
+    const lines = [
+      ...(network.securityContact === undefined
+        ? ["# The establishment that runs this box has named no contact."]
+        : []),
+      `Contact: ${contact.includes(":") ? contact : `mailto:${contact}`}`,
+      `Expires: ${dateOf(context.clock.now() + validMs).toISOString()}`,
+      `Policy: ${policy}`,
+      `Preferred-Languages: ${language}`,
+    ];
+    return reply.type("text/plain; charset=utf-8").send(`${lines.join("\r\n")}\r\n`);
+  });
+}

@@ -1,0 +1,66 @@
+// Writes `quoin-VERSION.container.tar`, an image that Podman and Docker load, and its list of components. It
+// needs neither a registry nor a container engine. Run `npm run container -- [--office] [--fresh] [--packages
+// FOLDER] [FOLDER]` as root, on Debian.
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import process from "node:process";
+import { parseArgs } from "node:util";
+import about from "../package.json" with { type: "json" };
+import { digestOf, endFailuresWithSentence, requireBuildTime } from "./build-command.ts";
+import { formatCycloneDx } from "./components/cyclonedx.ts";
+import { listSystemPackages } from "./components/debian.ts";
+import { readProductComponents } from "./components/product.ts";
+import { writeImageArchive } from "./container/archive.ts";
+import { boxUserId, installSystem, prepareMachine } from "./debian-system.ts";
+import { containerPackages, emptyCache, officePackages } from "./disk/packages.ts";
+
+/** How an engine runs the image. */
+const config = {
+  // By number, so that an engine can tell that it is not root without reading the image.
+  User: `${boxUserId}:${boxUserId}`,
+  // tini passes signals on, and reaps the children of converters that were killed.
+  Entrypoint: ["/usr/bin/tini", "--", "/usr/bin/quoin"],
+  Cmd: ["run", "--config", "/etc/quoin/quoin.yaml"],
+  Env: ["PATH=/usr/sbin:/usr/bin", "NODE_COMPILE_CACHE=/var/cache/quoin", "MALLOC_ARENA_MAX=1"],
+  WorkingDir: "/",
+  Volumes: { "/var/lib/quoin": {} },
+  ExposedPorts: { "8443/tcp": {}, "8631/tcp": {}, "7443/tcp": {}, "2380/tcp": {} },
+  StopSignal: "SIGTERM",
+  Labels: {
+    "org.opencontainers.image.title": "Quoin",
+    "org.opencontainers.image.description": about.description,
+    "org.opencontainers.image.version": about.version,
+  },
+};
+
+endFailuresWithSentence();
+const { values, positionals } = parseArgs({
+  options: { office: { type: "boolean" }, fresh: { type: "boolean" }, packages: { type: "string" } },
+  allowPositionals: true,
+});
+const root = join(import.meta.dirname, "..");
+const out = resolve(positionals[0] ?? root);
+const tree = join(root, ".image/container");
+const packageCache = resolve(values.packages ?? join(root, ".image/packages-container"));
+const tag = values.office ? `${about.version}-office` : about.version;
+const madeAt = requireBuildTime();
+
+prepareMachine("the container");
+await mkdir(out, { recursive: true });
+if (values.fresh) await emptyCache(packageCache);
+await installSystem({
+  tree,
+  packageCache,
+  packages: [...containerPackages, ...(values.office ? officePackages : [])],
+  hooks: ['--customize-hook="$SOURCES/container/customize.sh" "$1"'],
+  madeAt,
+});
+const file = join(out, `quoin-${tag}.container.tar`);
+await writeImageArchive(file, { tree, tag, config, madeAt });
+const components = [...readProductComponents(tree), ...listSystemPackages(tree)];
+await writeFile(
+  `${file}.cdx.json`,
+  formatCycloneDx({ type: "container", madeAt, sha256: await digestOf(file) }, components),
+);
+await rm(tree, { recursive: true });
+process.stdout.write(`${file}\n`);
