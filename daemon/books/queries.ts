@@ -408,7 +408,7 @@ export function sumUserUsage(books: BooksFile, user: UserId, since: number): Use
  */
 export function findJobsByNumber(books: BooksFile, box: BoxId, number: number): JobRow[] {
   const select = `SELECT json FROM row WHERE kind = 'job' AND json_extract(json, '$.number') = ? AND json_extract(json, '$.spoolBox') = ?
-    ORDER BY seq DESC LIMIT 2`;
+    AND id NOT LIKE '%-rest%' AND id NOT LIKE '%-late/%' ORDER BY seq DESC LIMIT 2`;
   return books
     .guard(() => books.database.prepare(select).all(number, box))
     .map(({ json }) => books.row(json) as JobRow);

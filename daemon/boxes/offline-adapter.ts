@@ -6,6 +6,7 @@ import { AmbiguousOutcome, type FollowedProjection, StoreUnavailable } from "../
 import type { Config } from "../../config/index.ts";
 import type { BoxAccounting } from "../accounting.ts";
 import type { BoxId, JobId, UserId } from "../domain/ids.ts";
+import { firstPartOf } from "../domain/job-parts.ts";
 import { isHeld } from "../domain/job.ts";
 import { type Money, money, zero } from "../domain/money.ts";
 import { type CutOff, neverCutOff, type ShutOutReason } from "../domain/offline-status.ts";
@@ -142,7 +143,8 @@ export function prefetchAllowances(
   box: BoxId,
 ): () => void {
   if (!offline) return () => undefined;
-  late.isAway = (job) => {
+  late.isAway = (part) => {
+    const job = firstPartOf(part);
     // Check the spool first, because the replica may not show yet that the job was printed.
     if (!spool.has(job) && !spool.isBeingWritten(job)) return true;
     const handover = spool.handed.of(job);

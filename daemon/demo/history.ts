@@ -17,6 +17,7 @@ import { noAmounts } from "../domain/till.ts";
 import { dayMs, hourMs, minuteMs } from "../domain/time-units.ts";
 import { uuidv7 } from "../runtime/random.ts";
 import type { DemoEvent, DemoPayment, ForgottenDocument, PastAlert, PrintedDocument } from "./events.ts";
+import { finishElsewhere } from "./finished-elsewhere.ts";
 import { activitiesByLogin } from "./limits.ts";
 import { schoolCopier, schoolMembers, schoolQueue } from "./school.ts";
 import { type HistoryParts, operator, till, type UserOf } from "./school-setup.ts";
@@ -149,7 +150,7 @@ class DemoSchool {
       return;
     }
     const impressions = Math.min(expected, event.jammedAfter ?? expected);
-    const { charged } = past.must(event.at, {
+    const { charged, rest } = past.must(event.at, {
       name: "settle",
       by,
       reservation: reservationId(job, past.box, 1, 1),
@@ -161,9 +162,10 @@ class DemoSchool {
         ...(impressions < expected ? { reasons: ["job-canceled-by-user", "media-jam"] } : {}),
       },
     });
+    const finished = rest ? finishElsewhere(past, event.at, job, by) : 0;
     const copied = this.#number % copiedEvery === 0 ? this.#copy(event) : 0;
     const left = this.#credit.get(event.login);
-    if (left !== undefined) this.#credit.set(event.login, left - charged - copied);
+    if (left !== undefined) this.#credit.set(event.login, left - charged - finished - copied);
   }
 
   #reportAlert({ what: _what, at, ms, printer, ...facts }: PastAlert): void {

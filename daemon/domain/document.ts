@@ -234,6 +234,16 @@ export interface Ticket extends PrintOptions {
   readonly asSent?: true;
   /** Marked confidential by the owner, so it prints only on printers cleared for that. */
   readonly confidential?: true;
+  /** For the rest of a stopped job: where printing begins. What comes out before that point is left out. */
+  readonly resumeAt?: ResumePoint;
+}
+
+/** A place in a job's output: a page of the document, in one of the copies. Both count from 1. */
+export interface ResumePoint {
+  readonly copy: number;
+  readonly page: number;
+  /** Set if the printer did not prove this point. The job prints only once a person has chosen one. */
+  readonly suggested?: true;
 }
 
 export const plainTicket: Ticket = { copies: 1, sides: "one-sided", color: "auto", numberUp: 1 };

@@ -4,7 +4,9 @@ import { hasBlankBacks, toBilledFacts } from "./blank-backs.ts";
 import { defined } from "./defined.ts";
 import { copiesOf, sidesOf } from "./document.ts";
 import type { AccountId } from "./ids.ts";
+import { findInterruption, type Interruption } from "./job-rest.ts";
 import { type Money, money } from "./money.ts";
+import { splitIntoBatches } from "./output-order.ts";
 import { maxExplainedCount } from "./overrun.ts";
 import {
   type CountingProfile,
@@ -15,7 +17,13 @@ import {
   type Verdict,
 } from "./page-count-evidence.ts";
 import { isLarge } from "./paper-size.ts";
-import { type PriceLine, type Quote, quoteCheapestImpressions, quoteFirstImpressions } from "./price.ts";
+import {
+  type PriceLine,
+  type Quote,
+  quoteCheapestImpressions,
+  quoteDocument,
+  quoteFirstImpressions,
+} from "./price.ts";
 import { noUse, type QuotaUse, quotaUseOf, toOfferedField } from "./quota-usage.ts";
 import {
   chooseOfferedSides,
@@ -53,6 +61,8 @@ export interface Settlement {
    * pages than were reserved.
    */
   readonly overrun?: number;
+  /** Present if the rest of the job waits to be finished. */
+  readonly interruption?: Interruption;
 }
 
 /** Returns the pages that should come out of the printer for a print whose price has been reserved. */
@@ -112,6 +122,43 @@ function verdictOf(
   );
 }
 
+/** Lists the prints that a printer gets for a reservation: one, or for the rest of a stopped job up to two. */
+export function listBatches(reservation: Reservation): readonly Reservation[] {
+  const { facts, ticket: whole, profile, quote } = reservation;
+  if (!whole.resumeAt) return [reservation];
+  return splitIntoBatches(facts, whole).map((ticket) => ({
+    ...reservation,
+    ticket,
+    quote: { ...quote, ...quoteDocument(facts, ticket, profile) },
+  }));
+}
+
+/** Judges each batch by its own report. A print whose second batch was never sent counts as aborted. */
+function judgeBatches(
+  reservation: Reservation,
+  evidence: Evidence,
+  counting: CountingProfile | undefined,
+): { readonly verdict: Verdict; readonly evidence: Evidence } {
+  const [first = reservation, second] = listBatches(reservation);
+  const verdict = verdictOf(first, evidence.firstBatch ?? evidence, counting);
+  if (!second) return { verdict, evidence };
+  if (!evidence.firstBatch)
+    return {
+      verdict,
+      evidence: evidence.final === "completed" ? { ...evidence, final: "aborted" } : evidence,
+    };
+  const last = verdictOf(second, evidence, counting);
+  return {
+    evidence: evidence.sent ? evidence : { ...evidence, final: "aborted", sent: true },
+    verdict: {
+      impressions: verdict.impressions + last.impressions,
+      verified: verdict.verified && last.verified,
+      none: false,
+      ...defined({ review: last.review ?? verdict.review }),
+    },
+  };
+}
+
 /** Number of sides of A3 and larger paper. */
 export const largeSidesOf = (lines: readonly PriceLine[]): number =>
   lines.reduce((sum, line) => sum + (isLarge(line.size) ? line.impressions : 0), 0);
@@ -122,16 +169,19 @@ export const largeSidesOf = (lines: readonly PriceLine[]): number =>
  */
 export function computeSettlement(
   reservation: Reservation,
-  evidence: Evidence,
+  reported: Evidence,
   counting: CountingProfile | undefined,
 ): Settlement {
   const { facts } = reservation;
   const expected = expectedPagesOf(reservation);
   const { large = 0 } = expected;
-  const verdict = verdictOf(reservation, evidence, counting);
-  // It is unknown which sides were printed if the job has several copies, or if it has A3 sides and the
-  // printer's count is unverified. The user then pays as if the cheapest sides had been printed.
-  const orderKnown = expected.copies === 1 && (verdict.verified || large === 0);
+  const { verdict: counted, evidence } = judgeBatches(reservation, reported, counting);
+  const interruption = findInterruption(reservation, evidence, counted);
+  // A sheet that lacks its back is printed again with the rest, and is paid then.
+  const verdict = { ...counted, impressions: interruption?.printed ?? counted.impressions };
+  // Unless that is proven, it is unknown which sides were printed if the job has several copies, or if it has
+  // A3 sides and the printer's count is unverified. The user then pays as if the cheapest sides had been printed.
+  const orderKnown = interruption?.isProven || (expected.copies === 1 && (verdict.verified || large === 0));
   const { quote, offered } = pricePrintedSides(reservation, verdict.impressions, orderKnown);
   const { total, lines, impressionsColor, sheets } = quote;
   const listed = money(total + offered.amount);
@@ -152,7 +202,7 @@ export function computeSettlement(
     none: verdict.none,
     stopped: evidence.final !== "completed" || verdict.impressions < expected.impressions,
     ...(verdict.review ? { review: verdict.review } : {}),
-    ...defined({ overrun: overrunOf(reservation, evidence, expected) }),
+    ...defined({ overrun: overrunOf(reservation, evidence, expected), interruption }),
   };
 }
 
@@ -166,7 +216,7 @@ interface PricedSides {
  * Prices the `count` sides that came out. The first of them are the offered ones. If the printer's order is
  * unknown, the user pays for the first or for the cheapest sides, whichever leaves less to pay.
  */
-function pricePrintedSides(
+export function pricePrintedSides(
   { facts, ticket, profile, quote: { offered: offer } }: Reservation,
   count: number,
   isOrderKnown: boolean,
@@ -186,7 +236,7 @@ function pricePrintedSides(
   const first = deduct(quoteFirstImpressions(facts, ticket, profile, count), { ...whole, count });
   if (isOrderKnown || count === whole.count) return first;
   const cheapest = deduct(listed, {
-    ...whole,
+    sidesPerSheet: whole.sidesPerSheet,
     sides: listSides(
       listed.lines.map(({ color, size, impressions }) => ({ color, size, count: impressions })),
     ),
@@ -197,7 +247,7 @@ function pricePrintedSides(
   return first.quote.total < cheapest.quote.total ? first : cheapest;
 }
 
-const computeQuotaUse = (
+export const computeQuotaUse = (
   quotas: readonly QuotaHold[],
   use: QuotaUse,
   offered: QuotaUse,

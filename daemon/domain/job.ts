@@ -84,6 +84,17 @@ export interface JobDocument {
 export const coverMarkings = ["Classified", "Confidential", "Secret", "Top Secret", "Unclassified"] as const;
 export type CoverMarking = (typeof coverMarkings)[number];
 
+/** The stopped print of which a job is the rest. */
+export interface RestOrigin {
+  readonly printer: PrinterName;
+  /** When it was stopped, in ms since 1970. */
+  readonly at: number;
+  /** Set if the printer did not confirm the cancellation, so that pages may still come out there. */
+  readonly mayComeOut?: true;
+  /** Set if the printer proved where it broke down, so that a card alone may print the rest. */
+  readonly certain?: true;
+}
+
 export interface Job {
   readonly id: JobId;
   /** IPP's job-id. Unique only among the jobs of the box that stores the document (`spoolBox`). */
@@ -147,6 +158,8 @@ export interface Job {
    * order.
    */
   readonly partOf?: JobId;
+  /** Present if the job is the rest of a print that stopped. */
+  readonly rest?: RestOrigin;
   /** How the job arrived. Absent in jobs accepted by older versions. */
   readonly source?: JobSource;
   /**

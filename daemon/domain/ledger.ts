@@ -181,6 +181,8 @@ export interface JobRow extends RowBase {
   readonly ended: "completed" | "aborted" | "canceled";
   readonly impressions: number;
   readonly impressionsColor: number;
+  /** The held job that the rest of this stopped print became. */
+  readonly restJob?: JobId;
   /** Number of impressions that were to be printed, where fewer came out. */
   readonly expected?: number;
   readonly sheets: number;

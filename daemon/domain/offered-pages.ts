@@ -4,7 +4,6 @@ import { toBilledFacts } from "./blank-backs.ts";
 import { defined } from "./defined.ts";
 import {
   addToTally,
-  copiesOf,
   type Impression,
   impressionsOfCopy,
   type PackedFacts,
@@ -13,6 +12,7 @@ import {
   type Ticket,
 } from "./document.ts";
 import { type Money, money } from "./money.ts";
+import { countSides, countTimesOut, findNextSide, type OutputOrder, outputOrderOf } from "./output-order.ts";
 import { type PrintedPart, type Quote, quotePrintedPart, type UserPrices } from "./price.ts";
 import { mapUse, measures, noUse, type QuotaUse } from "./quota-usage.ts";
 import type { Offer, OfferRoom } from "./offer.ts";
@@ -22,6 +22,8 @@ export interface SideSequence {
   /** One copy. It is repeated until `count` sides are out. */
   readonly sides: readonly Impression[];
   readonly count: number;
+  /** Present if the sides may come out otherwise than copy after copy from the first page. */
+  readonly order?: OutputOrder;
   /** 0 for scans and faxes, which only a quota of money counts. */
   readonly sidesPerSheet: 0 | 1 | 2;
   readonly priceOf: (part: PrintedPart) => Money;
@@ -45,7 +47,8 @@ export function toPrintSequence(
   const sides = impressionsOfCopy(facts, ticket);
   return {
     sides,
-    count: count ?? sides.length * copiesOf(facts, ticket),
+    count: count ?? countSides(facts, ticket),
+    ...(ticket.resumeAt || ticket.uncollated ? { order: outputOrderOf(facts, ticket) } : {}),
     sidesPerSheet: sidesOf(facts, ticket) === "one-sided" ? 1 : 2,
     priceOf: (part) => quotePrintedPart(facts, ticket, prices, part).total,
   };
@@ -76,7 +79,7 @@ export const listSides = (tally: Tally): readonly Impression[] =>
  * others may be: black sides go on after the colour pages have run out.
  */
 export function chooseOfferedSides(sequence: SideSequence, room: OfferRoom): OfferedSides {
-  const { sides, count, sidesPerSheet } = sequence;
+  const { sides, count, order, sidesPerSheet } = sequence;
   const kinds = addToTally([], sides, 0);
   const kindOf = sides.map((side) =>
     kinds.findIndex(({ color, size }) => color === side.color && size === side.size),
@@ -106,7 +109,8 @@ export function chooseOfferedSides(sequence: SideSequence, room: OfferRoom): Off
     const { use } = measureUpTo(beyond);
     const earlier = needed ?? noUse;
     needed = mapUse((measure) => Math.max(earlier[measure], use[measure]));
-    ends[kindOf[fitting % sides.length] ?? 0] = fitting;
+    const place = order ? findNextSide(order, fitting).place : fitting % sides.length;
+    ends[kindOf[place] ?? 0] = fitting;
   }
 }
 
@@ -122,7 +126,7 @@ const isCounted = (
  * sides, and the finishing of a copy with all of them.
  */
 function measureSides(
-  { sides, sidesPerSheet, priceOf }: SideSequence,
+  { sides, order, sidesPerSheet, priceOf }: SideSequence,
   kinds: Tally,
   kindOf: readonly number[],
   ends: readonly number[],
@@ -133,7 +137,10 @@ function measureSides(
   let finished = Number.POSITIVE_INFINITY;
   for (let place = 0; place < kindOf.length; place++) {
     const kind = kindOf[place] ?? 0;
-    const copies = Math.max(0, Math.ceil(((ends[kind] ?? 0) - place) / sides.length));
+    const end = ends[kind] ?? 0;
+    const copies = order
+      ? countTimesOut(order, place, end)
+      : Math.max(0, Math.ceil((end - place) / sides.length));
     counts[kind] = (counts[kind] ?? 0) + copies;
     sheets += sidesPerSheet === 2 && place % 2 === 1 ? Math.max(0, copies - front) : copies;
     front = copies;

@@ -26,6 +26,10 @@ export interface Evidence {
    * could then come out once the printer is fixed.
    */
   readonly keeps?: true;
+  /** Set if the printer stood still when the print was canceled, or if a person asked to finish elsewhere. */
+  readonly interrupted?: true;
+  /** For the second batch of a job's rest: what the printer reported of the first. */
+  readonly firstBatch?: Evidence;
   /** Who stopped the job. */
   readonly stoppedBy?: Actor;
 }
@@ -33,9 +37,18 @@ export interface Evidence {
 /** IPP's job-state reason for a job that a user canceled (RFC 8011 §5.3.8). */
 export const canceledByUserReason = "job-canceled-by-user";
 
+/** A person's request to stop a print. */
+export interface Stop {
+  readonly by: Actor;
+  /** Whether they want to finish it at another printer. */
+  readonly keepsRest: boolean;
+}
+
 /** Records who stopped the job, unless it had already completed. */
-export const withStoppedBy = (evidence: Evidence, by: Actor | undefined): Evidence =>
-  by && evidence.final !== "completed" ? { ...evidence, stoppedBy: by } : evidence;
+export const withStop = (evidence: Evidence, stop: Stop | undefined): Evidence =>
+  stop && evidence.final !== "completed"
+    ? { ...evidence, stoppedBy: stop.by, ...(stop.keepsRest ? { interrupted: true } : {}) }
+    : evidence;
 
 /** Way in which a printer counts, measured by a calibration print. */
 export interface EvidenceProfile {

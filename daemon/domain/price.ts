@@ -1,5 +1,6 @@
 // Calculates the price of a print. A price consists of separate lines, as on an invoice, so that each can be
 // explained. Each line is rounded once, half up.
+import { countSheetsOut, countSides, countTimesOut, outputOrderOf, tallyFirstSides } from "./output-order.ts";
 import type { Approver } from "./print-approval.ts";
 import { toBilledFacts } from "./blank-backs.ts";
 import { defined } from "./defined.ts";
@@ -8,7 +9,6 @@ import {
   copiesOf,
   type Impression,
   impressionsInCopy,
-  impressionsOfCopy,
   type PackedFacts,
   type SizeClass,
   sidesOf,
@@ -238,6 +238,7 @@ export interface RuledQuote {
 /** Prices a whole document with all its copies, as this ticket prints it. */
 export function quoteDocument(document: PackedFacts, ticket: Ticket, profile: UserPrices): Quote {
   const facts = toBilledFacts(document, ticket);
+  if (ticket.resumeAt) return quoteFirstImpressions(facts, ticket, profile, countSides(facts, ticket));
   const sides = impressionsInCopy(facts, ticket);
   const copies = copiesOf(facts, ticket);
   const counts = tallyOfCopy(facts, ticket).map((entry) => ({ ...entry, count: entry.count * copies }));
@@ -293,8 +294,8 @@ function paperOf(facts: PackedFacts, ticket: Ticket, sheets: number, wholeCopies
 }
 
 /**
- * Prices the first `k` impressions in collated output order. A duplex sheet counts once, and an incomplete
- * copy is not charged for finishing.
+ * Prices the first `k` impressions in output order. A duplex sheet counts once, and an incomplete copy is not
+ * charged for finishing.
  */
 export function quoteFirstImpressions(
   document: PackedFacts,
@@ -303,17 +304,12 @@ export function quoteFirstImpressions(
   k: number,
 ): Quote {
   const facts = toBilledFacts(document, ticket);
-  const copy = impressionsOfCopy(facts, ticket);
-  const copies = copy.length === 0 ? 0 : Math.floor(k / copy.length);
-  const rest = copy.slice(0, k - copies * copy.length);
-  const sheets = copies * sheetsOf(facts, ticket, copy.length) + sheetsOf(facts, ticket, rest.length);
-  const paper = paperOf(facts, ticket, sheets, copies);
-  return buildQuote(
-    addToTally(addToTally([], copy, copies), rest, 1),
-    paper,
-    profile,
-    isChargedAsDuplex(facts, ticket),
-  );
+  const order = outputOrderOf(facts, ticket);
+  return quotePrintedPart(facts, ticket, profile, {
+    sides: tallyFirstSides(facts, ticket, k),
+    sheets: countSheetsOut(order, k),
+    finished: k === 0 ? 0 : countTimesOut(order, order.sidesInCopy - 1, k),
+  });
 }
 
 /** Prices the `k` cheapest impressions, for a job that stopped when the printer's output order is unknown. */
@@ -324,19 +320,22 @@ export function quoteCheapestImpressions(
   k: number,
 ): Quote {
   const facts = toBilledFacts(document, ticket);
-  const copy = impressionsOfCopy(facts, ticket);
-  if (k === copy.length * copiesOf(facts, ticket)) return quoteFirstImpressions(facts, ticket, profile, k);
-  const cheapestFirst = copy.toSorted((a, b) => costOf(a, profile) - costOf(b, profile));
+  const order = outputOrderOf(facts, ticket);
+  const all = countSides(facts, ticket);
+  if (k === all) return quoteFirstImpressions(facts, ticket, profile, k);
+  const cheapestFirst = tallyFirstSides(facts, ticket, all).toSorted(
+    (a, b) => costOf(a, profile) - costOf(b, profile),
+  );
   let left = k;
   let counts: Tally = [];
   for (const impression of cheapestFirst) {
-    const taken = Math.min(left, copiesOf(facts, ticket));
+    const taken = Math.min(left, impression.count);
     counts = addToTally(counts, [impression], taken);
     left -= taken;
   }
   // Charge finishing only for the copies that are certainly complete. In the worst case, each unprinted side
   // is missing from a different copy.
-  const whole = Math.max(0, copiesOf(facts, ticket) * (1 - copy.length) + k);
+  const whole = Math.max(0, countTimesOut(order, order.sidesInCopy - 1, all) - (all - k));
   const paper = paperOf(facts, ticket, sheetsOf(facts, ticket, k), whole);
   return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
 }

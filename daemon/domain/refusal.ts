@@ -94,6 +94,10 @@ export type RefusalCode =
   | "jobs-wait-here" // `n` held jobs are stored only on this box
   | "job-password-wait" // the job needs its PIN; `number` identifies it when an operator releases it
   | "job-not-here" // the document is stored on another box
+  | "rest-page-needed" // a person must choose where the rest of a stopped job begins; `page` is suggested
+  | "rest-begins-again" // the job has no page at which it could begin
+  | "rest-not-found" // the job left no rest, or that has ended
+  | "rest-not-ready" // the printer has not yet answered the cancellation
   | "job-not-printing" // the job is not printing, so it cannot be stopped
   | "job-prints-elsewhere" // the job is printing at a box that does not answer
   | "job-not-possible" // the job's state forbids this, or the `reservation` made under this command id failed

@@ -98,6 +98,7 @@ const topicsOfRefusals: Readonly<Partial<Record<RefusalCode, StepTopic>>> = {
   "account-closed": "groups",
   "account-info-needed": "groups",
   "job-field-needed": "rule",
+  "rest-page-needed": "rule",
   "right-missing": "right",
   "quota-reached": "quota",
   "account-limit-reached": "payer",

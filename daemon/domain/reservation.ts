@@ -8,8 +8,9 @@ import {
   type JobId,
   ownerOf,
   type PrinterName,
-  type ReservationId,
+  type QueueName,
   reservationId,
+  type ReservationId,
   type UserId,
 } from "./ids.ts";
 import type { Actor } from "./ledger.ts";
@@ -39,6 +40,16 @@ export interface QuotaHold extends Omit<Hold, "owed"> {
   readonly offers?: true;
 }
 
+/** What is known at a release about finishing the print at another printer. */
+export interface Resumable {
+  /** The queue in which the rest would wait. */
+  readonly queue: QueueName;
+  /** Set if a copy cannot begin in its middle. */
+  readonly uncut?: true;
+  /** Set if the printer may make the copies in either order, collated or not. */
+  readonly anyOrder?: true;
+}
+
 export interface Reservation {
   readonly id: ReservationId;
   readonly job: JobId;
@@ -55,6 +66,8 @@ export interface Reservation {
   readonly facts: PackedFacts;
   /** Present if the printer gets the driver's original file. */
   readonly original?: OriginalPlan;
+  /** Present if a stopped print leaves its rest as a held job. */
+  readonly resumable?: Resumable;
   /** The prices at the time of the reservation. */
   readonly profile: UserPrices;
   readonly quote: Quote;

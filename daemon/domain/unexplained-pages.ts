@@ -78,10 +78,15 @@ export function toExplainedPaper(row: JobRow): ExplainedPaper | undefined {
   const { service = "print", evidence, review, report, coverSheetAt } = row;
   const isReceivedFax = service === "fax" && row.user === undefined && review === undefined;
   if (service === "scan" || (service === "fax" && !isReceivedFax)) return undefined;
-  const reported = evidence?.impressions ?? evidence?.sheets ?? 0;
+  const reported = [evidence?.firstBatch, evidence].reduce(
+    (sum, each) => sum + (each?.impressions ?? each?.sheets ?? 0),
+    0,
+  );
+  // The front of a jammed sheet is counted by its printer, and paid with the rest.
+  const spoiled = row.restJob !== undefined && reported > row.impressions ? 1 : 0;
   const possible =
     review === "more-than-sent" ? reported : openEndedReviews.has(review) ? (row.expected ?? 0) : 0;
-  const uncharged = Math.max(0, possible - row.impressions);
+  const uncharged = Math.max(spoiled, possible - row.impressions);
   const largeSides = (place: 0 | 1): number =>
     largeSizes.reduce((sum, size) => sum + (report?.sides[size]?.[place] ?? 0), 0);
   const large = largeSides(0) + largeSides(1);

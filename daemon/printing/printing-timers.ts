@@ -3,6 +3,8 @@
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BoxId, JobId } from "../domain/ids.ts";
+import { firstPartOf } from "../domain/job-parts.ts";
+import type { Job } from "../domain/job.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { hourMs } from "../domain/time-units.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -15,6 +17,7 @@ import type { DocumentReplicas } from "./jobs/document-replicas.ts";
 import type { HoldTimes } from "./jobs/held-time-counter.ts";
 import type { Intake } from "./jobs/intake.ts";
 import { createRetention, type Retention } from "./jobs/job-expiry.ts";
+import { findLivePart } from "./jobs/live-part.ts";
 import type { Releases } from "./jobs/release.ts";
 import type { PrinterMonitor } from "./printers/printer-monitor.ts";
 import type { Spool } from "./spool/spool.ts";
@@ -79,34 +82,36 @@ export function startUpkeep(
         .query({ name: "jobs" })
         .filter((job) => (job.spoolBox === box || job.copy === box) && job.order === undefined),
     needed: (id) => {
-      const job = accounting.query({ name: "job", id });
+      const job = findLivePart(accounting, id);
       const isOurs = job?.spoolBox === box || job?.copy === box;
       return (
         isOurs ||
         isUnsure(id) ||
         intake.fresh(id) !== undefined ||
         releases.knows(id) ||
-        copies?.isTaking(id) === true
+        copies?.isTaking(job?.id ?? id) === true
       );
     },
     cancel: (job, reason) => accounting.execute({ name: "cancel-job", job, reason, by }),
     warn: (job, leftMs) => accounting.execute({ name: "warn-expiry", job, until: clock.now() + leftMs, by }),
   });
   retention.start();
-  const unfollow = accounting.follow((fact) => {
-    if (fact.kind !== "job" || !fact.ended || (fact.job.spoolBox !== box && !spool.has(fact.job.id))) return;
+  const dropDocument = (job: Job): void => {
+    const file = firstPartOf(job.id);
+    const ended = accounting.query({ name: "ended-job", id: job.id });
+    if (job.spoolBox !== box && !spool.has(file)) return;
+    if (ended ? ended.restJob : findLivePart(accounting, file)) return;
     // A job can have ended and still be printing here, if another box also released it while this box was cut
     // off. Keep the job's document in that case.
-    const localReservation = releases.running(fact.job.id)?.reservation.id;
-    if (
-      localReservation === undefined ||
-      accounting.query({ name: "reservation", id: localReservation }) === undefined
-    ) {
-      const isPrinted = accounting.query({ name: "ended-job", id: fact.job.id })?.state === "completed";
-      // Visitors' documents are not kept for reprints.
-      const mayBeReprinted = isPrinted && fact.job.sender.visit === undefined;
-      void retention.ended(fact.job.id, mayBeReprinted && fact.job.spoolBox === box);
-    }
+    const localReservation = releases.running(job.id)?.reservation.id;
+    if (localReservation && accounting.query({ name: "reservation", id: localReservation })) return;
+    // Visitors' documents are not kept for reprints.
+    const mayBeReprinted = ended?.state === "completed" && job.sender.visit === undefined;
+    void retention.ended(file, mayBeReprinted && job.spoolBox === box);
+  };
+  const unfollow = accounting.follow((fact) => {
+    // The job's rest may be a later change of the same transaction.
+    if (fact.kind === "job" && fact.ended) queueMicrotask(() => dropDocument(fact.job));
   });
   // Do not await the check of open credit reservations. It can spend an hour watching one job at a printer,
   // and other reservations must not stay open that long. Checks can therefore overlap, but two never handle

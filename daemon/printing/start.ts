@@ -6,6 +6,7 @@ import type { DocumentFormat } from "../domain/document.ts";
 import type { JobId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import type { Guard } from "../runtime/outgoing/address-guard.ts";
+import { runEvery } from "../runtime/periodic-tasks.ts";
 import { SignInAttempts } from "../sign-in-rate-limit.ts";
 import type { AwayBox } from "../words/away.ts";
 import { createInspection, type Inspection, pauseForUpload } from "./documents/inspect/inspector-pool.ts";
@@ -25,6 +26,7 @@ import { Releases } from "./jobs/release.ts";
 import { type DocumentsDeps, RemoteDocuments } from "./jobs/remote-documents.ts";
 import { findHighestJobNumber, recoverSpool } from "./jobs/spool-recovery.ts";
 import { Stops, type StopsDeps } from "./jobs/stop-printing.ts";
+import { UnconfirmedPrints } from "./jobs/unconfirmed-prints.ts";
 import { PendingJobDeletions } from "./jobs/undoable-deletion.ts";
 import { refuseWithoutCode } from "./printers/accounting-codes.ts";
 import type { SimulatedPrinters } from "./printers/drivers/simulated.ts";
@@ -94,6 +96,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     clock,
     box,
     deliver,
+    unconfirmed: await followUnconfirmedPrints(parts, spool, delivery),
     log: log.child("release"),
     isLeaving: (job: JobId) => deletions.has(job),
     locked: (job) => locks.of(job) !== undefined,
@@ -141,6 +144,21 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   };
 }
 
+/** Printers forget their ended jobs, some within a minute. */
+const unconfirmedPollMs = 10_000;
+
+async function followUnconfirmedPrints(
+  { data, accounting, box, clock, log, shutdown }: PrintingParts,
+  spool: Spool,
+  { recall }: Delivery,
+): Promise<UnconfirmedPrints> {
+  const file = join(data, "unconfirmed-prints.json");
+  const prints = await UnconfirmedPrints.open({ file, accounting, spool, recall, clock, log, box });
+  const task = runEvery(unconfirmedPollMs, "unconfirmed prints", () => void prints.pass(), { clock, log });
+  shutdown.add("unconfirmed prints", () => task.stop().then(() => prints.close()));
+  return prints;
+}
+
 /** Starts the intake of documents, and the recording of the jobs that it accepts. */
 function startIntake(parts: PrintingParts, services: ArrivalServices): Pick<Printing, "intake" | "arrivals"> {
   const { box, clock, random, log, shutdown } = parts;
@@ -180,7 +198,7 @@ async function resumeJobs(
     box,
   });
   void recovery.pass();
-  const stops = createStops(parts, { releases, recovery });
+  const stops = createStops(parts, { releases, recovery, monitor });
 
   const copies = documents && createDocumentReplicas(parts, spool, documents);
   const holds = await HoldTimes.open(parts, join(parts.data, "hold-times.json"));
@@ -274,7 +292,7 @@ function createLocks(
 
 function createStops(
   { accounting, clock, box, log, others }: PrintingParts,
-  printing: Pick<StopsDeps, "releases" | "recovery">,
+  printing: Pick<StopsDeps, "releases" | "recovery" | "monitor">,
 ): Stops {
   return new Stops({
     ...printing,

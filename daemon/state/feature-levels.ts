@@ -182,6 +182,9 @@ export const slipsFrom = 3;
 /** From this feature level on, scans can be made searchable, and go to clouds and to other addresses. */
 export const searchableScansFrom = 3;
 
+/** From this feature level on, a stopped print leaves its rest. Older boxes would not find its document. */
+export const restsFrom = 3;
+
 /** From this feature level on, users can add passkeys. */
 export const passkeysFrom = 3;
 

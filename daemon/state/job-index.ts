@@ -27,6 +27,8 @@ export interface EndedJob {
   readonly purse?: SharedPurse;
   /** Why the job needs review, if it was charged without proof from the printer. */
   readonly review?: string;
+  /** The held job that its rest became. */
+  readonly restJob?: JobId;
 }
 
 /** Enough for clients that ask how their job ended; older jobs are in the ledger. */
@@ -48,8 +50,9 @@ export class JobIndex {
     this.#box = box;
   }
 
-  #isOwn({ spoolBox }: Job): boolean {
-    return this.#box === undefined || spoolBox === this.#box;
+  /** A number stands for the job that the client sent, not for its rest. */
+  #isOwn({ spoolBox, rest }: Job): boolean {
+    return !rest && (this.#box === undefined || spoolBox === this.#box);
   }
 
   /** Adds or updates a job. Returns the previous owner if the owner changed. */
@@ -93,6 +96,7 @@ export class JobIndex {
       ...(offered ? { offered } : {}),
       ...(purse ? { purse } : {}),
       ...(review ? { review } : {}),
+      ...(row.restJob ? { restJob: row.restJob } : {}),
     });
     if (this.#isOwn(last)) this.#endedByNumber.set(last.number, last.id);
     for (const [id, { job }] of this.#ended) {

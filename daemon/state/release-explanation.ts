@@ -190,16 +190,19 @@ export class Rehearsal {
           ...defined({ title: owner && titleOfBudget(view, owner) }),
         });
       }),
-      findLargest(ticket.copies - 1, (copies) =>
-        attempt({ way: "fewer-copies", copies, ticket: { ...ticket, copies } }),
-      ) ??
-        findLargest(pageCount - 1, (pages) =>
-          attempt({
-            way: "fewer-pages",
-            pages,
-            ticket: { ...ticket, copies: 1, pageRanges: takePages(ranges, pages) },
-          }),
-        ),
+      // The first copies and pages of a rest have come out already.
+      ticket.resumeAt
+        ? undefined
+        : (findLargest(ticket.copies - 1, (copies) =>
+            attempt({ way: "fewer-copies", copies, ticket: { ...ticket, copies } }),
+          ) ??
+          findLargest(pageCount - 1, (pages) =>
+            attempt({
+              way: "fewer-pages",
+              pages,
+              ticket: { ...ticket, copies: 1, pageRanges: takePages(ranges, pages) },
+            }),
+          )),
       missing && user.limited
         ? attempt({ way: "add-credit", missing, ...listPlacesToPay(this.#state) })
         : undefined,

@@ -9,7 +9,7 @@ import { finishAtOnce, type LongWork, mapInSteps } from "../domain/long-work.ts"
 import type { Terminal } from "../domain/printing.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
-import { ReservationClosed } from "../printing/jobs/release.ts";
+import { ReservationClosed } from "../printing/jobs/settlements.ts";
 import { finishUrgently } from "../runtime/event-loop.ts";
 import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
@@ -63,6 +63,8 @@ export class EffectRunner {
    */
   readonly #releases = new Map<number, Release | "leave" | "stop">();
   #pricings = 0;
+  /** Set from a sign-in until the first list is fetched. */
+  #isOpening = false;
 
   constructor(
     parts: EffectRunnerParts,
@@ -151,7 +153,7 @@ export class EffectRunner {
           (id) => ({ name: "confirmed", id }),
         );
       case "list":
-        return this.#read(effect.id, (id) => listForUser(service, terminal, effect.user, id));
+        return this.#list(effect);
       case "price":
         return this.#price(effect);
       case "activities":
@@ -174,6 +176,19 @@ export class EffectRunner {
       default:
         return unreachable(effect);
     }
+  }
+
+  noteSignIn(): void {
+    this.#isOpening = true;
+  }
+
+  #list({ id, user }: Extract<Effect, { name: "list" }>): void {
+    const { service, terminal } = this.#parts;
+    const list = (): void => this.#read(id, () => listForUser(service, terminal, user, id));
+    const collecting = this.#isOpening ? service.collectRests?.(user, terminal) : undefined;
+    this.#isOpening = false;
+    if (collecting) this.#track(collecting.then(list));
+    else list();
   }
 
   /** Whether a long list is being priced. Its result is the next input that the state machine has to get. */

@@ -29,6 +29,7 @@ import {
   toUnpricedOrders,
 } from "./printing-transitions.ts";
 import { applyListing, refreshMoves } from "./refresh-transitions.ts";
+import { toPagesState } from "./rest-transitions.ts";
 import {
   isSignedIn,
   maxBackgroundRuns,
@@ -243,6 +244,8 @@ export function acceptSelection(
     return notice(visit, refuse("no-such-thing", { kind: "printer", name: "" }));
   if (turn.background.length >= maxBackgroundRuns) return notice(visit, refuse("printer-busy"));
   if (rows.some((row) => !offerOf(row))) return state;
+  const unsure = rows.find(({ ticket }) => ticket.resumeAt?.suggested);
+  if (unsure) return toPagesState(visit, unsure);
   const printable = rows.filter(priceOf);
   const refusal = rows.map(refusalOf).find((refused) => refused);
   if (printable.length === 0) {

@@ -2,6 +2,7 @@
 import { defined } from "../domain/defined.ts";
 import { layoutOf } from "../domain/document.ts";
 import { isSentTwice } from "../domain/duplicate-job.ts";
+import { toRestView } from "../domain/job-rest.ts";
 import { lockOf } from "../domain/job.ts";
 import { money } from "../domain/money.ts";
 import { formatPageRanges } from "../domain/page-ranges.ts";
@@ -70,7 +71,9 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     job: row.job.id,
     ...(row.job.owner ? { owner: row.job.owner.name } : {}),
     chosen: row.chosen,
-    copies: row.ticket.copies,
+    // The sides of a rest are no multiple of its copies.
+    copies: row.ticket.resumeAt ? 1 : row.ticket.copies,
+    ...defined({ rest: toRestView({ ...row.job, ticket: row.ticket }) }),
     checking: isChecking(row),
     color: price ? price.impressionsColor > 0 : hasColor(row),
     ...defined({ impressions }),
@@ -123,6 +126,7 @@ export function jobView(
       copies: ticket.copies,
       otherPrinter: session.printers.length > 1,
       ...(row.job.owner ? {} : changeableOptions(row)),
+      ...(ticket.resumeAt ? { pages: `${ticket.resumeAt.page}-` } : {}),
     },
     ...(missing > 0 ? { missing: money(missing) } : {}),
     ...waysViewOf(row),

@@ -191,7 +191,9 @@ export function withJobs(
   const existingRows = visit.rows.flatMap((row) => {
     const job = jobsById.get(row.job.id);
     jobsById.delete(row.job.id);
-    return job ? [{ ...row, job }] : [];
+    // The first printer's late count, or a choice made on a phone, can move the start of a rest.
+    const hasMoved = JSON.stringify(job?.ticket.resumeAt) !== JSON.stringify(row.job.ticket.resumeAt);
+    return job ? [{ ...row, job, ticket: hasMoved ? job.ticket : row.ticket }] : [];
   });
   const newRows = [...jobsById.values()]
     .toSorted(
@@ -242,8 +244,13 @@ export function withPrices(
  */
 export const offerOf = (row: Row): PrinterOffer | undefined =>
   row.at === undefined
-    ? (row.offers.find(({ answer }) => !isRefusal(answer)) ?? row.offers[0])
+    ? (findOfferForRest(row) ?? row.offers.find(({ answer }) => !isRefusal(answer)) ?? row.offers[0])
     : row.offers.find(({ printer }) => printer === row.at);
+
+/** The rest of a stopped print is offered at a working printer other than the one that stopped. */
+export const findOfferForRest = ({ job: { rest }, offers }: Row): PrinterOffer | undefined =>
+  rest &&
+  offers.find(({ printer, answer, stopped }) => printer !== rest.printer && !stopped && !isRefusal(answer));
 
 /** Returns a listed job's quote; undefined until the job is priced, or if the job is refused. */
 export function priceOf(row: Row): Quote | undefined {
@@ -263,6 +270,7 @@ export const isCheaperElsewhere = (row: Row): boolean =>
  * supports all of the job's options.
  */
 export function atCheapestPrinter(row: Row): Row {
+  if (row.job.rest) return row;
   const candidates = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
     isRefusal(answer) || stopped || leavesOut.length > 0 ? [] : [{ printer, price: answer.total }],
   );
@@ -318,7 +326,7 @@ export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
   // A printer that a rule suggests comes before cheaper ones.
   const suggested = answer.ruled?.suggested;
   const [cheapest] = all
-    .filter(({ price, whole }) => whole && price < answer.total)
+    .filter(({ printer, price, whole }) => whole && printer !== row.job.rest?.printer && price < answer.total)
     .toSorted(
       (a, b) => Number(b.printer === suggested) - Number(a.printer === suggested) || a.price - b.price,
     );

@@ -66,7 +66,7 @@ export function formatKeysLine(screen: Screen, viewer: Viewer): string {
     case "releasing":
       return say(language, "keys.releasing");
     case "stopped":
-      return say(language, screen.mayStop ? "keys.stopped.offer" : "keys.stopped");
+      return stoppedKeys(screen, viewer);
     case "price-changed":
       return say(language, "keys.price-changed", { total: priceText(viewer, screen.total) });
     case "question":
@@ -111,3 +111,9 @@ function basketKeys(screen: ScreenOf<"basket">, viewer: Viewer): string {
   );
   return `${other}   ${ready ? say(language, "keys.print", { n, total: priceText(viewer, total) }) : say(language, "keys.back")}`;
 }
+
+const stoppedKeys = ({ mayStop, resumable }: ScreenOf<"stopped">, { language }: Viewer): string =>
+  [
+    ...(resumable ? [say(language, "keys.stopped.finish")] : []),
+    say(language, mayStop ? "keys.stopped.offer" : "keys.stopped"),
+  ].join("   ");

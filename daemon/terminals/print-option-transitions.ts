@@ -24,6 +24,7 @@ import {
 import { toListState } from "./list-keys.ts";
 import { savePayer, toPayerState } from "./payer-transitions.ts";
 import { refreshMoves } from "./refresh-transitions.ts";
+import { handleResumeKey, toPagesState } from "./rest-transitions.ts";
 import { isDigit } from "./sign-in-transitions.ts";
 import type { StateNamed, TerminalKey } from "./states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
@@ -39,6 +40,7 @@ export const ticketMoves: TransitionTable<"job" | "copies" | "pages"> = {
       if (key === "enter")
         return lockOf(row.job) ? toSecretState(visit, job, turn.now) : acceptSelection(turn, state, [row]);
       if (key === "5") return { ...state, visit: atNextPrinter(visit, [job], turn.session.printers) };
+      if (key === "7" && row.ticket.resumeAt) return toPagesState(visit, row);
       // Someone else's document can only be printed as its owner sent it.
       if (row.job.owner) return state;
       const way = findWayOfKey(row, key);
@@ -74,6 +76,8 @@ export const ticketMoves: TransitionTable<"job" | "copies" | "pages"> = {
     key: (turn, state, { key }) => {
       const { visit, job, digits, from } = state;
       const row = rowOf(visit, job);
+      const resumed = row && handleResumeKey(turn, state, row, key);
+      if (resumed) return resumed;
       const last = row ? pageCountOf(row) : 0;
       const typed = editDigits(digits, key, last);
       if (typed !== undefined) return { ...state, digits: typed };

@@ -1,6 +1,7 @@
 // State transitions while jobs print one after another: progress, a stopped printer, a changed price and the
 // result, as well as prints that continue after their user has left. Pure.
 import { unreachable } from "../domain/bug.ts";
+import { firstPartOf } from "../domain/job-parts.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { isShortage } from "../domain/release-step.ts";
 import { defined } from "../domain/defined.ts";
@@ -13,6 +14,7 @@ import { signOutWithChange } from "./coin-change-transitions.ts";
 import { withFoundActivities } from "./found-activities.ts";
 import {
   atCheapestPrinter,
+  findOfferForRest,
   isCheaperElsewhere,
   newUserSession,
   offerOf,
@@ -83,9 +85,12 @@ const isAutomatic = ({ person, automatic = [] }: UserSession, queue: QueueName):
 /**
  * Returns the listed jobs that a card tap prints automatically: those that have a price, were verifiably sent
  * by this user, and were not sent twice. A job whose sender only stated the user's name never prints
- * automatically.
+ * automatically, and the rest of a stopped print only at another printer and from a proven page.
  */
-export const listAutomaticRows = (visit: UserSession): Row[] => listRowsForCard(visit).filter(priceOf);
+export const listAutomaticRows = (visit: UserSession): Row[] =>
+  listRowsForCard(visit).filter(
+    (row) => priceOf(row) && (!row.job.rest || (row.job.rest.certain && findOfferForRest(row))),
+  );
 
 const listRowsForCard = (visit: UserSession): Row[] =>
   sortBySendTime(
@@ -208,8 +213,16 @@ function applyReleaseInput(run: PrintRun, input: ReleaseInput): PrintRun | undef
   const { current } = run;
   if (!current || current.id !== input.id) return undefined;
   switch (input.name) {
-    case "ended":
-      return withOutcome(run, current.order, { settled: input.settled });
+    case "ended": {
+      const ended = withOutcome(run, current.order, { settled: input.settled });
+      // The documents that follow a rest wait with it, and are not sent into the jam.
+      return input.settled.rest
+        ? run.left.reduce<PrintRun>((kept, order) => withOutcome(kept, order, { kept: true }), {
+            ...ended,
+            left: [],
+          })
+        : ended;
+    }
     case "failed":
       return withOutcome(run, current.order, { problem: input.problem });
     case "progress":
@@ -258,6 +271,9 @@ function handleReleaseInput(
       ...question,
       since: turn.now,
     };
+  // Nobody pressed a key here, so the owner may be at another printer. Their list must not stay open.
+  const hasLeftRest = state.name === "stopped" && input.name === "ended" && input.settled.rest !== undefined;
+  if (hasLeftRest && !isAway) return advanceRun(turn, sealSession(turn, visit), run);
   if (!run.current) return isAway ? continueInBackground(turn, state, run) : advanceRun(turn, visit, run);
   if (run.current.progress?.state === "stopped" && !run.current.stopping) {
     return state.name === "stopped" ? { ...state, run } : { name: "stopped", visit, run, since: turn.now };
@@ -288,10 +304,15 @@ function stopPrinting(turn: Transition, state: StateNamed<"stopped">): State {
   if (!isDeserted(state, turn.now)) return { name: "releasing", visit, run };
   return {
     name: "releasing",
-    visit: { ...newUserSession(visit.person, turn.now), sealed: true },
+    visit: sealSession(turn, visit),
     run: { ...run, ended: [] },
   };
 }
+
+const sealSession = ({ now }: Transition, { person }: UserSession): UserSession => ({
+  ...newUserSession(person, now),
+  sealed: true,
+});
 
 const withoutCurrent = ({ current: _, ...run }: PrintRun): PrintRun => run;
 
@@ -338,6 +359,7 @@ export const releasingMoves: TransitionTable<
     failed: handleReleaseInput,
     key: (turn, state, { key }) => {
       if (key === "back") return turn.leave(state);
+      if (key === "3" && state.run.current?.progress?.resumable) return stopPrinting(turn, state);
       return key === "2" && mayStop(state.run) ? stopPrinting(turn, state) : state;
     },
     tick: (turn, state) => (turn.now >= state.since + stopGiveUpMs ? turn.leave(state) : state),
@@ -402,9 +424,11 @@ export const releasingMoves: TransitionTable<
       const visit = withPrices(state.visit, prices, elsewhere);
       // If the card tap started printing automatically, also print the jobs that were still being analysed at
       // the time of the tap. Jobs that were already tried are printed again only if the user confirms.
-      const tried = new Set(state.run.ended.map(({ order }) => order.job));
+      const tried = new Set(state.run.ended.map(({ order }) => firstPartOf(order.job)));
       const fresh = state.automatic
-        ? listAutomaticRows(visit).filter((row) => !tried.has(row.job.id) && !isCheaperElsewhere(row))
+        ? listAutomaticRows(visit).filter(
+            (row) => !tried.has(firstPartOf(row.job.id)) && !isCheaperElsewhere(row),
+          )
         : [];
       return fresh.length === 0
         ? { ...state, visit }

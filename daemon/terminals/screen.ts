@@ -4,6 +4,7 @@ import type { CopierSessionTotals } from "../domain/copier.ts";
 import type { ColorMode, PageLayout, Sides } from "../domain/document.ts";
 import type { Finishing } from "../domain/finishings.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
+import type { RestView } from "../domain/job-rest.ts";
 import type { Lock } from "../domain/job.ts";
 import type { Offer } from "../domain/offer.ts";
 import type { Money } from "../domain/money.ts";
@@ -65,6 +66,8 @@ export interface RowView {
   /** The document is still being inspected. */
   readonly checking: boolean;
   readonly sentTwice?: true;
+  /** Present if the job is the rest of a stopped print. */
+  readonly rest?: RestView;
   /** The kind of secret that must be typed before the job is printed. */
   readonly lock?: Lock;
 }
@@ -82,6 +85,8 @@ export interface EndedView {
   readonly reasons?: readonly string[];
   /** Why a person should review the job, as a key of the translated texts. */
   readonly review?: string;
+  /** Present if the rest of the job waits. */
+  readonly rest?: RestView;
   readonly problem?: Problem;
 }
 
@@ -99,6 +104,8 @@ export interface ProgressView {
   readonly stopping: boolean;
   /** Set if the printer may print the rest even after the job is cancelled. */
   readonly keeps?: true;
+  /** Set if the key 3 cancels the print, to finish it at another printer. */
+  readonly resumable?: true;
 }
 
 /** A print that continues after its user has left. Neither its owner nor its title is shown. */
@@ -194,6 +201,8 @@ export type Screen =
       readonly now: number;
       readonly digits: string;
       readonly from?: number;
+      /** Present if the screen asks instead where the rest of a stopped print begins. */
+      readonly resume?: { readonly asks: "copy" | "page"; readonly rest: RestView };
     } & Header)
   /**
    * One page of a job's print options. If `option` is set, the page lists the values of that option instead.

@@ -1,5 +1,6 @@
 // Turns the state of a session into a screen. PURE.
 
+import { resumeQuestionOf } from "./rest-transitions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { defined } from "../domain/defined.ts";
 import type { PrinterName } from "../domain/ids.ts";
@@ -191,7 +192,7 @@ function jobScreen(
     case "copies":
       return { state: "copies", title, now: row.ticket.copies, digits: state.digits, ...header };
     case "pages":
-      return { ...pagesView(state, row), ...header };
+      return { ...pagesView(state, row), ...resumeQuestionOf(state, row), ...header };
     case "choices":
       return { ...choicesView(state, row), ...header };
     case "secret": {
@@ -310,7 +311,7 @@ function progressView(run: PrintRun): ProgressView {
     stopping: current?.stopping ?? false,
     ...defined({ impressions: current?.progress?.impressions }),
     ...(current?.progress ? { progress: current.progress.state } : {}),
-    ...defined({ ahead: current?.progress?.ahead }),
+    ...defined({ ahead: current?.progress?.ahead, resumable: current?.progress?.resumable }),
     ...(current?.progress?.keeps ? { keeps: true } : {}),
   };
 }
@@ -337,7 +338,7 @@ function endedView(person: Person, ended: RunJobOutcome): EndedView {
   const title = titleFor(person, ended.order.title);
   if ("kept" in ended) return { title, printer, expected, waits: true };
   if ("problem" in ended) return { title, printer, expected, waits: true, problem: ended.problem };
-  const { impressions, charged, refunded, heldAgain, review, reasons } = ended.settled;
-  const details = { ...defined({ review, reasons }) };
+  const { impressions, charged, refunded, heldAgain, review, reasons, rest } = ended.settled;
+  const details = defined({ review, reasons, rest });
   return { title, printer, expected, impressions, charged, refunded, waits: heldAgain, ...details };
 }

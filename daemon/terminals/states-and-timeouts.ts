@@ -123,7 +123,10 @@ export type SignedInState =
    */
   | { readonly name: "job"; readonly visit: UserSession; readonly job: JobId; readonly more?: boolean }
   | { readonly name: "copies"; readonly visit: UserSession; readonly job: JobId; readonly digits: string }
-  /** The user types the first page to print or, once `from` is set, the last one. */
+  /**
+   * The user types the first page to print or, once `from` is set, the last one. For the rest of a stopped print
+   * they type the copy, which is then `from`, and the page.
+   */
   | {
       readonly name: "pages";
       readonly visit: UserSession;

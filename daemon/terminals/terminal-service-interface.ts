@@ -56,6 +56,11 @@ export interface TerminalService {
    * other people's jobs that the user may release.
    */
   jobs(user: UserId, terminal: Terminal): readonly ListedJob[];
+  /**
+   * Cancels the user's prints that are stuck at another printer, so that their rests can be listed here. Returns
+   * undefined if they print nothing elsewhere. Never rejects.
+   */
+  collectRests?(user: UserId, terminal: Terminal): Promise<unknown> | undefined;
   /** Queues whose documents a card tap prints automatically, for users who have no setting of their own. */
   automaticQueues(): readonly QueueName[];
   /** Answers each query with a price or a refusal. A job that only lacks its owner's credit keeps its price. */

@@ -269,6 +269,7 @@ class TerminalShell implements TerminalHandle {
     if (effect.name === "sign-in-by-card") this.#cards++;
     switch (effect.name) {
       case "signed-in": {
+        this.#effects.noteSignIn();
         this.#slot = this.#parts.service.takeCoins?.(effect.user, this.#parts.terminal.name, {
           coin: (amount) =>
             this.#dispatch({ name: "coin", amount, returnable: this.#slot?.givesBack === true }),

@@ -1,5 +1,6 @@
 // Draws a screen as lines of at most 80 columns, for `quoin terminal`. Displays with two lines of 16 use
 // `daemon/terminals/two-line-display.ts`. Pure.
+import { restOfferSentences, restWarnings } from "../words/rest.ts";
 import { payerLines, payerQuestionLines } from "./payer-text.ts";
 import { unreachable } from "../domain/bug.ts";
 import { say } from "../words/index.ts";
@@ -204,7 +205,11 @@ const secretLines = (
 function numberText(screen: ScreenOf<"copies" | "pages">, viewer: Viewer): string {
   const params = { title: titleText(viewer, screen.title), digits: screen.digits || `[${screen.now}]` };
   if (screen.state === "copies") return say(viewer.language, "screen.copies", params);
-  const { from } = screen;
+  const { from, resume } = screen;
+  if (resume) {
+    const question = `${params.title} · ${say(viewer.language, `rest.${resume.asks}`)} ${params.digits}`;
+    return [...restWarnings(viewer, resume.rest).map(sanitizeText), question].join(" ");
+  }
   return from === undefined
     ? say(viewer.language, "screen.pages.from", params)
     : say(viewer.language, "screen.pages.to", { ...params, from });
@@ -354,5 +359,8 @@ function endedLines(ended: EndedView, viewer: Viewer): string[] {
   return [
     `  ${alignLeft(title, textColumns - 2 - cellWidth(rest))}${rest}`,
     ...(review === "" ? [] : wrapToCells(review, textColumns - 4).map((line) => `    ${line}`)),
+    ...restOfferSentences(viewer, ended.rest)
+      .flatMap((sentence) => wrapToCells(sanitizeText(sentence), textColumns - 4))
+      .map((line) => `    ${line}`),
   ];
 }

@@ -6,6 +6,7 @@ import { type Money, money } from "../domain/money.ts";
 import { say } from "../words/index.ts";
 import { refusedPriceKey } from "../words/missing-price.ts";
 import { exceedOfferTogether, offerSentences, priceOrOfferedText } from "../words/offered-pages.ts";
+import { restSentences } from "../words/rest.ts";
 import { effectSentences } from "../words/rule-effect.ts";
 import { padColumns, toPlainSpaces, truncateToCells, wrapToCells } from "./cell-text.ts";
 import { choiceSentences, summarizeOptions } from "./option-text.ts";
@@ -170,9 +171,11 @@ function numberPage(screen: ScreenOf<"copies" | "pages">, { language }: Viewer):
   const labelKey =
     screen.state === "copies"
       ? "pad.copies.1"
-      : screen.from === undefined
-        ? "pad.pages.from"
-        : "pad.pages.to";
+      : screen.resume?.asks === "copy"
+        ? "pad.rest.copy"
+        : screen.resume || screen.from === undefined
+          ? "pad.pages.from"
+          : "pad.pages.to";
   return [
     say(language, labelKey, { digits: screen.digits || `[${screen.now}]` }),
     say(language, "pad.copies.2"),
@@ -220,6 +223,7 @@ function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
   const name = printerText(viewer, printer);
   const other = nearest?.here ? "pad.nearest" : "pad.nearest.elsewhere";
   return [
+    ...restSentences(viewer, row.rest).flatMap((sentence) => sentencePages(sentence)),
     ...offerSentences(viewer, row).flatMap((sentence) => sentencePages(sentence)),
     ...(sentTwice ? sentencePages(say(language, "job.twice.why")) : []),
     ...(away ? sentencePages(say(language, "job.away.why", { box: away.box })) : []),

@@ -1,5 +1,6 @@
 // Draws the progress and the result of printing on a display of two lines.
 import { say } from "../words/index.ts";
+import { restOfferSentences } from "../words/rest.ts";
 import type { EndedView, ScreenOf } from "./screen.ts";
 import {
   chargedText,
@@ -28,6 +29,9 @@ export function printingPages(screen: ScreenOf<"releasing" | "stopped">, viewer:
         say(language, screen.mayStop ? "pad.stopped.offer" : "pad.stopped.leave"),
       ],
       ...sentencePages(reasonsText(viewer, screen.reasons)),
+      ...(screen.resumable
+        ? [[say(language, "pad.stopped"), say(language, "pad.stopped.finish")] as const]
+        : []),
       ...(screen.keeps ? sentencePages(say(language, "pad.stopped.keeps")) : []),
       ...(count === undefined ? [] : [[first, count] as const]),
     ];
@@ -67,6 +71,9 @@ export function resultPages(screen: ScreenOf<"result">, viewer: Viewer): TwoLine
         ]),
     ...(refunded > 0 ? [amountPage(say(language, "pad.result.refunded"), refunded, viewer)] : []),
     ...screen.ended.flatMap((ended) => endedPages(ended, viewer)),
+    ...screen.ended
+      .flatMap(({ rest }) => restOfferSentences(viewer, rest))
+      .flatMap((sentence) => sentencePages(sentence)),
     ...(screen.credit === undefined ? [] : [amountPage(say(language, "pad.credit"), screen.credit, viewer)]),
     screen.waiting > 0
       ? [say(language, "pad.list.1", { n: screen.waiting }), say(language, "pad.result.keys")]

@@ -12,6 +12,7 @@ import { refusedPriceKey } from "../words/missing-price.ts";
 import { offerSentences, priceOrOfferedText } from "../words/offered-pages.ts";
 import { reasonSentence, reviewSentence } from "../words/reasons.ts";
 import { refusalSentence } from "../words/refusal-sentence.ts";
+import { restSentences } from "../words/rest.ts";
 import { standstillSentence } from "../words/standstill.ts";
 import { sanitizeText } from "./cell-text.ts";
 import type { BackgroundPrint, EndedView, RowView } from "./screen.ts";
@@ -86,9 +87,11 @@ export function costText(viewer: Viewer, row: RowView): string {
   if (row.away) return unreachableBoxText(language, row.away, zone);
   if (row.lock) return say(language, `lock.${row.lock}.short`);
   if (row.price !== undefined)
-    return [...(row.sentTwice ? [say(language, "job.twice")] : []), priceOrOfferedText(viewer, row)].join(
-      " · ",
-    );
+    return [
+      ...(row.sentTwice ? [say(language, "job.twice")] : []),
+      ...(row.rest ? [say(language, "rest.short")] : []),
+      priceOrOfferedText(viewer, row),
+    ].join(" · ");
   return say(
     language,
     row.refusal
@@ -122,6 +125,7 @@ export function outlookTexts(viewer: Viewer, row: RowView): string[] {
   };
   const name = printerText(viewer, printer);
   return [
+    ...restSentences(viewer, row.rest).map(sanitizeText),
     ...offerSentences(viewer, row),
     ...(sentTwice ? [say(language, "job.twice.why")] : []),
     ...(away ? [say(language, "job.away.why", { box: away.box })] : []),

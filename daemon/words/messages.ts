@@ -104,7 +104,8 @@ function printedSentence(language: Language, message: Message, title: string, am
     printer === undefined
       ? say(language, "message.printed", { title, n, amount: cost })
       : say(language, "message.printed-at", { title, printer, n, amount: cost });
-  return printed + offer + lostOptionsText(language, facts);
+  const late = facts["late"] ? ` ${say(language, "rest.late")} ${say(language, "rest.late.refund")}` : "";
+  return printed + offer + late + lostOptionsText(language, facts);
 }
 
 /** Says that a print stopped halfway. Its owner is refunded only what their own credit had set aside. */

@@ -169,6 +169,10 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "job-not-possible": entry("job-not-possible", "client-error-not-possible", 409, {
     more: { nothing: ["reservation"], shared: ["number"], uncharged: ["uncharged"], printing: ["printing"] },
   }),
+  "rest-begins-again": entry("rest-begins-again", "client-error-not-possible", 409),
+  "rest-not-found": entry("rest-not-found", "client-error-not-possible", 409),
+  "rest-not-ready": entry("rest-not-ready", "client-error-not-possible", 409),
+  "rest-page-needed": entry("rest-page-needed", "client-error-not-possible", 409),
   "job-not-printing": entry("job-not-printing", "client-error-not-possible", 409),
   "job-prints-elsewhere": entry("job-prints-elsewhere", "server-error-temporary-error", 503, {
     more: { named: ["box", "printer"] },

@@ -9,6 +9,7 @@ import { CardOnReader, type MdbAdapter, VendingMachine } from "../fakes/mdb-adap
 import { needs } from "../setup/tools.ts";
 import { hallConfig, newDirectory, type TestBox, until } from "./box-process.ts";
 import {
+  fetchHeldJobs,
   fetchUser,
   type Hall,
   pressKeys,
@@ -122,6 +123,7 @@ test("after a jam the rest of a card payment without an account is a code, and a
   assert.equal((await fetchUser(box)).balance - before, money(2_500), "one page of five cents came out");
 
   printer.resume();
+  for (const { id } of await fetchHeldJobs(box)) await box.quoin("job", "delete", id);
   const next = await sendAsVisitor(box);
   await waitForPricedJobs(box, 1);
   await pressKeys(box, "*");

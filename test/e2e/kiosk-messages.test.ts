@@ -28,7 +28,7 @@ test("a refund is told before the list; its button leads on, # alone asks which 
     once: "release-essay",
   });
   await until("the first side", async () => printer.paper.length === 1 || undefined);
-  await box.client.call("POST /api/v1/jobs/{job}/stop", { params: job });
+  await box.client.call("DELETE /api/v1/jobs/{job}", { params: job, query: {} });
   await waitForEndedJobs(box, 1);
   printer.resume();
   for (const title of ["Un", "Deux", "Trois"])

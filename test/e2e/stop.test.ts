@@ -21,9 +21,12 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   const params = { printer: "hall" };
   await box.client.call("POST /api/v1/printers/{printer}/calibration", { params });
   const before = printer.paper.length;
+  // The rest of a jammed job may be waiting too.
+  const waitForPrice = (title: string) =>
+    until("its price", async () => (await waitForPricedJobs(box, 1)).find((job) => job.title === title));
   const jammed = async (title: string): Promise<string> => {
     const number = await printJob(box.ready.ipp, buildCalibrationPdf(title), "amelie", title);
-    await waitForPricedJobs(box, 1);
+    await waitForPrice(title);
     printer.jam(1);
     const seen = printer.paper.length;
     const job = { job: String(number) };
@@ -52,7 +55,8 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   printer.resume();
 
   // Refund at once, while the job's ledger rows are only milliseconds old.
-  const last = (await box.client.call("GET /api/v1/jobs", { query: { ended: "true" } })).jobs[0];
+  const last = (await box.client.call("GET /api/v1/jobs", { query: { ended: "true", printed: "true" } }))
+    .jobs[0];
   const refund = { params: { job: last?.id } as never, body: { reason: "smudged" } };
   assert.ok((await box.client.call("PUT /api/v1/jobs/{job}/refund", refund)).givenBack > 0);
   for (let n = 0; n < 5; n++) {
@@ -72,7 +76,7 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
   const why = async (...options: string[]): Promise<readonly TimelineEntry[]> =>
     (await box.quoin("user", "why", "amelie", ...options))["entries"] as TimelineEntry[];
   const poster = String(await printJob(box.ready.ipp, buildCalibrationPdf("Poster"), "amelie", "Poster"));
-  await waitForPricedJobs(box, 1);
+  await waitForPrice("Poster");
   printer.jam(0);
   await box.quoin("job", "release", poster, "--printer", "hall", "--no-wait");
   const jam = await until("the jam", async () => (await why("--state", "stopped"))[0]);

@@ -352,6 +352,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       box,
       log: { warn: () => undefined },
       releases: { running: () => undefined },
+      monitor: { condition: () => ({ state: "stopped" }) },
       recovery: {
         stop: async (reservation) => {
           const evidence = {

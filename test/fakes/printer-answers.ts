@@ -196,6 +196,7 @@ export function describeFakePrinter(
       : keyword("print-color-mode-supported", "monochrome"),
     integer("number-up-supported", 1, 2, 4),
     boolean("page-ranges-supported", true),
+    keyword("multiple-document-handling-supported", "separate-documents-collated-copies"),
     keyword("media-supported", ...(options.media ?? (["iso_a4_210x297mm", "na_letter_8.5x11in"] as const))),
     ...(options.ready
       ? [keyword("media-ready", ...options.ready), keyword("media-default", options.ready[0])]

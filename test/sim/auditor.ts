@@ -1,6 +1,7 @@
 // The simulator's auditor. It derives what is correct only from acknowledged responses and printed paper,
 // never from the box's stored state.
 import { type Account, spendableCredit } from "../../daemon/domain/account.ts";
+import { plainTicket } from "../../daemon/domain/document.ts";
 import { type JobId, type ReservationId, type UserId, userAccount } from "../../daemon/domain/ids.ts";
 import type { Job } from "../../daemon/domain/job.ts";
 import { isMoneyRow, type JobRow, type Row } from "../../daemon/domain/ledger.ts";
@@ -8,7 +9,8 @@ import { isQuotaAccount, type QuotaOwner } from "../../daemon/domain/quota.ts";
 import type { Refusal } from "../../daemon/domain/refusal.ts";
 import { findViolations } from "../../daemon/state/invariants.ts";
 import { keys } from "../../daemon/state/keys.ts";
-import type { SimPrinter } from "./printer.ts";
+import { checkSheets, colorsOf } from "./page-audit.ts";
+import { listSheets, type SimPrinter } from "./printer.ts";
 import { findQuotaMismatches, quotas } from "./quotas.ts";
 import { costOf, printsAutomatically, queueName, type SentDocument } from "./sent.ts";
 import type { DurableKeys } from "./store.ts";
@@ -124,13 +126,22 @@ export class Auditor {
    * Checks that the jobs printed completely and were charged, after all users have paid, the printer works
    * and every held job was released.
    */
-  *checkPrinted(titles: readonly string[], rows: readonly Row[]): Generator<string> {
+  *checkPrinted(titles: readonly string[], { rows, printer }: Evidence): Generator<string> {
     for (const title of titles) {
       const sent = this.sent.get(title) as SentDocument;
-      const row = jobRows(rows).find((row) => this.#titleOf(row) === title);
+      yield* checkSheetsOf(sent, printer, "finished");
+      const row = jobRows(rows).findLast((row) => this.#titleOf(row) === title);
+      const last = colorsOf(
+        printer.paper(({ reference }) => reference === row?.reservation),
+        sent.pages,
+      );
       const sides = row?.impressions ?? 0;
       const charged = row?.charged ?? 0;
-      if (sides !== sent.pages.length || (charged !== costOf(sent.pages) && !this.#mayBeFree(sent, charged)))
+      if (
+        row?.ended !== "completed" ||
+        sides !== last.length ||
+        (charged !== costOf(last) && !this.#mayBeFree(sent, charged))
+      )
         yield `job ${title}, paid and released, came to ${sides} of ${sent.pages.length} sides for ${charged}`;
     }
   }
@@ -142,7 +153,7 @@ export class Auditor {
     for (const [title, sent] of this.sent) {
       const { fate, canceled } = sent;
       const waits = waiting.get(title)?.length ?? 0;
-      const ends = ended.get(title) ?? [];
+      const ends = (ended.get(title) ?? []).filter(({ restJob }) => restJob === undefined);
       if (waits + ends.length > 1 || (fate === "taken" && waits + ends.length === 0))
         yield `job ${title} was ${fate}, waits ${waits} times and ended ${ends.length} times`;
       if (
@@ -168,7 +179,7 @@ export class Auditor {
       const sent = this.sent.get(title);
       if (!sent) yield `job ${row.job} was sent by nobody`;
       if (ended.has(title)) yield `job ${title} ended twice`;
-      ended.add(title);
+      if (row.restJob === undefined) ended.add(title);
       const charges = rows.filter((other) => other.kind === "charge" && other.job === row.job);
       if (charges.length > 1) yield `job ${title} was charged ${charges.length} times`;
       const paid = charges.reduce((sum, other) => sum + chargedBy(other), 0);
@@ -177,8 +188,12 @@ export class Auditor {
   }
 
   *#fair(sent: SentDocument, row: JobRow, paid: number, printer: SimPrinter): Generator<string> {
-    const sides = row.reservation === undefined ? 0 : printer.paper(row.reservation);
-    const due = costOf(sent.pages, sides);
+    const paper = printer.paper(({ reference }) => reference === row.reservation);
+    const sides = paper.length;
+    const due = costOf(colorsOf(paper, sent.pages));
+    const isCutShort = sides > 0 && paper.at(-1)?.[0] !== sent.pages.length && row.stopper === undefined;
+    if (isCutShort && printer.quirk === "honest" && row.review === undefined && row.restJob === undefined)
+      yield `job ${sent.title} broke off after ${sides} sides, and no rest waits`;
     const nobodyPays = sent.mode === "tracked" && sent.strength === "named";
     if (paid > due || (nobodyPays && paid > 0))
       yield `job ${sent.title}: ${paid} charged for ${sides} sides, ${due} by the list`;
@@ -189,7 +204,7 @@ export class Auditor {
   }
 
   #titleOf(row: JobRow): string {
-    return this.#titles.get(row.job) ?? row.title;
+    return this.#titles.get(row.job.replace(/-rest\d+$/, "") as JobId) ?? row.title;
   }
 
   /**
@@ -252,6 +267,7 @@ export class Auditor {
     if (this.hasQuotas) yield* this.#checkQuotas(printer);
     for (const [title, references] of attempts) {
       const sent = this.sent.get(title);
+      if (sent) yield* checkSheetsOf(sent, printer, "under way");
       const most = sent ? sent.asked + (printsAutomatically(sent) ? 1 : 0) : 0;
       if (references.size > most)
         yield `job ${title}: sent to the printer ${references.size} times, asked for ${most} times`;
@@ -299,6 +315,18 @@ const sidesIn = (rows: readonly Row[], owner: QuotaOwner): number =>
     )
     .filter((row) => owner.kind !== "user" || row.user === owner.name)
     .reduce((sum, { impressions }) => sum + impressions, 0);
+
+const checkSheetsOf = (
+  { title, pages }: SentDocument,
+  printer: SimPrinter,
+  state: "under way" | "finished",
+) =>
+  checkSheets(
+    title,
+    listSheets(pages.length, plainTicket),
+    printer.paper((job) => job.title === title),
+    state,
+  );
 
 const jobRows = (rows: readonly Row[]): JobRow[] => rows.filter((row) => row.kind === "job");
 

@@ -5,10 +5,12 @@ import { createExecutor, followProjection, type StateStore } from "../../cluster
 import { BoxAccounting } from "../../daemon/accounting.ts";
 import { type DocumentFacts, plainTicket } from "../../daemon/domain/document.ts";
 import type { BoxId, JobId } from "../../daemon/domain/ids.ts";
+import { firstPartOf } from "../../daemon/domain/job-parts.ts";
 import { Arrivals } from "../../daemon/printing/jobs/accepted-jobs.ts";
 import { Recovery, type RecoveryDeps } from "../../daemon/printing/jobs/crash-recovery.ts";
 import { createDelivery } from "../../daemon/printing/jobs/delivery.ts";
 import { createIntake, type Intake, type LeftoverState } from "../../daemon/printing/jobs/intake.ts";
+import { findLivePart } from "../../daemon/printing/jobs/live-part.ts";
 import { Releases } from "../../daemon/printing/jobs/release.ts";
 import type { Submission } from "../../daemon/printing/jobs/submission.ts";
 import type { PrinterDevice } from "../../daemon/printing/printers/drivers/driver-interface.ts";
@@ -124,7 +126,10 @@ export class SimBox {
       box: simBox,
       recall,
     });
-    accounting.follow((fact) => void (fact.kind === "job" && fact.ended && spool.destroy(fact.job.id)));
+    accounting.follow((fact) => {
+      if (fact.kind === "job" && fact.ended && !findLivePart(accounting, fact.job.id))
+        void spool.destroy(firstPartOf(fact.job.id));
+    });
   }
 
   /** Starts the same components and timers as `daemon/box.ts`. */
@@ -160,7 +165,7 @@ export class SimBox {
   }
 
   #fateOf(id: JobId): LeftoverState {
-    if (this.accounting.query({ name: "job", id })) return "live";
+    if (findLivePart(this.accounting, id)) return "live";
     return recordsUnder(this.#disk.keys, `/k/row/job.${id}/`).next().value ? "ended" : "unknown";
   }
 }

@@ -5,6 +5,7 @@ import {
   StoreUnavailable,
   type Transaction,
 } from "../../cluster/index.ts";
+import { plainTicket } from "../../daemon/domain/document.ts";
 import type { CommandId, JobId } from "../../daemon/domain/ids.ts";
 import type { Money } from "../../daemon/domain/money.ts";
 import { type Refusal, refuse } from "../../daemon/domain/refusal.ts";
@@ -16,6 +17,7 @@ import type { Command, Outcome } from "../../daemon/state/commands.ts";
 import type { decideOnKeys } from "../../daemon/state/decide/on-keys.ts";
 import { withoutDepartment } from "./quotas.ts";
 import type { Disk, SimSpool } from "./spool.ts";
+import { miswriting } from "./wrong-decisions.ts";
 
 type Decide = typeof decideOnKeys;
 type Commit = (transaction: Transaction) => Promise<CommitResult>;
@@ -145,6 +147,12 @@ export const plants = {
         ? { ...decision, writes: withoutDepartment(read, decision.writes) }
         : decision;
     },
+  },
+  "a rest begins with the first page": {
+    decide: miswriting("settle", "/q/job/", (job) => ({ ...job, ticket: plainTicket })),
+  },
+  "a jam leaves no rest": {
+    decide: miswriting("reserve", "/q/reservation/", ({ resumable: _, ...reservation }) => reservation),
   },
   "a price has a fraction": {
     decide:

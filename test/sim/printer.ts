@@ -1,7 +1,9 @@
 // A simulated printer that keeps printing while the box is down, and logs what it really printed.
 
+import type { Ticket } from "../../daemon/domain/document.ts";
 import type { ReservationId } from "../../daemon/domain/ids.ts";
 import type { Evidence } from "../../daemon/domain/page-count-evidence.ts";
+import { type Capabilities, defaultCapabilities } from "../../daemon/domain/printer-capabilities.ts";
 import type {
   PrinterDevice,
   PrintOrder,
@@ -18,11 +20,15 @@ import type { StepName } from "./steps.ts";
  */
 export type Quirk = "honest" | "silent" | "zero-at-completed" | "forgets";
 
-interface PrinterJob {
+export type Sheet = readonly number[];
+
+export interface PrinterJob {
   readonly reference: ReservationId;
   /** The job's title, by which a user recognises the paper. */
   readonly title: string;
   readonly wanted: number;
+  /** The sheets in the order in which they come out, each with the page of each of its sides. */
+  readonly sheets: readonly Sheet[];
   out: number;
   /**
    * Number of document bytes received. As long as it is 0, the box is allowed to resend the document without
@@ -47,6 +53,8 @@ export class SimPrinter {
   online = true;
   /** If true, the printer no longer jams. */
   sound = false;
+  /** Jams for the next jobs that are long enough, each as the number of sides before it. */
+  readonly plannedJams: number[] = [];
   readonly #time: SimTime;
   readonly #chance: Chance;
 
@@ -56,11 +64,12 @@ export class SimPrinter {
     this.quirk = quirk;
   }
 
-  /** Returns the number of sides really printed for a reservation. */
-  paper(reference: ReservationId): number {
-    return [...this.jobs.values()]
-      .filter((job) => job.reference === reference)
-      .reduce((sum, job) => sum + job.out, 0);
+  /** Returns the sheets that came out whole, of the jobs that `matches` selects. */
+  paper(matches: (job: PrinterJob) => boolean): Sheet[] {
+    return [...this.jobs.values()].filter(matches).flatMap(({ sheets, out }) => {
+      let sides = 0;
+      return sheets.filter(({ length }) => (sides += length) <= out);
+    });
   }
 
   /** Clears all jams. Each jammed job resumes or is aborted, with equal chance. */
@@ -128,6 +137,7 @@ export class SimPrinter {
       reference,
       title,
       wanted: expected.impressions,
+      sheets: listSheets(order.bytes, order.ticket),
       out: 0,
       bytes: 0,
       state: "receiving",
@@ -140,6 +150,7 @@ export class SimPrinter {
   }
 
   #print(job: PrinterJob): void {
+    if ((this.plannedJams[0] ?? job.wanted) < job.wanted) job.jamAt = this.plannedJams.shift();
     job.state = "printing";
     this.#page(job);
   }
@@ -182,3 +193,28 @@ export class SimPrinter {
     return { source: "ipp", final, sent: true, impressions: job.out };
   }
 }
+
+/** Lays a document out on sheets. With several pages on a side, the first stands for them. */
+export function listSheets(
+  pageCount: number,
+  { copies, sides, numberUp, pageRanges, uncollated }: Ticket,
+): Sheet[] {
+  const pages = Array.from({ length: pageCount }, (_, n) => n + 1)
+    .filter((page) => pageRanges?.some(([from, to]) => page >= from && page <= to) ?? true)
+    .filter((_, n) => n % numberUp === 0);
+  const copy = [...Map.groupBy(pages, (_, n) => (sides === "one-sided" ? n : Math.floor(n / 2))).values()];
+  return uncollated
+    ? copy.flatMap((sheet) => new Array<Sheet>(copies).fill(sheet))
+    : new Array<Sheet[]>(copies).fill(copy).flat();
+}
+
+/** What the simulated printer says of itself. */
+export const simCapabilities: Capabilities = {
+  ...defaultCapabilities,
+  color: true,
+  duplex: true,
+  copies: 99,
+  pageRanges: true,
+  numberUp: [1, 2, 4],
+  collations: ["collated", "uncollated"],
+};

@@ -8,7 +8,7 @@ import { Auditor, type Evidence } from "./auditor.ts";
 import { SimBox, simBox } from "./box.ts";
 import { SimTime } from "./clock.ts";
 import type { Plant } from "./plants.ts";
-import { type Quirk, SimPrinter } from "./printer.ts";
+import { type Quirk, simCapabilities, SimPrinter } from "./printer.ts";
 import { removeQuotaCommands, setQuotaCommands } from "./quotas.ts";
 import { Chance } from "./random.ts";
 import { priceList, printsAutomatically, queueName, queues } from "./sent.ts";
@@ -138,6 +138,7 @@ export class BoxSimulation {
     };
     void accounting.execute({ name: "set-price", by, profile });
     void accounting.execute({ name: "set-printer", by, printer: hall, uri: "sim:hall" });
+    void accounting.execute({ name: "report-printer", by, printer: hall, capabilities: simCapabilities });
     const calibrated = { perCopy: false, countsBlankBacks: false, calibratedAt: 1 };
     if (this.#chance.is(0.7))
       void accounting.execute({ name: "report-printer", by, printer: hall, evidence: calibrated });
@@ -255,9 +256,7 @@ export class BoxSimulation {
     ];
     for (const job of this.#workload.priced()) if (byCard.includes(job.title)) this.#workload.release(job);
     await this.#time.pass(allPrintedMs);
-    this.#check(
-      this.#auditor.checkPrinted([...waiting, ...fresh.map(({ title }) => title)], this.#seen().rows),
-    );
+    this.#check(this.#auditor.checkPrinted([...waiting, ...fresh.map(({ title }) => title)], this.#seen()));
     this.#check(this.#auditor.atRest(this.#seen(), users));
   }
 

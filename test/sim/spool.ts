@@ -1,8 +1,9 @@
 // A simulated disk that survives crashes, and the spool on it. Documents and delivery records are written
 // atomically.
 import type { DocumentFormat } from "../../daemon/domain/document.ts";
-import type { JobId, ReservationId } from "../../daemon/domain/ids.ts";
+import type { JobId } from "../../daemon/domain/ids.ts";
 import type { Job, JobDocument } from "../../daemon/domain/job.ts";
+import type { DeliveryRecord } from "../../daemon/printing/jobs/batches.ts";
 import type { SpoolFile } from "../../daemon/printing/spool/spool.ts";
 import type { Step } from "./steps.ts";
 import type { DurableKeys } from "./store.ts";
@@ -14,7 +15,7 @@ export interface Disk {
     JobId,
     { readonly job: Job; readonly document: JobDocument; readonly content: readonly Uint8Array[] }
   >;
-  readonly deliveries: Map<JobId, { reservation: ReservationId; handle?: string }>;
+  readonly deliveries: Map<JobId, DeliveryRecord>;
   lastNumber: number;
   /**
    * Functions that run when the box crashes, to simulate the loss of writes that were not synced to disk. The
@@ -40,15 +41,15 @@ export const simSpool = (disk: Disk, step: Step) => ({
   read: async function* (id: JobId): AsyncGenerator<Uint8Array> {
     yield* disk.spool.get(id)?.content ?? [];
   },
-  sending: async (job: JobId, record: { readonly reservation: ReservationId }): Promise<void> => {
+  sending: async (job: JobId, record: DeliveryRecord): Promise<void> => {
     await step("sending-before");
-    disk.deliveries.set(job, { reservation: record.reservation });
+    disk.deliveries.set(job, record);
     await step("sending-after");
   },
   handle: async (job: JobId, handle: string): Promise<void> => {
     await step("handle-before");
     const record = disk.deliveries.get(job);
-    if (record) record.handle = handle;
+    if (record) disk.deliveries.set(job, { ...record, handle });
     await step("handle-after");
   },
   deliveryOf: async (job: JobId) => disk.deliveries.get(job),

@@ -1,6 +1,6 @@
 // The simulator's users: they pay, send, release, cancel and stop jobs, and record each response for the
 // auditor.
-import { plainTicket } from "../../daemon/domain/document.ts";
+import { plainTicket, type Ticket } from "../../daemon/domain/document.ts";
 import type { CommandId, PrinterName, UserId } from "../../daemon/domain/ids.ts";
 import type { Job } from "../../daemon/domain/job.ts";
 import { money } from "../../daemon/domain/money.ts";
@@ -126,13 +126,19 @@ export class Workload {
     };
     const box = this.#world.box();
     for (let card = 0; card < cards; card++) {
-      box.release({ job: job.id, printer: hall, ticket: plainTicket, by }).then(
+      box.release({ job: job.id, printer: hall, ticket: this.#ticketOf(job), by }).then(
         (answer) => {
           if (box.life.alive && isRefusal(answer)) auditor.checkRefusal(sent, answer, request);
         },
         () => {},
       );
     }
+  }
+
+  /** Where the printer did not prove the page at which a rest begins, its owner looks at the paper. */
+  #ticketOf({ title, ticket }: Job): Ticket {
+    const page = this.#world.printer.paper((job) => job.title === title).length + 1;
+    return ticket.resumeAt?.suggested ? { ...ticket, resumeAt: { copy: 1, page } } : ticket;
   }
 
   /** Pays in enough for every job ever sent, so that no user lacks credit. */

@@ -6,6 +6,7 @@ import { refusedPriceKey } from "../../daemon/words/missing-price.ts";
 import { offerHint, offerSentences, priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { reviewSentence } from "../../daemon/words/reasons.ts";
 import { refusalSentence } from "../../daemon/words/refusal-sentence.ts";
+import { restSentences } from "../../daemon/words/rest.ts";
 import { CurrencyContext, useWords, type Words } from "../shared/words.tsx";
 import type { EndedJob, ListRow, Problem, ScreenOf } from "./screens.ts";
 import { buildWording, sanitizeText, translateReasons, type Wording } from "./wording.ts";
@@ -88,6 +89,7 @@ function buildJobWording(words: Words, currency: string): JobWording {
       } = row;
       const printer = words.printerName(printerId ?? "");
       return [
+        ...restSentences(words, row.rest),
         ...(sentTwice ? [say("job.twice.why")] : []),
         ...(away ? [say("job.away.why", { box: away.box })] : []),
         ...(stopped ? [say("screen.standing", { printer, reasons: wording.reasons(stopped) })] : []),

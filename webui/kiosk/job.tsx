@@ -74,6 +74,8 @@ export function JobScreen({ screen }: { readonly screen: JobState }) {
         <PrinterStates only={[row.printer, row.nearest?.printer].flatMap((name) => name ?? [])} />
         {row.lock ? (
           <KeyButton keys="#" kind="main" icon={IconLockOpen} label={say(`lock.${row.lock}.type`)} />
+        ) : row.rest?.suggested ? (
+          <KeyButton keys="#" kind="main" icon={IconFileText} label={say("rest.choose")} />
         ) : row.refusal?.refused === "rule-approval-needed" ? (
           <KeyButton keys="#" kind="main" icon={IconUserCheck} label={say("print-approval.ask")} />
         ) : missing !== undefined && screen.cards ? (
@@ -303,5 +305,9 @@ export function NumberEntryScreen({ screen }: { readonly screen: ScreenOf<"copie
   );
 }
 
-const formatPagesPrompt = ({ from }: ScreenOf<"pages">, say: Wording["say"]): string =>
-  from === undefined ? say("kiosk.job.pages.from") : say("kiosk.job.pages.to", { from });
+const formatPagesPrompt = ({ from, resume }: ScreenOf<"pages">, say: Wording["say"]): string =>
+  resume
+    ? say(resume.asks === "copy" ? "rest.copy" : "rest.page")
+    : from === undefined
+      ? say("kiosk.job.pages.from")
+      : say("kiosk.job.pages.to", { from });

@@ -128,6 +128,7 @@ function JobRow({ row, number }: { readonly row: ListRow; readonly number: numbe
       </span>
       <span className={tiles.facts}>
         {row.sentTwice && `${say("job.twice")} · `}
+        {row.rest && `${say("rest.short")} · `}
         {amount(row)}
         {row.impressions !== undefined && <span className={tiles.ink}> · {ink(row)}</span>}
         {offeredPages > 0 && ` · ${say("offer.part.short", { n: offeredPages })}`}
@@ -213,6 +214,7 @@ function mayPrintAtOnce({ rows, chosen, total, credit }: ListState): boolean {
       !row.leavesOut &&
       !row.away &&
       !row.offer?.beyond &&
+      !row.rest &&
       !row.sentTwice,
   );
   return (

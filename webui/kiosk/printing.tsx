@@ -1,6 +1,12 @@
 // Screens shown while a job prints and when the printer stops.
 import { Loader } from "@mantine/core";
-import { IconAlertTriangle, IconHourglass, IconLogout, IconReceiptRefund } from "@tabler/icons-react";
+import {
+  IconAlertTriangle,
+  IconArrowRight,
+  IconHourglass,
+  IconLogout,
+  IconReceiptRefund,
+} from "@tabler/icons-react";
 import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
@@ -55,7 +61,13 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
           </p>
         </div>
         <p className={`${css.text} ${css.hint}`}>
-          {say(screen.keeps ? "screen.stopped.keeps" : "screen.stopped.hint")}
+          {say(
+            screen.keeps
+              ? "screen.stopped.keeps"
+              : mayStop && screen.resumable
+                ? "rest.waits"
+                : "screen.stopped.hint",
+          )}
         </p>
         {of > 1 && <p className={parts.which}>{say("kiosk.printing.place", { place, of })}</p>}
         {impressions !== undefined && (
@@ -69,8 +81,13 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
         {mayStop && <KeyButton keys="1" icon={IconHourglass} label={say("kiosk.stopped.wait")} />}
         {/* Force the state to "stopped", because the box polls a printer's state less often than its current job. */}
         <PrinterStates only={[printer]} state="stopped" />
-        {mayStop && (
+        {/* Both keys stop the print and leave its rest, and a small screen has no room for both. */}
+        {mayStop ? (
           <KeyButton keys="2" kind="main" icon={IconReceiptRefund} label={say("kiosk.stopped.stop")} />
+        ) : (
+          screen.resumable && (
+            <KeyButton keys="3" kind="main" icon={IconArrowRight} label={say("rest.finish")} />
+          )
         )}
       </ButtonBar>
     </>

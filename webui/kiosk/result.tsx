@@ -1,5 +1,6 @@
 // Result screen: what was printed, its price, any refund, and the jobs still waiting.
 import { IconAlertTriangle, IconCircleCheck, IconCopy, IconList, IconLogout } from "@tabler/icons-react";
+import { restOfferSentences } from "../../daemon/words/rest.ts";
 import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import { isOutcomeUnknown, useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
@@ -80,7 +81,8 @@ function ResultSummary({ screen, whole }: { readonly screen: ResultState; readon
 }
 
 function ResultRow({ ended }: { readonly ended: EndedJob }) {
-  const { say, title, money, problem, review, count } = useJobWording();
+  const wording = useJobWording();
+  const { say, title, money, problem, review, count } = wording;
   const { waits, impressions, expected, charged } = ended;
   const outcome = waits
     ? say(impressions === undefined ? "screen.result.kept" : "screen.result.waits")
@@ -89,7 +91,9 @@ function ResultRow({ ended }: { readonly ended: EndedJob }) {
       : say("screen.result.partly", { out: count(impressions ?? 0), n: expected });
   const details = ended.problem
     ? problem(ended.problem)
-    : [outcome, review(ended)].filter((text) => text !== "").join(" · ");
+    : [outcome, restOfferSentences(wording, ended.rest).join(" ") || review(ended)]
+        .filter((text) => text !== "")
+        .join(" · ");
   return (
     <li className={parts.line}>
       <span className={parts.name} dir="auto">

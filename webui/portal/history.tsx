@@ -158,6 +158,7 @@ function EndedJobCard({ job }: { readonly job: MyEndedJobView }) {
         </Text>
       )}
       <PriceLines lines={job.lines} refunded={job.refunded} />
+      {job.part && <Text size="sm">{say(job.part === "late" ? "rest.late" : "rest.part")}</Text>}
       {stopReasons !== "" && <Text size="sm">{say("portal.history.stopped", { reasons: stopReasons })}</Text>}
       {review !== undefined && <Text size="sm">{reviewSentence(language, review)}</Text>}
       {(receipt !== undefined || impressions > 0) && (

@@ -56,6 +56,11 @@ const PrintQuestions = lazySection(
 const JobPayer = lazySection(() => import("./payer-select.tsx").then((file) => file.JobPayer), 67);
 const Shortage = lazySection(() => import("./ways-out.tsx").then((file) => file.Shortage), 56);
 const WaysOut = lazySection(() => import("./ways-out.tsx").then((file) => file.WaysOut), 0);
+const JobRest = lazySection(() => import("./job-rest.tsx").then((file) => file.JobRest), 42);
+const FinishElsewhereButton = lazySection(
+  () => import("./job-rest.tsx").then((file) => file.FinishElsewhereButton),
+  50,
+);
 const UnlockForm = lazySection(() => import("./unlock.tsx").then((file) => file.UnlockForm), 120);
 
 export interface JobCardProps {
@@ -125,6 +130,7 @@ export function JobCard({ job, remove, chosen, fixed = false }: JobCardProps) {
           )}
         </Group>
         <JobWarnings job={job} />
+        {job.held && job.rest && <JobRest job={job} isEditing={isEditing} />}
         {isEditing && job.order === undefined && <JobOptions job={job} />}
         {!job.held ? (
           <PrintingStatus job={job} />
@@ -198,7 +204,7 @@ function JobSummary({ job }: { readonly job: MyJobView }) {
           isInColor && impressionsColor > 0 && impressionsColor < pages
             ? say("portal.color-pages", { n: impressionsColor })
             : say(isInColor ? "portal.in-color" : "portal.in-black"),
-          copies > 1 ? say("portal.copies-of", { n: copies }) : "",
+          copies > 1 && !job.rest?.page ? say("portal.copies-of", { n: copies }) : "",
           job.pages === "" ? "" : say("portal.only-pages", { pages: job.pages }),
         ];
   return (
@@ -243,6 +249,7 @@ interface JobReleaseProps {
 /** Who pays for a job at its printer, and the button that prints it there. */
 function JobRelease({ job, explained, fixed }: JobReleaseProps) {
   const choice = useJobPrinter(job);
+  if (job.rest?.suggested) return null;
   const quoted = choice.place?.price === undefined ? job : choice.place;
   return (
     <>
@@ -337,6 +344,7 @@ function ReleaseButton({
           {...wrappingButtonProps}
           size="lg"
           loading={isPending}
+          variant={job.rest?.printer === printer ? "default" : "filled"}
           className="figures"
           onClick={() => mutate({ printer, shown: price, effect })}
         >
@@ -416,6 +424,7 @@ function PrintingStatus({ job }: { readonly job: MyJobView }) {
           : say(isStopped ? "job.stopped-at" : "job.printing-at", { printer: printerName(job.printer) })}
       </StatusBadge>
       {isStopped && job.sentence !== undefined && <Text size="sm">{job.sentence}</Text>}
+      {isStopped && job.order === undefined && <FinishElsewhereButton job={job} />}
       <ProblemNotice error={error} />
       <Button
         variant="default"

@@ -87,7 +87,7 @@ const mayReleaseFrom = (
   (code !== undefined && isValidPresenceCode(core, printer, code));
 
 /** Says whether the job's owner has delegated its release to this user. */
-const isDelegatedTo = ({ accounting }: Core, me: User, job: Job): boolean =>
+export const isDelegatedTo = ({ accounting }: Core, me: User, job: Job): boolean =>
   isShareable(job) &&
   accounting
     .query({ name: "delegations", user: me.id })

@@ -9,6 +9,7 @@ import { jobHandlers } from "./handlers/jobs.ts";
 import { myCloudHandlers } from "./handlers/my-clouds.ts";
 import { myHistoryHandlers } from "./handlers/my-history.ts";
 import { myJobHandlers } from "./handlers/my-jobs.ts";
+import { restHandlers } from "./handlers/rests.ts";
 import type { routes } from "./routes.ts";
 import type { JobsContext } from "./service.ts";
 
@@ -21,4 +22,5 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
   ...myCloudHandlers,
   ...myHistoryHandlers,
   ...myJobHandlers,
+  ...restHandlers,
 };

@@ -10,6 +10,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 
 import type { User } from "../../domain/user.ts";
 import { jobIdPrefixOf, watermarkNumberOf } from "../../domain/watermark.ts";
+import { findLivePart } from "../../printing/jobs/live-part.ts";
 
 /**
  * A job's id, its number, or the number on its watermark. `box` names the box that numbered the job, if it
@@ -61,7 +62,7 @@ export function findLiveJob(core: Core, ref: JobRef): Job | undefined {
   if (box === core.box) return accounting.query({ name: "job-by-number", number: ref.number });
   return accounting
     .query({ name: "jobs" })
-    .find(({ number, spoolBox }) => number === ref.number && spoolBox === box);
+    .find(({ number, spoolBox, rest }) => number === ref.number && spoolBox === box && !rest);
 }
 
 function findBoxByLabel({ accounting, box }: Core, label: string | undefined): BoxId | undefined {
@@ -108,6 +109,9 @@ export function withJob<A>(core: Core, ref: JobRef, act: (job: Job) => A): A | R
   const job = findLiveJob(core, ref);
   if (job) return act(job);
   const id = resolveJobId(core, ref);
+  // Lists show a rest under the number of the job that stopped.
+  const rest = id && "number" in ref ? findLivePart(core.accounting, id) : undefined;
+  if (rest) return act(rest);
   return id && core.books.endedJob(id) ? refuse("job-not-found") : unknownJob(ref);
 }
 

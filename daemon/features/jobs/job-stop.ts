@@ -1,7 +1,9 @@
 // Stops and deletes jobs for operators and owners. A job that is printing is stopped before it is deleted.
 
 import { mayUndo } from "../../domain/actor.ts";
+import { defined } from "../../domain/defined.ts";
 import type { CommandId, JobId } from "../../domain/ids.ts";
+import { restIdOf } from "../../domain/job-parts.ts";
 import { isHeld, isPendingDeletion, type Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
@@ -34,7 +36,16 @@ export async function stopJob(
   );
   if (!settled) return { done: true, printer, sentence };
   const { impressions, charged, refunded, heldAgain } = settled;
-  return { done: true, printer, impressions, charged, refunded, held: heldAgain && !deleted, sentence };
+  return {
+    done: true,
+    printer,
+    impressions,
+    charged,
+    refunded,
+    held: heldAgain && !deleted,
+    sentence,
+    ...defined({ restJob: settled.rest && restIdOf(request.job) }),
+  };
 }
 
 interface Deletion {

@@ -1,11 +1,14 @@
 // Jobs, live and ended, as the API shows them.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { copiesOf, impressionsInCopy, tallyOfCopy } from "../../domain/document.ts";
+import { copiesOf, type Tally, tallyOfCopy } from "../../domain/document.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
+import { isFirstPart, isLatePages } from "../../domain/job-parts.ts";
+import { toRestView } from "../../domain/job-rest.ts";
 import { isHeld, isUnowned, type Job } from "../../domain/job.ts";
 import type { JobField } from "../../domain/job-field.ts";
 import { type JobRow, stopperOf } from "../../domain/ledger.ts";
+import { countSides, tallyFirstSides } from "../../domain/output-order.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Savings } from "../../domain/saving.ts";
 import { watermarkNumberOf } from "../../domain/watermark.ts";
@@ -51,6 +54,7 @@ export function buildJobView(
     held,
     ...(isToBeDeleted(context, job) ? { deleting: true as const } : {}),
     ...countImpressions(job),
+    ...defined({ rest: toRestView(job) }),
     ...(away ? { away } : {}),
     ...(quote && !isRefusal(quote)
       ? {
@@ -90,10 +94,17 @@ function countImpressions({
 }: Job): Pick<JobView, "impressions" | "impressionsColor"> | undefined {
   if (!document?.facts) return undefined;
   const facts = document.facts;
-  const copies = copiesOf(facts, ticket);
-  const colored = tallyOfCopy(facts, ticket).reduce((sum, { color, count }) => sum + (color ? count : 0), 0);
-  return { impressions: impressionsInCopy(facts, ticket) * copies, impressionsColor: colored * copies };
+  const impressions = countSides(facts, ticket);
+  const countColored = (sides: Tally): number =>
+    sides.reduce((sum, { color, count }) => sum + (color ? count : 0), 0);
+  const impressionsColor = ticket.resumeAt
+    ? countColored(tallyFirstSides(facts, ticket, impressions))
+    : countColored(tallyOfCopy(facts, ticket)) * copiesOf(facts, ticket);
+  return { impressions, impressionsColor };
 }
+
+const toPartField = (id: JobId): Pick<JobView, "part"> =>
+  isFirstPart(id) ? {} : { part: isLatePages(id) ? "late" : "rest" };
 
 /**
  * Builds the view of a job that has ended but is not in the ledger yet. The view omits the activity that the
@@ -126,6 +137,7 @@ const toEndedJobView = (
 ): JobView => ({
   id: job,
   number: row.number,
+  ...toPartField(job),
   ...boxLabelOf(core, row.spoolBox),
   queue,
   title,
@@ -152,6 +164,7 @@ const toEndedJobView = (
     fields: row.fields,
     expected: row.expected,
     reason: row.reason,
+    restJob: row.restJob,
   }),
   ...userNameOf(core, row),
   ...toWatermarkField(job, row.watermarked),
@@ -186,6 +199,7 @@ function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"> {
   return {
     id: job.id,
     number: job.number,
+    ...toPartField(job.id),
     ...boxLabelOf(core, job.spoolBox),
     queue: job.queue,
     title: isUnowned(job) ? "" : job.title,

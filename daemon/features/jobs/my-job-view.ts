@@ -4,6 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import { layoutOf, tallyOfCopy } from "../../domain/document.ts";
 import { isSentTwice } from "../../domain/duplicate-job.ts";
 import { finishings } from "../../domain/finishings.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import { hasStrength, isHeld, type Job } from "../../domain/job.ts";
 import { findMissingJobField } from "../../domain/job-field.ts";
 import { hasActivityChoice } from "../../domain/organisational-unit.ts";
@@ -47,7 +48,7 @@ export function buildMyJobView(
     ...defined({ activity: job.activity, order: job.order }),
     ...(isHeld(job) ? customFieldsOf(context) : {}),
     ...(isHeld(job) && facts ? findOpenQuestions(context, job) : {}),
-    ...(isHeld(job) && !lock && context.pictures.has(job.id) ? { picture: true as const } : {}),
+    ...(isHeld(job) && !lock && context.pictures.has(firstPartOf(job.id)) ? { picture: true as const } : {}),
     ...(isHeld(job) && !lock && context.pagePictures.canRender(job) ? { pagePictures: true as const } : {}),
     colored: inks.some(({ color, count }) => color && count > 0),
     pages: formatPageRanges(job.ticket.pageRanges),

@@ -1,6 +1,7 @@
 // Decides which jobs a user sees in the portal, and which they may claim.
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/actor.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import { isHeld, isUnowned, type Job, maySenderBe } from "../../domain/job.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
@@ -59,5 +60,5 @@ export async function readJobPicture(
   signal: AbortSignal,
 ): Promise<Uint8Array | undefined> {
   if (locks.of(job)) return undefined;
-  return page === 1 ? pictures.read(job.id) : pagePictures.render(job, page, signal);
+  return page === 1 ? pictures.read(firstPartOf(job.id)) : pagePictures.render(job, page, signal);
 }

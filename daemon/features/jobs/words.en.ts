@@ -4,6 +4,15 @@ import { clouds } from "./words/clouds.en.ts";
 import { documents } from "./words/documents.en.ts";
 import { encryption } from "./words/encryption.en.ts";
 import { mailAnswer } from "./words/mail-answer.en.ts";
+import { rests } from "./words/rests.en.ts";
 import { toPrint } from "./words/to-print.en.ts";
 
-export const words = { ...acts, ...clouds, ...documents, ...encryption, ...mailAnswer, ...toPrint } as const;
+export const words = {
+  ...acts,
+  ...clouds,
+  ...documents,
+  ...encryption,
+  ...mailAnswer,
+  ...rests,
+  ...toPrint,
+} as const;

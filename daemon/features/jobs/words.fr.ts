@@ -4,6 +4,7 @@ import { clouds } from "./words/clouds.fr.ts";
 import { documents } from "./words/documents.fr.ts";
 import { encryption } from "./words/encryption.fr.ts";
 import { mailAnswer } from "./words/mail-answer.fr.ts";
+import { rests } from "./words/rests.fr.ts";
 import { toPrint } from "./words/to-print.fr.ts";
 
-export const words = { ...acts, ...clouds, ...documents, ...encryption, ...mailAnswer, ...toPrint };
+export const words = { ...acts, ...clouds, ...documents, ...encryption, ...mailAnswer, ...rests, ...toPrint };

@@ -26,6 +26,7 @@ import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { describeMovementReason, summarizeJobMoney } from "../credit/index.ts";
 import { boxLabelOf, buildJobView, isToBeDeleted } from "../jobs/index.ts";
 import type { ReportsContext } from "./service.ts";
+import { describePart, toPartsField } from "./timeline-parts.ts";
 import { explainHeldJob, explainPastRefusal } from "./timeline-refusals.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 
@@ -89,6 +90,7 @@ function listLiveJobs(
  */
 const settingByRefusal: Readonly<Record<string, TimelineEntry["remedy"]>> = {
   "quota-reached": "quota",
+  "rest-page-needed": "release",
   "right-missing": "right",
   "rule-refuses": "rule",
   "rule-approver-missing": "rule",
@@ -107,7 +109,8 @@ function buildLiveEntry(context: ReportsContext, user: User, job: Job, language:
   const { price, impressions, sentence: problemText, problem, state } = buildJobView(context, job, language);
   const jobFields = {
     id: job.id,
-    at: job.createdAt,
+    at: job.rest?.at ?? job.createdAt,
+    ...toPartsField(context, user.id, { job: job.id }, language),
     job: job.id,
     number: formatQualifiedNumber(context, job),
     title: job.title,
@@ -174,6 +177,7 @@ function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Langu
       ? reason
       : stopReasonsSentence(language, reason);
   const explanation = [
+    describePart(job, language),
     review && reviewSentence(language, review),
     reasonText,
     state === "expired" ? spared : undefined,
@@ -189,6 +193,7 @@ function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Langu
     title,
     ...(by ? buildActorField(user, by) : {}),
     ...defined({ printer, service: service === "print" ? undefined : service }),
+    ...toPartsField(core, user.id, row, language),
     ...(hasPrinted ? { impressions, price: charged } : {}),
     ...(explanation === "" ? {} : { sentence: explanation }),
     ...(summarizeJobMoney(core, row).refundablePages === undefined ? {} : { remedy: "refund" }),

@@ -26,10 +26,11 @@ import type { Copiers } from "../copiers/index.ts";
 import type { CardBinding, CardReading } from "../people/index.ts";
 import type { SignIn } from "../sign-in/index.ts";
 import type { PaymentDevices } from "../tills/index.ts";
+import { collectRests } from "./stuck-prints.ts";
 import { createPayerService } from "./terminal-payers.ts";
 import { answerPriceQueries, answerPriceQuery } from "./terminal-prices.ts";
 
-interface TerminalServiceParts extends Pick<Printing, "unreachableBox" | "follow" | "locks"> {
+interface TerminalServiceParts extends Pick<Printing, "unreachableBox" | "follow" | "locks" | "stops"> {
   readonly accounting: Accounting;
   readonly payments: Pick<
     PaymentDevices,
@@ -64,6 +65,7 @@ export function createTerminalService({
   monitor,
   unreachableBox,
   locks,
+  stops,
   follow,
   clock,
   asksSecondFactor,
@@ -127,6 +129,7 @@ export function createTerminalService({
         .filter((job) => !isPendingDeletion(job, clock.now()))
         .map((job) => withOwner(accounting, job)),
     ],
+    collectRests: (user, terminal) => collectRests({ accounting, stops, unreachableBox }, user, terminal),
     automaticQueues: () =>
       accounting
         .query({ name: "queues" })
@@ -320,6 +323,7 @@ function findOtherPrinter(
     if (
       !other ||
       localPrinters.includes(printer) ||
+      printer === job?.rest?.printer ||
       (quotedProfiles.has(other.price) && !isSuggested) ||
       getStopReasons(monitor, printer).stopped
     )

@@ -98,6 +98,7 @@ const evidence = z.object({
   reasons: z.array(z.string()).exactOptional(),
   sent: z.boolean(),
   keeps: optionalFlag,
+  interrupted: optionalFlag,
   stoppedBy: actor.exactOptional(),
 });
 
@@ -129,8 +130,9 @@ const jobRow = z.object({
   offered: offeredUse.exactOptional(),
   refunded: optionalMoney,
   service: z.enum(["print", "copy", "scan", "fax"]).exactOptional(),
-  evidence: evidence.exactOptional(),
+  evidence: evidence.extend({ firstBatch: evidence.exactOptional() }).exactOptional(),
   stopper: optionalString,
+  restJob: optionalString,
   verified: z.boolean().exactOptional(),
   review: optionalString,
   reservation: optionalString,

@@ -109,12 +109,18 @@ export const typedLogin = z.string().trim().min(1).max(maxLookupNameLength);
 /** A mail address, or the empty string for none. */
 export const email = z.union([z.literal(""), z.email().max(254)]);
 
+const laterPartId = z.string().regex(/^[0-9a-f-]{36}(-rest[1-9]\d?(-late)?|-late)$/);
+
+/** The id of a job, or of a later part of a job that stopped (`daemon/domain/job-parts.ts`). */
+export const jobId = z.union([z.uuid(), laterPartId]).transform((id) => id as JobId);
+
 /**
- * A reference to a job: its UUID, its number on this box, its number on another box, such as `12@north`, or
+ * A reference to a job: its id, its number on this box, its number on another box, such as `12@north`, or
  * the number on its watermark.
  */
 export const jobRef = z.union([
   z.uuid().transform((id) => ({ id: id.toLowerCase() as JobId })),
+  laterPartId.transform((id) => ({ id: id as JobId })),
   z
     .string()
     .regex(/^[1-9]\d{0,9}(@[^@]{1,64})?$/)
@@ -208,6 +214,8 @@ export const stoppedView = z
     refunded: moneyOut.exactOptional(),
     /** Nothing was printed, so the job is held again. */
     held: z.boolean().exactOptional(),
+    /** The held job that the rest of the print became. */
+    restJob: z.string().exactOptional(),
     /** The job will be deleted after the requested undo delay, and can be restored until then. */
     pending: z.literal(true).exactOptional(),
     /** The result as a message in the reader's language. */

@@ -30,6 +30,20 @@ export const timelineEntry = z
     sentence: z.string().exactOptional(),
     /** For a refusal, the steps that decided it. For a waiting job, also what would let it print. */
     why: z.array(z.string()).exactOptional(),
+    /** For a job that stopped and left a rest: all its parts, oldest first. The entry of each part lists them. */
+    parts: z
+      .array(
+        z.object({
+          job: z.string(),
+          state: timelineState,
+          printer: z.string().exactOptional(),
+          impressions: z.int().exactOptional(),
+          /** What was charged for the part. */
+          price: moneyOut.exactOptional(),
+          sentence: z.string().exactOptional(),
+        }),
+      )
+      .exactOptional(),
     /** The name of whoever acted, unless it was the user. */
     by: z.string().exactOptional(),
     /** The full name of `by`, if that is the login of a person whom the reader may see. */

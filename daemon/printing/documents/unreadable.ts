@@ -2,6 +2,7 @@
 // missing.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import { isHeld } from "../../domain/job.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Spool } from "../spool/spool.ts";
@@ -32,7 +33,7 @@ export function countUnreadable({ accounting, spool, box, log }: UnreadableCount
   const scanSpool = async (): Promise<void> => {
     const heldJobs = accounting.query({ name: "jobs" }).filter(({ id }) => isHeldHere(id));
     for (const { id } of heldJobs.slice(0, maxChecked))
-      if ((await spool.header(id)) === undefined && isHeldHere(id)) unreadable.add(id);
+      if ((await spool.header(firstPartOf(id))) === undefined && isHeldHere(id)) unreadable.add(id);
     if (unreadable.size > 0)
       log.error("documents that wait cannot be decrypted", { documents: unreadable.size });
   };

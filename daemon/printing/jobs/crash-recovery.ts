@@ -3,23 +3,21 @@
 // reservation is voided. If it has one, the document is never resent. Instead the printer is asked what it
 // printed. Pages proven to have printed are charged, and the rest is listed for an administrator.
 import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { money, zero } from "../../domain/money.ts";
-import { type Evidence, withStoppedBy } from "../../domain/page-count-evidence.ts";
+import { type Evidence, type Stop, withStop } from "../../domain/page-count-evidence.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { SettlementAnswer } from "../../state/decide/settle.ts";
-import { type Releases, ReservationClosed } from "./release.ts";
-
-export interface DeliveryRecord {
-  readonly reservation: ReservationId;
-  readonly handle?: string;
-  readonly uri?: string;
-}
+import { type DeliveryRecord, type Recall, recallBatch } from "./batches.ts";
+import type { Releases } from "./release.ts";
+import { ReservationClosed } from "./settlements.ts";
 
 export interface RecoveryDeps {
   readonly accounting: Pick<Accounting, "execute" | "query">;
@@ -28,17 +26,7 @@ export interface RecoveryDeps {
     clearDelivery(id: JobId): Promise<void>;
   };
   readonly releases: Pick<Releases, "knows" | "settle">;
-  /**
-   * Asks the printer what became of the job. Throws if the printer is unreachable. The result is `unknown` if
-   * the printer responds but cannot tell.
-   */
-  readonly recall: (
-    reservation: Reservation,
-    handle: string | undefined,
-    uri: string | undefined,
-    /** Aborts when a person stops the job. */
-    stop: AbortSignal,
-  ) => Promise<Evidence>;
+  readonly recall: Recall;
   readonly clock: Clock;
   readonly log: Log;
   readonly box: BoxId;
@@ -64,8 +52,8 @@ const damagedRecordEvidence: Evidence = {
 interface StopState {
   readonly signal: AbortController;
   readonly over: PromiseWithResolvers<SettlementAnswer>;
-  /** The first actor who asked to stop the job. */
-  by?: Actor;
+  /** The first request to stop the job. */
+  first?: Stop;
 }
 
 /**
@@ -101,9 +89,9 @@ export class Recovery {
    * Asks the printer to cancel a job that a crash left there. Resolves with the settlement, however long the
    * printer takes to respond.
    */
-  stop(reservation: ReservationId, by: Actor): Promise<SettlementAnswer> {
+  stop(reservation: ReservationId, by: Actor, keepsRest = false): Promise<SettlementAnswer> {
     const stop = this.#stopOf(reservation);
-    stop.by ??= by;
+    stop.first ??= { by, keepsRest };
     stop.signal.abort();
     return stop.over.promise;
   }
@@ -145,7 +133,7 @@ export class Recovery {
 
   async #recordOf(job: JobId): Promise<DeliveryRecord | "damaged" | undefined> {
     try {
-      return await this.#deps.spool.deliveryOf(job);
+      return await this.#deps.spool.deliveryOf(firstPartOf(job));
     } catch (error) {
       if (!isFault(error, "data-damaged")) throw error;
       this.#deps.log.error("a delivery record is damaged; what was sent is not known", { error, job });
@@ -176,7 +164,7 @@ export class Recovery {
   async #settle(reservation: Reservation, record: DeliveryRecord): Promise<void> {
     const evidence = await this.#fetchEvidence(reservation, record);
     if (!evidence) return;
-    const finalEvidence = withStoppedBy(evidence, this.#stops.get(reservation.id)?.by);
+    const finalEvidence = withStop(evidence, this.#stops.get(reservation.id)?.first);
     this.#finishStop(
       reservation.id,
       await this.#deps.releases.settle(reservation.job, reservation, finalEvidence),
@@ -187,14 +175,16 @@ export class Recovery {
    * Asks the printer what it printed of an interrupted job; undefined while it is unreachable and may still
    * respond.
    */
-  async #fetchEvidence(
-    reservation: Reservation,
-    { handle, uri }: DeliveryRecord,
-  ): Promise<Evidence | undefined> {
+  async #fetchEvidence(reservation: Reservation, record: DeliveryRecord): Promise<Evidence | undefined> {
     const { clock, log, recall } = this.#deps;
     const since = this.#silentSince.get(reservation.id) ?? clock.monotonic();
     try {
-      const evidence = await recall(reservation, handle, uri, this.#stopOf(reservation.id).signal.signal);
+      const evidence = await recallBatch(
+        recall,
+        reservation,
+        record,
+        this.#stopOf(reservation.id).signal.signal,
+      );
       this.#silentSince.delete(reservation.id);
       return evidence;
     } catch (error) {
@@ -208,7 +198,13 @@ export class Recovery {
         return undefined;
       }
       this.#silentSince.delete(reservation.id);
-      return { source: "quote", final: "unknown", sent: true, reasons: ["printer-silent"] };
+      return {
+        source: "quote",
+        final: "unknown",
+        sent: true,
+        reasons: ["printer-silent"],
+        ...defined({ firstBatch: record.firstBatch }),
+      };
     }
   }
 }

@@ -3,7 +3,9 @@
 // (`Evidence`). The policy is in `daemon/printing/jobs/stopped-print-policy.ts`, the drivers in
 // `daemon/printing/printers/drivers/`.
 
-import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
+import { defined } from "../../domain/defined.ts";
+import type { JobId, PrinterName } from "../../domain/ids.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import type { Job } from "../../domain/job.ts";
 import { type Evidence, judgeEvidence } from "../../domain/page-count-evidence.ts";
 import type { Reservation } from "../../domain/reservation.ts";
@@ -17,6 +19,7 @@ import type {
   Progress,
 } from "../printers/drivers/driver-interface.ts";
 import { createPrinterQueues } from "../printers/per-printer-scheduler.ts";
+import type { DeliveryRecord } from "./batches.ts";
 import type { CoverSheets } from "./cover-sheet.ts";
 import {
   applyProgress,
@@ -41,7 +44,7 @@ export interface DeliveryDeps {
    * is durable when it resolves.
    */
   readonly record: {
-    sending(job: JobId, record: { readonly reservation: ReservationId; readonly uri: string }): Promise<void>;
+    sending(job: JobId, record: DeliveryRecord & { readonly uri: string }): Promise<void>;
     handle(job: JobId, handle: string): Promise<void>;
   };
   /** Called with a printer's progress on its current job, and with undefined when that job ends. */
@@ -124,11 +127,13 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
         begun();
         const uri = deps.addressOf(printer);
         const device = deviceFor(printer, uri);
-        await deps.cover?.print(job.id, device, printer, observer.signal);
-        await record.sending(job.id, { reservation: reservation.id, uri });
+        const { firstBatch } = order;
+        const file = firstPartOf(job.id);
+        if (!firstBatch) await deps.cover?.print(job.id, device, printer, observer.signal);
+        await record.sending(file, { reservation: reservation.id, uri, ...defined({ firstBatch }) });
         const guard = { pulled: false, over: false };
         const guarded = { ...order, document: () => trackDocumentReads(order, guard) };
-        const started = (handle: string): Promise<void> => record.handle(job.id, handle);
+        const started = (handle: string): Promise<void> => record.handle(file, handle);
         const run: DriverCall = (watcher) =>
           device.print(guarded, { ...watcher, started }).catch((error: unknown) => {
             if (!guard.pulled) throw error;
@@ -220,10 +225,12 @@ async function* trackDocumentReads(
   }
 }
 
-const withReasons = (evidence: Evidence, reasons: readonly string[]): Evidence =>
-  evidence.final === "completed" || reasons.length === 0
-    ? evidence
-    : { ...evidence, reasons: [...new Set([...reasons, ...(evidence.reasons ?? [])])] };
+/** Adds that the printer stood still at the end, and why. `stopReasons` is undefined if it was working. */
+function withStandstill(evidence: Evidence, stopReasons: readonly string[] | undefined): Evidence {
+  if (evidence.final === "completed" || !stopReasons) return evidence;
+  const reasons = [...new Set([...stopReasons, ...(evidence.reasons ?? [])])];
+  return { ...evidence, interrupted: true, ...(reasons.length > 0 ? { reasons } : {}) };
+}
 
 type DriverCall = (watcher: Pick<JobWatcher, "progress" | "signal">) => Promise<Evidence>;
 
@@ -278,10 +285,10 @@ async function supervise(
    * The reasons why the printer had stopped before the job was canceled. They are kept here because
    * afterwards the printer reports only the cancellation.
    */
-  let stopReasons: readonly string[] = [];
+  let stopReasons: readonly string[] | undefined;
   const progress = (now: Progress): void => {
     if (ended.signal.aborted) return;
-    if (!stop.signal.aborted) stopReasons = now.state === "stopped" ? (now.reasons ?? []) : [];
+    if (!stop.signal.aborted) stopReasons = now.state === "stopped" ? (now.reasons ?? []) : undefined;
     watch = applyProgress(watch, now, clock.monotonic());
     latest = now;
     observer.progress(watch.offered ? { ...now, mayStop: true } : now);
@@ -296,7 +303,7 @@ async function supervise(
   try {
     step();
     if (observer.signal.aborted) cancel("stopped-by-person");
-    return withReasons(await Promise.race([run({ progress, signal: stop.signal }), hanging]), stopReasons);
+    return withStandstill(await Promise.race([run({ progress, signal: stop.signal }), hanging]), stopReasons);
   } finally {
     ended.abort();
     stopTimer();

@@ -4,6 +4,7 @@
 // print a document.
 import type { Accounting } from "../../accounting.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import { isHeld, type Job } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal } from "../../domain/refusal.ts";
@@ -79,7 +80,8 @@ export class DocumentReplicas {
 
   #needsReplica(job: Job): boolean {
     const { box, accounting, spool } = this.#deps;
-    if (job.spoolBox !== box || !isHeld(job) || !job.document?.facts || !spool.has(job.id)) return false;
+    if (job.spoolBox !== box || !isHeld(job) || !job.document?.facts || !spool.has(firstPartOf(job.id)))
+      return false;
     if (job.copy !== undefined && accounting.query({ name: "box", id: job.copy })?.removed === undefined)
       return false;
     return accounting.query({ name: "queue", queue: job.queue })?.mode === "pull";
@@ -131,7 +133,7 @@ export class DocumentReplicas {
     if (job?.spoolBox !== from || !isHeld(job)) return;
     if (spool.usage().bytes + (job.document?.bytes ?? 0) > mostBytes)
       return log.warn("no room for a second copy", { job: id, from });
-    if (!spool.has(id)) await documents.take(job, from, { copy: "1" }, this.#stop.signal);
+    if (!spool.has(firstPartOf(id))) await documents.take(job, from, { copy: "1" }, this.#stop.signal);
     const result = await accounting.execute({ name: "keep-copy", job: id, by: this.#actor });
     if (isRefusal(result))
       log.info("a second copy is not needed any more", { job: id, refused: result.refused });

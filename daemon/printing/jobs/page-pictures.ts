@@ -1,4 +1,5 @@
 // Renders single pages of waiting PDFs, so that their owners can see which to print. Nothing is stored.
+import { firstPartOf } from "../../domain/job-parts.ts";
 import type { Job } from "../../domain/job.ts";
 import { createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import type { Clock } from "../../runtime/clock.ts";
@@ -24,8 +25,12 @@ export function createPagePictures(spool: Spool, inspection: Inspection, clock: 
     patienceMs: 0,
   });
   const canRender = ({ id, document }: Job): boolean =>
-    document?.format === "application/pdf" && document.bytes <= maxDocumentBytes && spool.pictures.has(id);
+    document?.format === "application/pdf" &&
+    document.bytes <= maxDocumentBytes &&
+    spool.pictures.has(firstPartOf(id));
   const renderNow = async (job: Job, page: number) =>
-    canRender(job) ? inspection.picture(() => spool.read(job.id), job.document?.bytes ?? 0, page) : undefined;
+    canRender(job)
+      ? inspection.picture(() => spool.read(firstPartOf(job.id)), job.document?.bytes ?? 0, page)
+      : undefined;
   return { canRender, render: (job, page, signal) => queue.run(() => renderNow(job, page), { signal }) };
 }

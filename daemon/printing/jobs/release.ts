@@ -1,28 +1,31 @@
-// Prints a released job, from reserving the credit to settling the charge. Three things are guaranteed. The
-// credit reservation is committed before anything prints. A record that the job is being sent (the delivery
-// record) is on disk before the first byte is sent. The reservation made at the start is the one that is
-// settled, whatever happens in between.
-import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
 import { expectedPagesOf } from "../../domain/final-charge.ts";
 import type { BoxId, CommandId, JobId, PrinterName } from "../../domain/ids.ts";
+import { firstPartOf, isFirstPart } from "../../domain/job-parts.ts";
 import { isHeld, type Job, type JobDocument } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
-import { canceledByUserReason, type Evidence, withStoppedBy } from "../../domain/page-count-evidence.ts";
-import { afterRequest, isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
+import {
+  canceledByUserReason,
+  type Evidence,
+  type Stop,
+  withStop,
+} from "../../domain/page-count-evidence.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Reservation, ReservationAnswer } from "../../domain/reservation.ts";
-import type { Clock } from "../../runtime/clock.ts";
 import { longWorkPause } from "../../runtime/event-loop.ts";
 import { isFault } from "../../runtime/faults.ts";
-import type { Log } from "../../runtime/log.ts";
 import type { SettlementAnswer } from "../../state/decide/settle.ts";
 import { withDamageReport } from "../documents/document-stream.ts";
 import type { PrintOrder, Progress } from "../printers/drivers/driver-interface.ts";
 import { withoutDomain } from "../printers/drivers/printer-text.ts";
-import { type ApprovalRequest, requestApproval } from "./approval-request.ts";
+import type { ApprovalRequest } from "./approval-request.ts";
+import { batchReferenceOf, printBatches } from "./batches.ts";
 import { DocumentOrder } from "./document-order.ts";
+import { handleRefusal } from "./refused-release.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
+import { type SettlementDeps, Settlements } from "./settlements.ts";
 
 export interface ReleaseRequest {
   readonly job: JobId;
@@ -61,9 +64,9 @@ export interface RunningRelease {
   leave(): void;
   /**
    * Asks the printer to stop; the pages already printed are settled. `actor` defaults to whoever released the
-   * job.
+   * job. With `keepsRest`, the rest waits even if the printer was working.
    */
-  stop(actor?: Actor): void;
+  stop(actor?: Actor, keepsRest?: boolean): void;
   /**
    * Withdraws the job if it is still waiting for its printer, so that the box can try another printer. Does
    * nothing once the job has stopped waiting.
@@ -87,8 +90,7 @@ export interface ReleaseSpool {
   clearDelivery(id: JobId): Promise<void>;
 }
 
-export interface ReleaseDeps {
-  readonly accounting: Pick<Accounting, "execute" | "query">;
+export interface ReleaseDeps extends SettlementDeps {
   readonly spool: ReleaseSpool;
   readonly deliver: Deliver;
   /** Says whether the job still needs a PIN or password at this box. */
@@ -102,34 +104,8 @@ export interface ReleaseDeps {
   readonly isLeaving?: (job: JobId) => boolean;
   /** Fetches documents from other boxes; omitted if this box is not in a cluster. */
   readonly documents?: Pick<RemoteDocuments, "bring" | "leave">;
-  readonly clock: Clock;
-  readonly log: Log;
   readonly box: BoxId;
 }
-
-/**
- * Refusals that are not recorded in the user's history, because the user can resolve them by refreshing or by
- * typing a PIN or password.
- */
-const transientRefusals: ReadonlySet<RefusalCode> = new Set([
-  "job-not-found",
-  "job-not-possible",
-  "job-password-wait",
-  "price-changed",
-  "strength-too-low",
-  "upgrade-under-way",
-]);
-/**
- * The longest time that the response to a refused release waits for the refusal to be written to the user's
- * history.
- */
-const recordTimeoutMs = 1_000;
-
-/**
- * Delay between attempts to commit a job's final charge. Meanwhile the printer's report is kept in memory,
- * and the delivery record stays on disk.
- */
-const settleRetryMs = 1_000;
 
 /**
  * Starts the prints of released jobs at this box, at most one at a time for each job. It follows each print
@@ -137,6 +113,7 @@ const settleRetryMs = 1_000;
  */
 export class Releases {
   readonly #deps: ReleaseDeps;
+  /** By the id of the job's first part, like the locks: all parts use the same files of the spool. */
   readonly #running = new Map<JobId, RunningRelease>();
   /**
    * One lock per job, so that two terminals cannot release the same job. The lock is held while credit is
@@ -145,14 +122,17 @@ export class Releases {
   readonly #jobLocks = new Map<JobId, Promise<void>>();
   readonly #settling = new Set<Promise<unknown>>();
   readonly #order = new DocumentOrder();
+  readonly #settlements: Settlements;
   #stopped = false;
 
   constructor(deps: ReleaseDeps) {
     this.#deps = deps;
+    this.#settlements = new Settlements(deps);
   }
 
   running(job: JobId): RunningRelease | undefined {
-    return this.#running.get(job);
+    const running = this.#running.get(firstPartOf(job));
+    return running?.job.id === job ? running : undefined;
   }
 
   /**
@@ -160,7 +140,7 @@ export class Releases {
    * job is left to crash recovery.
    */
   knows(job: JobId): boolean {
-    return this.#running.has(job) || this.#jobLocks.has(job);
+    return this.#running.has(firstPartOf(job)) || this.#jobLocks.has(firstPartOf(job));
   }
 
   /**
@@ -183,7 +163,8 @@ export class Releases {
     // If another request is releasing this job, wait for it instead of failing. It may be the box's own
     // automatic release, which can be refused in cases where a user's release succeeds.
     return this.#withJobLock(id, async () => {
-      if (this.#stopped || this.#running.has(id)) return refuse("job-not-possible");
+      if (!isFirstPart(id)) await this.#waitForCleanup(id);
+      if (this.#stopped || this.#running.has(firstPartOf(id))) return refuse("job-not-possible");
       const reserved = await this.#reserve(request);
       if (isRefusal(reserved)) return reserved;
       const job = this.#deps.accounting.query({ name: "job", id });
@@ -228,13 +209,14 @@ export class Releases {
    * sent).
    */
   async #waitForCleanup(id: JobId): Promise<void> {
-    const running = this.#running.get(id);
-    if (!running || running.reservation.id === this.#deps.accounting.query({ name: "job", id })?.reservation)
-      return;
+    const running = this.#running.get(firstPartOf(id));
+    const job = running && this.#deps.accounting.query({ name: "job", id: running.job.id });
+    if (!running || running.reservation.id === job?.reservation) return;
     await running.done.catch(() => undefined);
   }
 
-  async #withJobLock<T>(job: JobId, action: () => Promise<T>): Promise<T> {
+  async #withJobLock<T>(part: JobId, action: () => Promise<T>): Promise<T> {
+    const job = firstPartOf(part);
     while (this.#jobLocks.has(job)) await this.#jobLocks.get(job);
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#jobLocks.set(job, promise);
@@ -267,56 +249,28 @@ export class Releases {
     return isRefusal(reserved) ? this.refused(request, reserved) : reserved;
   }
 
-  /**
-   * Acts on a refused release: asks for the approval that it needs, and records the refusal in the owner's
-   * history. Returns the refusal as it stands afterwards. Never rejects.
-   */
-  async refused(request: ApprovalRequest, found: Refusal): Promise<Refusal> {
-    const { accounting, log } = this.#deps;
-    const refusal =
-      found.refused === "rule-approval-needed"
-        ? await requestApproval(accounting, request).then(
-            (refused) => refused ?? afterRequest(found),
-            (error: unknown) => {
-              log.warn("an approval was not requested", { error, job: request.job });
-              return found;
-            },
-          )
-        : found;
-    await this.#recordRefusal(request, refusal);
-    return refusal;
-  }
-
-  async #recordRefusal({ job, printer, by }: ApprovalRequest, refusal: Refusal): Promise<void> {
-    const { accounting, clock, log } = this.#deps;
-    // A job that nobody stands at is left waiting by a price that a cut has raised, so its owner must learn why.
-    const waitsForYes = by.kind === "box" && refusal.with?.["cutOff"] !== undefined;
-    if (transientRefusals.has(refusal.refused) && !waitsForYes) return;
-    const recorded = accounting
-      .execute({ name: "record-refusal", job, printer, refusal, by })
-      .catch((error: unknown) =>
-        log.warn("a refusal was not recorded", { error, job, refused: refusal.refused }),
-      );
-    await Promise.race([recorded, clock.sleep(recordTimeoutMs)]);
+  /** Acts on a release that was refused before it got here. Never rejects. */
+  refused(request: ApprovalRequest, found: Refusal): Promise<Refusal> {
+    return handleRefusal(this.#deps, request, found);
   }
 
   #start(job: Job, reservation: Reservation): RunningRelease {
     const listeners = new Set<(progress: Progress) => void>();
     const stop = new AbortController();
     const left = new AbortController();
-    let stopper: Actor | undefined;
+    let firstStop: Stop | undefined;
     let latest: Progress = { state: "sending" };
     const progress = (update: Progress): void => {
-      latest = update;
-      for (const listener of listeners) listener(update);
+      latest = update.state === "stopped" && reservation.resumable ? { ...update, resumable: true } : update;
+      for (const listener of listeners) listener(latest);
     };
     const done = this.#print(
       job,
       reservation,
       { progress, signal: stop.signal, left: left.signal },
-      () => stopper,
+      () => firstStop,
     ).finally(() => {
-      if (this.#running.get(job.id) === running) this.#running.delete(job.id);
+      if (this.running(job.id) === running) this.#running.delete(firstPartOf(job.id));
       this.#settling.delete(done);
     });
     const running: RunningRelease = {
@@ -329,8 +283,8 @@ export class Releases {
         return () => listeners.delete(listener);
       },
       leave: () => left.abort(),
-      stop: (actor = reservation.by) => {
-        stopper ??= actor;
+      stop: (by = reservation.by, keepsRest = false) => {
+        firstStop ??= { by, keepsRest };
         stop.abort();
       },
       withdraw: () => {
@@ -338,7 +292,7 @@ export class Releases {
       },
     };
     this.#order.add(job, done);
-    this.#running.set(job.id, running);
+    this.#running.set(firstPartOf(job.id), running);
     this.#settling.add(done);
     done.catch((error: unknown) => this.#deps.log.error("release left to recovery", { error, job: job.id }));
     return running;
@@ -348,34 +302,31 @@ export class Releases {
     job: Job,
     reservation: Reservation,
     controls: Parameters<Deliver>[3],
-    stopper: () => Actor | undefined,
+    stopOf: () => Stop | undefined,
   ): Promise<SettlementAnswer> {
-    let evidence: Evidence;
     let isDamaged = false;
     const document = withDamageReport(
-      () => this.#deps.spool.read(job.id),
+      () => this.#deps.spool.read(firstPartOf(job.id)),
       () => (isDamaged = true),
     );
-    try {
-      await this.#deps.documents?.bring(job, reservation, controls.signal);
-      if (job.partOf !== undefined) await this.#order.waitForEarlier(job, controls.signal);
-      evidence = await this.#deps.deliver(
-        this.#orderFor(job, reservation, document),
-        job,
-        reservation,
-        controls,
-      );
-    } catch (error) {
-      // Delivery throws only if nothing was sent (delivery.ts), so nothing can have printed.
-      this.#deps.log.warn("nothing sent", { error, job: job.id, printer: reservation.printer });
-      evidence = {
-        source: "quote",
-        final: "aborted",
-        sent: false,
-        reasons: [stopper() ? canceledByUserReason : failureReasonOf(error)],
-      };
-    }
-    const settled = await this.#settle(job.id, reservation, withStoppedBy(evidence, stopper()));
+    const evidence = await printBatches(
+      reservation,
+      controls.progress,
+      async (batch, progress, firstBatch) => {
+        try {
+          if (!firstBatch) await this.#deps.documents?.bring(job, reservation, controls.signal);
+          if (job.partOf !== undefined) await this.#order.waitForEarlier(job, controls.signal);
+          const order = this.#orderFor(job, batch, document, firstBatch);
+          return await this.#deps.deliver(order, job, batch, { ...controls, progress });
+        } catch (error) {
+          // Delivery throws only if nothing was sent (delivery.ts), so nothing can have printed.
+          this.#deps.log.warn("nothing sent", { error, job: job.id, printer: reservation.printer });
+          const reason = stopOf() ? canceledByUserReason : failureReasonOf(error);
+          return { source: "quote", final: "aborted", sent: false, reasons: [reason] };
+        }
+      },
+    );
+    const settled = await this.#settlements.settle(job.id, reservation, withStop(evidence, stopOf()));
     if (isDamaged && settled.heldAgain && job.document) await this.#markDamaged(job.id, job.document);
     return settled;
   }
@@ -384,12 +335,14 @@ export class Releases {
     job: Job,
     reservation: Reservation,
     document: () => AsyncIterable<Uint8Array>,
+    firstBatch: Evidence | undefined,
   ): Parameters<Deliver>[0] {
     const { ticket } = reservation;
     const { user, named } = job.sender;
     const owner = user && this.#deps.accounting.query({ name: "user", id: user });
     return {
-      reference: reservation.id,
+      reference: batchReferenceOf(reservation.id, firstBatch),
+      ...defined({ firstBatch }),
       title: job.title,
       user: owner?.login ?? withoutDomain(named),
       format: job.document?.format ?? "application/octet-stream",
@@ -416,66 +369,8 @@ export class Releases {
    * the note on disk that the job was being sent (the delivery record). Without the lock, it could remove the
    * record of a new attempt to print the job.
    */
-  settle(
-    job: JobId,
-    reservation: Pick<Reservation, "id" | "by">,
-    evidence: Evidence,
-  ): Promise<SettlementAnswer> {
-    return this.#withJobLock(job, () => this.#settle(job, reservation, evidence));
-  }
-
-  /**
-   * Commits the charge for a print attempt, retrying until the store responds, and cleans up what the attempt
-   * left in the spool.
-   */
-  async #settle(
-    job: JobId,
-    reservation: Pick<Reservation, "id" | "by">,
-    evidence: Evidence,
-  ): Promise<SettlementAnswer> {
-    const settled = await this.#commitSettlement(reservation, evidence);
-    await this.#removeForeignDocument(job);
-    // If the job is held again, clear its delivery record, so that it does not look half sent. An ended job's
-    // record is deleted with its spool file anyway. If clearing fails, the stale record is harmless and the
-    // next attempt replaces it.
-    if (settled.heldAgain)
-      await this.#deps.spool
-        .clearDelivery(job)
-        .catch((error: unknown) => this.#deps.log.warn("delivery record not cleared", { error, job }));
-    return settled;
-  }
-
-  /** Destroys the local copy of another box's document. If that fails, the next start destroys it. */
-  async #removeForeignDocument(id: JobId): Promise<void> {
-    const { documents, accounting, log } = this.#deps;
-    const job =
-      documents &&
-      (accounting.query({ name: "job", id }) ?? accounting.query({ name: "ended-job", id })?.job);
-    if (job)
-      await documents
-        .leave(job)
-        .catch((error: unknown) => log.warn("a copy of a document was not destroyed", { error, job: id }));
-  }
-
-  async #commitSettlement(
-    reservation: Pick<Reservation, "id" | "by">,
-    evidence: Evidence,
-  ): Promise<SettlementAnswer> {
-    for (;;) {
-      try {
-        const settled = await this.#deps.accounting.execute({
-          name: "settle",
-          reservation: reservation.id,
-          evidence,
-          by: reservation.by,
-        });
-        if (isRefusal(settled)) throw new ReservationClosed(settled);
-        return settled;
-      } catch (error) {
-        if (!isFault(error) || error.retry === "never" || this.#stopped) throw error;
-        await this.#deps.clock.sleep(settleRetryMs);
-      }
-    }
+  settle(job: JobId, reservation: Reservation, evidence: Evidence): Promise<SettlementAnswer> {
+    return this.#withJobLock(job, () => this.#settlements.settle(job, reservation, evidence));
   }
 
   /** Resolves when every running release has been settled. */
@@ -486,17 +381,8 @@ export class Releases {
   /** Refuses new releases. Running ones are left to their printers and, after a restart, to recovery. */
   close(): void {
     this.#stopped = true;
+    this.#settlements.close();
   }
 }
 
 const failureReasonOf = (error: unknown): string => (isFault(error) ? (error.trouble ?? error.code) : "bug");
-
-/** Thrown when the reservation was already settled or voided; the ledger has the outcome. */
-export class ReservationClosed extends Error {
-  override readonly name = "AlreadyOver";
-  readonly refusal: Refusal;
-  constructor(refusal: Refusal) {
-    super(refusal.refused);
-    this.refusal = refusal;
-  }
-}

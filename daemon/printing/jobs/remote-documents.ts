@@ -6,6 +6,7 @@ import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import type { Job } from "../../domain/job.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { isJournalled, type Reservation } from "../../domain/reservation.ts";
@@ -162,8 +163,8 @@ export class RemoteDocuments {
     if (!this.isGuest(job)) return;
     const { spool, box, log } = this.#deps;
     // wait, because a replica of this document may be arriving right now
-    await this.#transfers.get(job.id)?.catch(() => undefined);
-    const hasReplica = job.copy === box && spool.has(job.id);
+    await this.#transfers.get(firstPartOf(job.id))?.catch(() => undefined);
+    const hasReplica = job.copy === box && spool.has(firstPartOf(job.id));
     // released while this box was cut off from the cluster, so print the replica without asking
     if (hasReplica && isJournalled(reservation)) return;
     const purpose = { reservation: reservation.id };
@@ -196,16 +197,16 @@ export class RemoteDocuments {
    */
   async take(job: Job, from: BoxId, purpose: Purpose, signal: AbortSignal): Promise<void> {
     const transfer = this.#download(job, from, purpose, signal);
-    this.#transfers.set(job.id, transfer);
-    await transfer.finally(() => this.#transfers.delete(job.id));
+    this.#transfers.set(firstPartOf(job.id), transfer);
+    await transfer.finally(() => this.#transfers.delete(firstPartOf(job.id)));
   }
 
   async #download(job: Job, from: BoxId, purpose: Purpose, signal: AbortSignal): Promise<void> {
     const { spool, log } = this.#deps;
     const { document } = job;
     if (!document) throw elsewhereFault("the document is not known yet");
-    await spool.destroy(job.id); // left from a failed attempt
-    const file = await spool.create(job, document.bytes);
+    await spool.destroy(firstPartOf(job.id)); // left from a failed attempt
+    const file = await spool.create({ ...job, id: firstPartOf(job.id) }, document.bytes);
     if (isRefusal(file)) throw elsewhereFault(`there is no room for it here: ${file.refused}`);
     try {
       for await (const chunk of this.#streamWithResume(job, from, purpose, signal)) {
@@ -220,7 +221,7 @@ export class RemoteDocuments {
       }
     } catch (error) {
       await file.abort().catch(() => undefined);
-      await spool.destroy(job.id);
+      await spool.destroy(firstPartOf(job.id));
       throw isFault(error) ? error : elsewhereFault(errorMessage(error), error);
     }
   }
@@ -229,7 +230,7 @@ export class RemoteDocuments {
    * Removes another box's document after printing, unless it is a replica, which stays until its job ends.
    */
   async leave(job: Pick<Job, "id" | "spoolBox" | "copy">): Promise<void> {
-    if (this.isGuest(job) && job.copy !== this.#deps.box) await this.#deps.spool.destroy(job.id);
+    if (this.isGuest(job) && job.copy !== this.#deps.box) await this.#deps.spool.destroy(firstPartOf(job.id));
   }
 
   async *#streamWithResume(
@@ -275,8 +276,9 @@ export class RemoteDocuments {
     const job = await this.#waitForReservation(node, id, reservation);
     if (!job)
       return errorResponse(403, "not-reserved", "the ledger does not say that this box releases that job");
-    if (!spool.has(id)) return errorResponse(404, "no-document", "this box does not have that document");
-    const before = spool.handed.of(id);
+    if (!spool.has(firstPartOf(id)))
+      return errorResponse(404, "no-document", "this box does not have that document");
+    const before = spool.handed.of(firstPartOf(id));
     const isOpen =
       before !== undefined &&
       before.reservation !== reservation &&
@@ -289,7 +291,8 @@ export class RemoteDocuments {
       );
     if (this.#serving >= maxConcurrentTransfers)
       return errorResponse(429, "busy", "this box gives too many documents at once");
-    if (before?.reservation !== reservation) await spool.handed.give(id, { to: node, reservation });
+    if (before?.reservation !== reservation)
+      await spool.handed.give(firstPartOf(id), { to: node, reservation });
     return {
       headers: { "content-type": "application/octet-stream" },
       body: this.#readFrom(id, from, signal),
@@ -301,7 +304,7 @@ export class RemoteDocuments {
    * hand-over is recorded, because this box may still print the document.
    */
   async #serveReplica(node: BoxId, { job: id, from }: { job: JobId; from: number }, signal: AbortSignal) {
-    if (this.offered.get(id) !== node || !this.#deps.spool.has(id))
+    if (this.offered.get(id) !== node || !this.#deps.spool.has(firstPartOf(id)))
       return errorResponse(403, "not-offered", "this box did not ask for a copy of that document to be kept");
     if (this.#serving >= maxConcurrentTransfers)
       return errorResponse(429, "busy", "this box gives too many documents at once");
@@ -315,7 +318,7 @@ export class RemoteDocuments {
     this.#serving++;
     try {
       let at = 0;
-      for await (const chunk of this.#deps.spool.read(id)) {
+      for await (const chunk of this.#deps.spool.read(firstPartOf(id))) {
         if (signal.aborted) return;
         const skipped = Math.min(chunk.length, Math.max(0, from - at));
         at += chunk.length;

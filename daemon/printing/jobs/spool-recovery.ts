@@ -2,6 +2,7 @@
 import type { Accounting } from "../../accounting.ts";
 import type { Books } from "../../books/index.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import { runEvery } from "../../runtime/periodic-tasks.ts";
@@ -9,6 +10,7 @@ import type { Shutdown } from "../../runtime/shutdown.ts";
 import { sweepScratch } from "../documents/convert/encrypted-temp-file.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { Intake, LeftoverState } from "./intake.ts";
+import { findLivePart } from "./live-part.ts";
 import type { RemoteDocuments } from "./remote-documents.ts";
 
 interface SpoolRecoveryDeps {
@@ -74,7 +76,7 @@ export async function recoverSpool(
  */
 async function destroyForeignDocuments({ accounting, box }: SpoolRecoveryDeps, spool: Spool): Promise<void> {
   for (const id of await spool.ids()) {
-    if (accounting.query({ name: "job", id })?.copy === box) continue;
+    if (findLivePart(accounting, id)?.copy === box) continue;
     const found = await spool.header(id).catch(() => undefined);
     if (found && found.job.spoolBox !== box && (await spool.deliveryOf(id)) === undefined)
       await spool.destroy(id);
@@ -106,10 +108,14 @@ export function findHighestJobNumber({ accounting, books, box }: SpoolRecoveryDe
  * the ledger, and the ledger.
  */
 function findLeftoverState({ accounting, books, box }: SpoolRecoveryDeps, id: JobId): LeftoverState {
-  if (accounting.query({ name: "job", id })) return "live";
+  if (findLivePart(accounting, id)) return "live";
   // The job ended at another box, but this box has not yet settled the charge for its own attempt to print
   // it.
-  if (accounting.query({ name: "reservations" }).some(({ job, settler }) => job === id && settler === box))
+  if (
+    accounting
+      .query({ name: "reservations" })
+      .some(({ job, settler }) => firstPartOf(job) === id && settler === box)
+  )
     return "live";
   const isInOutbox = accounting
     .rows(Number.POSITIVE_INFINITY)

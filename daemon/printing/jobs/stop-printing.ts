@@ -1,7 +1,8 @@
 // Stops a job that is being printed, whichever box is printing it. As usual, the printed pages are charged
 // and the rest is refunded. The result includes that final charge, unless the printer has not reported yet.
 import type { Accounting } from "../../accounting.ts";
-import type { BoxId, JobId } from "../../domain/ids.ts";
+import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
+import { restIdOf } from "../../domain/job-parts.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { displayName } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -9,6 +10,7 @@ import type { Reservation } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { SettlementAnswer, StopResult } from "../../state/decide/settle.ts";
+import type { PrinterCondition } from "../printers/printer-monitor.ts";
 import type { Recovery } from "./crash-recovery.ts";
 import type { Releases } from "./release.ts";
 import { type DocumentPeers, readBodyText } from "./remote-documents.ts";
@@ -17,16 +19,21 @@ export interface StopRequest {
   readonly job: JobId;
   readonly by: Actor;
   /**
-   * If set, and the job is stopped before anything printed, the job is deleted with this reason instead of
-   * being held again.
+   * If set, the job or its rest is deleted with this reason instead of being held.
    */
   readonly delete?: string;
+  /**
+   * Set if the job is to be finished at another printer. With `if-stalled`, a job whose printer works is left
+   * to print.
+   */
+  readonly elsewhere?: "anyway" | "if-stalled";
 }
 
 export interface StopsDeps {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly releases: Pick<Releases, "running">;
   readonly recovery: Pick<Recovery, "stop">;
+  readonly monitor: { condition(printer: PrinterName): Pick<PrinterCondition, "state"> };
   /** The connection to other boxes; omitted if this box is not in a cluster. */
   readonly peers?: DocumentPeers;
   readonly clock: Pick<Clock, "sleep" | "timeout">;
@@ -80,11 +87,14 @@ export class Stops {
     return reservation && accounting.query({ name: "reservation", id: reservation });
   }
 
-  async #stopLocally(request: StopRequest, { id, printer }: Reservation): Promise<StopResult> {
+  async #stopLocally(request: StopRequest, { id, printer }: Reservation): Promise<StopResult | Refusal> {
     const { releases, recovery, clock, log } = this.#deps;
+    if (request.elsewhere === "if-stalled" && !this.#isStalled(request.job, printer))
+      return refuse("job-not-possible");
+    const keepsRest = request.elsewhere !== undefined;
     const running = releases.running(request.job);
-    running?.stop(request.by);
-    const finished = (running ? running.done : recovery.stop(id, request.by)).then((settled) =>
+    running?.stop(request.by, keepsRest);
+    const finished = (running ? running.done : recovery.stop(id, request.by, keepsRest)).then((settled) =>
       this.#finishStop(request, settled),
     );
     const outcome = finished.catch((error: unknown) => {
@@ -94,13 +104,30 @@ export class Stops {
     return { printer, ...(await Promise.race([outcome, clock.sleep(stopTimeoutMs).then(() => ({}))])) };
   }
 
+  /** Says whether the job has stopped, or waits behind one that has. */
+  #isStalled(job: JobId, printer: PrinterName): boolean {
+    const { releases, monitor } = this.#deps;
+    let isStalled = monitor.condition(printer).state === "stopped";
+    const unfollow = releases.running(job)?.follow(({ state }) => {
+      if (state !== "waiting") isStalled = state === "stopped";
+    });
+    unfollow?.();
+    return isStalled;
+  }
+
   async #finishStop(
     { job, by, delete: reason }: StopRequest,
     settled: SettlementAnswer,
   ): Promise<Pick<StopResult, "settled" | "deleted">> {
-    if (reason === undefined || !settled.heldAgain) return { settled };
-    const canceled = await this.#deps.accounting.execute({ name: "cancel-job", job, reason, by });
-    return isRefusal(canceled) ? { settled } : { settled, deleted: true };
+    const { rest, ...withoutRest } = settled;
+    if (reason === undefined || !(settled.heldAgain || rest)) return { settled };
+    const canceled = await this.#deps.accounting.execute({
+      name: "cancel-job",
+      job: rest ? restIdOf(job) : job,
+      reason,
+      by,
+    });
+    return isRefusal(canceled) ? { settled } : { settled: withoutRest, deleted: true };
   }
 
   /**

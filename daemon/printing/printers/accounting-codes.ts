@@ -3,7 +3,7 @@
 // prints and cover sheets always use the printer's own code.
 import type { Accounting } from "../../accounting.ts";
 import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
-import type { PrinterName, ReservationId } from "../../domain/ids.ts";
+import { jobOfCharge, type PrinterName, type ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Capabilities } from "../../domain/printer-capabilities.ts";
 import { displayName } from "../../domain/printing.ts";
@@ -73,7 +73,10 @@ export function findAccountingCode(
       retry: "never",
       trouble: "printer-cannot",
     });
-  const reservation = setting.payers ? accounting.query({ name: "reservation", id: reference }) : undefined;
+  // A print that is sent as several jobs has a reference for each.
+  const current = accounting.query({ name: "job", id: jobOfCharge(reference) })?.reservation;
+  const id = current && reference.startsWith(`${current}.`) ? current : reference;
+  const reservation = setting.payers ? accounting.query({ name: "reservation", id }) : undefined;
   const user = reservation && userOfReservation(reservation);
   const payer = user && accounting.query({ name: "user", id: user });
   const code = payer && copierCodeOf(deps, payer.id)?.code;

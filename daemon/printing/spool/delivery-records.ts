@@ -7,7 +7,9 @@ import { readFile, truncate, unlink } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { assert } from "../../domain/bug.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
+import type { Evidence } from "../../domain/page-count-evidence.ts";
 import { Fault } from "../../runtime/faults.ts";
+import { replaceFile } from "../../runtime/files.ts";
 import { type DirectorySync, datasync, diskFault, isMissing, withFile, writeAll } from "./disk.ts";
 
 export interface SendingRecord {
@@ -17,6 +19,8 @@ export interface SendingRecord {
    * it is queried. Absent in older records.
    */
   readonly uri?: string;
+  /** While the second batch of a job's rest is sent: what the printer reported of the first. */
+  readonly firstBatch?: Evidence;
   /** ms since 1970. */
   readonly at: number;
 }
@@ -32,7 +36,11 @@ export interface Delivery extends SendingRecord {
  * resolved. If this throws a Fault, the caller must not send anything.
  */
 export function writeSending(path: string, sending: SendingRecord, directory: DirectorySync): Promise<void> {
-  return replaceRecord(path, sending, directory, "recording a delivery");
+  if (!sending.firstBatch) return replaceRecord(path, sending, directory, "recording a delivery");
+  // Pages of this attempt have come out, so there must be no moment without a record.
+  return replaceFile(path, encodeLine(sending)).catch((error: unknown) => {
+    throw diskFault(error, "recording a delivery");
+  });
 }
 
 async function replaceRecord(

@@ -18,6 +18,7 @@ import { type CopierPanelCommands, copierPanelCommands } from "./copier-panel.ts
 import { type CopierCommands, copierCommands } from "./copier-setup.ts";
 import { type CredentialCommands, credentialCommands } from "./credentials.ts";
 import { type IncidentCommands, incidentCommands } from "./incidents.ts";
+import { type LatePageCommands, latePageCommands } from "./late-pages.ts";
 import { type SlipCommands, slipCommands } from "./slips.ts";
 import { type DeadBoxCommands, deadBoxCommands } from "./dead-boxes.ts";
 import { type HeldPaymentCommands, heldPaymentCommands } from "./held-payments.ts";
@@ -80,6 +81,7 @@ export interface AllCommands
     ReleaseCommands,
     SettlementCommands,
     JobFieldCommands,
+    LatePageCommands,
     OriginalCommands,
     DelegationCommands,
     PrinterCommands,
@@ -157,6 +159,7 @@ const commands: CommandTable<AllCommands> = {
   ...releaseCommands,
   ...settlementCommands,
   ...jobFieldCommands,
+  ...latePageCommands,
   ...originalCommands,
   ...delegationCommands,
   // Printers

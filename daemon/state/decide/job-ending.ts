@@ -1,12 +1,14 @@
 // Ends a job: deletes its record from the state and writes one permanent ledger row.
 import { defined } from "../../domain/defined.ts";
-import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/document.ts";
+import type { SizeClass } from "../../domain/document.ts";
 import type { DriverOption } from "../../domain/driver-file.ts";
 import { fitGroups } from "../../domain/group-nesting.ts";
 import { type CommandId, type JobId, type ReservationId, rowId } from "../../domain/ids.ts";
+import { isLatePages } from "../../domain/job-parts.ts";
 import { defaultDeletionReason, hasStrength, type Job } from "../../domain/job.ts";
 import type { Actor, JobReport, JobRow, Row } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
+import { countSides } from "../../domain/output-order.ts";
 import { isPool } from "../../domain/pool.ts";
 import { type PriceLine, pricesFor, quoteDocument } from "../../domain/price.ts";
 import { displayName } from "../../domain/printing.ts";
@@ -63,6 +65,7 @@ export interface Ending {
     | "review"
     | "reservation"
     | "counted"
+    | "restJob"
   >;
 }
 
@@ -192,8 +195,9 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     // Always report lost options for an automatic release, since the user saw no warning beforehand.
     const loss = by.kind === "box" && lost ? { lost: lost.join(" ") } : undefined;
     const paidBy = toPaidByFacts(view, attribution?.purse, printed.counted?.offered);
-    const facts = loss || paidBy ? { facts: { ...loss, ...paidBy } } : {};
-    const notify = wasChosen || loss ? notifyUserAlways : notifyUser;
+    const late = isLatePages(id) ? { late: 1 } : undefined;
+    const facts = loss || paidBy || late ? { facts: { ...loss, ...paidBy, ...late } } : {};
+    const notify = wasChosen || loss || late ? notifyUserAlways : notifyUser;
     // A print that cost no money has no refund, but its owner must still learn that it stopped.
     const refunded = printed.refunded ?? (paidBy && impressions < expected ? money(0) : undefined);
     if (refunded === undefined)
@@ -235,7 +239,7 @@ const toOrderValueField = (view: View, { order }: Job): Pick<JobRow, "price"> =>
 /** Number of impressions that an unprinted document would have had. */
 function toExpectedField({ document, ticket }: Job): Pick<JobRow, "expected"> {
   const facts = document?.facts;
-  return facts ? { expected: impressionsInCopy(facts, ticket) * copiesOf(facts, ticket) } : {};
+  return facts ? { expected: countSides(facts, ticket) } : {};
 }
 
 /**

@@ -37,6 +37,7 @@ import {
   toQuoteFields,
   unchangeableDocument,
 } from "./driver-passthrough.ts";
+import { planWithBatches } from "./job-rests.ts";
 import { validateTicket } from "./jobs.ts";
 import { offerPages, type PlannedOffer } from "./offered-pages.ts";
 import {
@@ -106,7 +107,7 @@ export function priceRelease(
   const prices = findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, groupsOf(view, payer));
   const request = { job, format, facts, queue, engines };
   const ways = createPrintPlanner(view, request);
-  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> => ways(ticket, at);
+  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> => planWithBatches(ways, facts, ticket, at);
   const priced = (ticket: Ticket): Quote => {
     const way = waysTo(ticket);
     return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
@@ -118,7 +119,10 @@ export function priceRelease(
     user: payer,
     printer,
     ticket: baseTicket,
-    at: { priced, can: (ticket) => mayRuleChange(queue, facts, ticket, waysTo(ticket)) },
+    at: {
+      priced,
+      can: (ticket) => keepsSheets(baseTicket, ticket) && mayRuleChange(queue, facts, ticket, waysTo(ticket)),
+    },
   });
   const usual = waysTo(ruled.ticket);
   if (usual === unchangeableDocument) return refuse("document-unchangeable");
@@ -152,6 +156,10 @@ export function priceRelease(
     ...defined({ original: way.original, payer, activity, choice }),
   });
 }
+
+/** No rule changes the sides of a rest, whose sheets must follow those that came out. */
+const keepsSheets = ({ resumeAt, sides }: Ticket, ruled: Ticket): boolean =>
+  !resumeAt || ruled.sides === sides;
 
 /** A tracked queue refuses no purse, and an order got its purse when it was accepted. */
 const purseChooserFor = ({ order }: Job, { mode }: Queue): typeof choosePurse =>

@@ -69,8 +69,14 @@ const withoutPayer = ({ payer: _payer, ...priced }: PricedJob): PricedJob => pri
 /** Returns what the user must still answer before the job prints, as the refusal that asks for it. */
 export const findOpenQuestion = (view: View, quoted: PricedJob, job: Job): Refusal | undefined =>
   job.order === undefined
-    ? (checkUserInput(quoted, job) ?? checkRequiredFields(view, quoted, job))
+    ? (checkResumePointChosen(quoted) ??
+      checkUserInput(quoted, job) ??
+      checkRequiredFields(view, quoted, job))
     : undefined;
+
+const checkResumePointChosen = ({ ticket: { resumeAt, copies } }: PricedJob): Refusal | undefined =>
+  resumeAt?.suggested &&
+  refuse("rest-page-needed", { page: resumeAt.page, ...(copies > 1 ? { copy: resumeAt.copy } : {}) });
 
 /** Refuses until the user has chosen an activity and confirmed any rule's prompt. */
 function checkUserInput({ queue, payer, activity, quote }: PricedJob, { agreed }: Job): Refusal | undefined {

@@ -25,6 +25,7 @@ import type { CommandOf, CommandTable } from "./command-table.ts";
 import { checkLockedPrintKept } from "./driver-passthrough.ts";
 import { findJobEndRow } from "./job-ending.ts";
 import { listPriceOf } from "../../domain/offered-pages.ts";
+import { toResumableField } from "./job-rests.ts";
 import type { AfterRecall } from "./offered-pages.ts";
 import { mayRelease, type PricedJob, priceAtOtherPrinter } from "./payer-and-print-checks.ts";
 import { buildAttribution } from "./quota-counts.ts";
@@ -125,6 +126,7 @@ function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp): Rese
     ticket: priced.ticket,
     facts: priced.facts,
     ...defined({ original: priced.original }),
+    ...toResumableField(view, job, priced, command.printer),
     profile: priced.profile,
     quote: withPrinterChoiceSavings(view, job, command, priced),
     holds,
@@ -156,7 +158,9 @@ function checkRequester(
     (job.order === undefined ? checkLockedPrintKept(quoted.quote, quoted.facts, by) : undefined);
   if (inputRefusal) return inputRefusal;
   const isOwner = by.kind !== "user" || (quoted.payer?.login ?? by.name) === by.name;
-  return isOwner || JSON.stringify(ticket) === JSON.stringify(job.ticket)
+  // Whoever has the first part in hand may say where its rest begins.
+  const allowed = job.ticket.resumeAt ? { ...job.ticket, resumeAt: ticket.resumeAt } : job.ticket;
+  return isOwner || JSON.stringify(ticket) === JSON.stringify(allowed)
     ? undefined
     : refuse("account-authorization-failed");
 }

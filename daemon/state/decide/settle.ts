@@ -17,6 +17,7 @@ import {
   revenueAccount,
   suspenseAccount,
 } from "../../domain/ids.ts";
+import { type RestView, toRestView } from "../../domain/job-rest.ts";
 import { type Job, waitingReasons } from "../../domain/job.ts";
 import type { JobRow, MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
@@ -39,6 +40,7 @@ import type { CommandHeader, CommandOf, CommandTable } from "./command-table.ts"
 import { recordOverrun } from "./driver-passthrough.ts";
 import { bookDueGrants } from "./grant-booking.ts";
 import { endJob, unitsOfJob } from "./job-ending.ts";
+import { holdRest } from "./job-rests.ts";
 import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { notifyUser } from "./notifications.ts";
 import { captureOrder } from "./print-room-holds.ts";
@@ -72,6 +74,8 @@ export interface SettlementAnswer {
   readonly heldAgain: boolean;
   /** State-reason keywords for why nothing was printed. */
   readonly reasons?: readonly string[];
+  /** Present if the rest of the job waits to be finished. */
+  readonly rest?: RestView;
 }
 
 export const settlementCommands: CommandTable<SettlementCommands> = {
@@ -187,12 +191,13 @@ export function bookSettlement(
   // Never retry a job that a user stopped. The user was told that the job is canceled, which must hold even
   // if the box dies before committing the cancellation.
   const mayRetry = !evidence.sent && !evidence.reasons?.includes(canceledByUserReason);
+  const rest = job && holdRest(view, job, reservation, settlement);
   if (job && none) {
     appendStop(view, job, reservation, settlement);
     holdAgain(view, job, reservation, { how: "settled", again: mayRetry });
   } else if (job) {
     endJob(view, {
-      job,
+      job: rest ? { ...job, resolved: [] } : job,
       ended: evidence.final === "completed" ? "completed" : "aborted",
       by: reservation.by,
       lines: settlement.lines,
@@ -213,7 +218,7 @@ export function bookSettlement(
         ...(reservation.quote.ruled?.watermark ? { watermarked: true } : {}),
         verified,
         reservation: reservation.id,
-        ...defined({ review, counted }),
+        ...defined({ review, counted, restJob: rest?.id }),
       },
     });
   }
@@ -225,7 +230,7 @@ export function bookSettlement(
     heldAgain: none,
     ...(settlement.offered ? { offered: true } : {}),
     ...(none && evidence.reasons?.length ? { reasons: evidence.reasons } : {}),
-    ...(review ? { review } : {}),
+    ...defined({ review, rest: rest && toRestView(rest) }),
   };
 }
 
@@ -474,6 +479,6 @@ export interface StopResult {
    * printed.
    */
   readonly settled?: SettlementAnswer;
-  /** Set if the job was deleted, because `delete` was requested and nothing had printed. */
+  /** Set if the job or its rest was deleted, because `delete` was requested. */
   readonly deleted?: true;
 }

@@ -155,7 +155,7 @@ export const labels = {
   "review.printer-lost": "The printer no longer answers. Nothing was charged. An administrator will check.",
   "review.never-confirmed":
     "The printer didn't confirm the end. Only the pages it counted were charged. An administrator will check.",
-  "review.may-come-out": "The rest may still print, free. To prevent that, turn the printer off and on.",
+  "review.may-come-out": "The rest may still print. To prevent that, turn the printer off and on.",
 
   "ticket.finishing": "Staple and holes",
   "ticket.finishing.none": "loose sheets",

@@ -158,8 +158,7 @@ export const labels: Translation<typeof english> = {
   "review.printer-lost": "L'imprimante ne répond plus. Rien n'a été débité. Un administrateur vérifiera.",
   "review.never-confirmed":
     "L'imprimante n'a pas confirmé la fin. Seules les pages comptées ont été débitées. Un administrateur vérifiera.",
-  "review.may-come-out":
-    "Le reste peut encore sortir, gratuitement. Pour l'éviter, éteignez et rallumez l'imprimante.",
+  "review.may-come-out": "Le reste peut encore sortir. Pour l'éviter, éteignez et rallumez l'imprimante.",
 
   "ticket.finishing": "Agrafe et trous",
   "ticket.finishing.none": "feuilles libres",

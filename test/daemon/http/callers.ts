@@ -300,6 +300,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "DELETE /api/v1/jobs/{job}": "mlotsJ",
   "POST /api/v1/jobs/{job}/keep": "mlotsJ",
   "POST /api/v1/jobs/{job}/stop": "mlotsJ",
+  "POST /api/v1/jobs/{job}/rest": "mlotsJ",
   "POST /api/v1/jobs/{job}/assignment": "mlotsJ",
   "PUT /api/v1/jobs/{job}/refund": "mloctsM",
   "PUT /api/v1/jobs/{job}/payer": "mloctsM",

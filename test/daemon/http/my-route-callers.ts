@@ -95,6 +95,7 @@ export const myRouteCallers = {
   "POST /api/v1/me/jobs/{job}/keep": "pm",
   "POST /api/v1/me/jobs/{job}/unlock": "pm",
   "POST /api/v1/me/jobs/{job}/stop": "pm",
+  "POST /api/v1/me/jobs/{job}/rest": "pm",
   "POST /api/v1/me/documents": "pm",
   "GET /api/v1/me/history": "pm",
   "GET /api/v1/me/statement": "pm",

@@ -250,7 +250,9 @@ test("what recovery ends is cleared up before the job is released again", async 
     by: operator,
   });
   assert.ok(!isRefusal(left));
-  const ended = releases.settle(job.id, { id: left.id, by: operator }, nothingSent);
+  const reservation = accounting.query({ name: "reservation", id: left.id });
+  assert.ok(reservation);
+  const ended = releases.settle(job.id, reservation, nothingSent);
   await clearing;
   const again = releases.releaseOnce({
     id: "http.cli.desk-3-0011" as CommandId,

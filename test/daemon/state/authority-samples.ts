@@ -32,6 +32,7 @@ import {
   printedEvidence,
   reportMail,
 } from "./school.ts";
+import { unknownReservation } from "./unconfirmed-print.ts";
 import { box } from "./world.ts";
 
 const letters = { kind: "department", name: "letters" } as const;
@@ -409,6 +410,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
   "delete-later": ["the box", { job: "j1" as JobId, ms: 10_000 }],
   reserve: ["the box", { job: "j1" as JobId, printer: hall, settler: otherBox }],
   settle: ["the box", { reservation, evidence: printedEvidence(1) }],
+  "settle-late-pages": ["the box", { reservation: unknownReservation, evidence: printedEvidence(1) }],
   void: ["the box", { reservation, job: "j1" as JobId, reason: "none" }],
   "grant-allowance": ["the box", { box: otherBox, account: `user.${amelie}` as never, wanted: money(1) }],
   "recall-allowance": ["the box", { box, account: `user.${amelie}` as never }],

@@ -39,7 +39,8 @@ import type { VoucherCommands } from "../../../daemon/state/decide/vouchers.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { closingOf } from "./budget-fixtures.ts";
 import { by, contract, debtor, j1, last, type Samples, visitor } from "./kept-fields-fixtures.ts";
-import { amelie, asAmelie, byBox, desk } from "./school.ts";
+import { amelie, asAmelie, byBox, desk, printedEvidence } from "./school.ts";
+import { settleUnconfirmed, unknownReservation } from "./unconfirmed-print.ts";
 import { box, type World } from "./world.ts";
 
 const letters = { kind: "department", name: "letters" } as const;
@@ -355,5 +356,10 @@ export const moneySamples: Samples<keyof MoneyCommands> = {
     reason: "a gift",
   }),
   "set-transfers": (_, n) => ({ by, open: n % 5 > 0 }),
+  "settle-late-pages": (world, n) => ({
+    by,
+    reservation: settleUnconfirmed(world, `j${world.revision}`) ?? unknownReservation,
+    evidence: printedEvidence(1 + (n % 3), "canceled"),
+  }),
   "approve-charge": () => ({ by, job: j1 }),
 };

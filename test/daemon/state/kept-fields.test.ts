@@ -48,8 +48,8 @@ test("fields that a newer box wrote survive every command of an older one", () =
     fc.property(life, (commands) => {
       const world = createSampleWorld();
       for (const { kind, n } of commands) {
-        for (const [key, { value }] of world.records) if (hasFields(key, value)) value["later"] = key;
         const command = { name: kind, ...samples[kind](world, n) } as Command;
+        for (const [key, { value }] of world.records) if (hasFields(key, value)) value["later"] = key;
         const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, {
           at: world.now,
           box,

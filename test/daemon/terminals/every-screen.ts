@@ -84,6 +84,7 @@ export const screens: readonly Screen[] = [
       state: "job",
       row: buildRowView({
         sentTwice: true,
+        rest: { printer, page: 20_000, copy: 999, mayComeOut: true },
         stopped: reasons,
         leavesOut: ["color", "a3"],
         nearest: { printer, price: money(99_999_900), here },
@@ -321,6 +322,17 @@ export const screens: readonly Screen[] = [
   { state: "releasing", ...printing, stopping: true },
   ...reasons.map((reason): Screen => ({ state: "stopped", mayStop: true, ...printing, reasons: [reason] })),
   { state: "stopped", mayStop: false, ...printing },
+  { state: "stopped", mayStop: true, resumable: true, ...printing },
+  ...(["copy", "page"] as const).map(
+    (asks): Screen => ({
+      state: "pages",
+      title: "Rapport",
+      now: 999,
+      digits: "",
+      resume: { asks, rest: { printer, page: 999, copy: 999, mayComeOut: true } },
+      ...sampleHeader,
+    }),
+  ),
   { state: "question", title: "Rapport", text: "Plus de dix pages ?", ...sampleHeader },
   { state: "question", title: "Rapport", text: "", ...sampleHeader },
   {

@@ -11,6 +11,7 @@ import { purseLabel } from "../../../daemon/words/purses.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { PriceLines } from "../../shared/price-lines.tsx";
+import { RestNotice } from "../../shared/rest-notice.tsx";
 import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { undoWithinS, useToast } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -156,6 +157,13 @@ function SingleJobActions({ job, close }: { readonly job: JobDetailsView; readon
         <AssignJobForm key={`${job.id} assign`} job={job} />
       ) : (
         <>
+          {job.rest && (
+            <RestNotice
+              rest={job.rest}
+              isEditing
+              choose={(body) => callApi("POST /api/v1/jobs/{job}/rest", { params: { job: job.id }, body })}
+            />
+          )}
           <ReleaseJobForm key={`${job.id} release`} job={job} />
           <Accordion variant="separated" chevronPosition="left">
             <Accordion.Item value="user">

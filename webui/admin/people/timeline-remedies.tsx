@@ -23,7 +23,7 @@ export const jobUrlOf = (entry: TimelineEntry): string | undefined =>
   entry.job === undefined
     ? undefined
     : isLive(entry)
-      ? jobUrl(entry.number ?? entry.job)
+      ? jobUrl(entry.job.includes("-rest") ? entry.job : (entry.number ?? entry.job))
       : endedJobUrl(entry.job);
 
 /** The permission that each remedy needs. Without it, the remedy's button is hidden. */

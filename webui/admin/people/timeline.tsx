@@ -24,6 +24,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Filters, useFilters } from "../jobs/filters.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
+import { foldParts, JobParts } from "./timeline-parts.tsx";
 import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
 
 /**
@@ -94,7 +95,7 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
     user.login,
     isWaitingOnly ? waitingQuery : filters.query,
   );
-  const entries = data?.pages.flatMap((page) => page.entries);
+  const entries = data && foldParts(data.pages.flatMap((page) => page.entries));
   const moreLive = data?.pages[0]?.moreLive;
   // A document that was refused several times shows its remedies once, at its newest entry.
   const isOpen = (entry: TimelineEntry): boolean =>
@@ -149,7 +150,7 @@ interface EntryProps extends Pick<Props, "changeCredit"> {
 function Entry({ entry, isOpen, changeCredit }: EntryProps) {
   const words = useWords();
   const { say, printerName } = words;
-  const { at, state, origin, service, title, printer, sentence, by, impressions, why } = entry;
+  const { at, state, origin, service, title, printer, sentence, by, impressions, why, parts } = entry;
   const address = jobUrlOf(entry);
   const what = say(
     service ? `copier.made.${service}` : origin ? `money.${origin}` : `timeline.state.${state}`,
@@ -188,7 +189,7 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
       detail={
         <>
           {heading !== undefined && <>{subject} · </>}
-          {details.filter(Boolean).join(" · ")}
+          {parts ? <JobParts parts={parts} /> : details.filter(Boolean).join(" · ")}
           {why && <div>{why.join(" ")}</div>}
         </>
       }
@@ -208,7 +209,8 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
  * Formats the price of a timeline event and the change that it made to the user's credit, omitting whichever
  * is missing.
  */
-function formatAmounts({ money }: Words, { price, amount }: TimelineEntry): string {
+function formatAmounts({ money }: Words, { price, amount, parts }: TimelineEntry): string {
+  if (parts) return money(parts.reduce((sum, part) => sum + (part.price ?? 0), 0));
   const creditChange = amount === undefined ? undefined : amount > 0 ? `+${money(amount)}` : money(amount);
   return [price === undefined ? undefined : money(price), creditChange]
     .filter((part) => part !== undefined)

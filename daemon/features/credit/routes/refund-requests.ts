@@ -1,8 +1,8 @@
 // Refunds that users ask for, and their decision by an operator.
 import { z } from "zod";
-import type { JobId, ReservationId } from "../../../domain/ids.ts";
+import type { ReservationId } from "../../../domain/ids.ts";
 import { defineRoutes } from "../../../http/route.ts";
-import { amount, moneyOut, purse, text, time } from "../../../http/schemas/shapes.ts";
+import { amount, jobId, moneyOut, purse, text, time } from "../../../http/schemas/shapes.ts";
 
 const decision = z.object({
   amount: moneyOut,
@@ -76,7 +76,7 @@ export const refundRequestRoutes = defineRoutes({
     approval: "never",
     repeat: "runs-again",
     body: z.strictObject({
-      job: z.uuid().transform((id) => id as JobId),
+      job: jobId,
       pages: pages.exactOptional(),
       reason: text,
     }),

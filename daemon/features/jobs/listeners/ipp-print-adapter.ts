@@ -3,6 +3,7 @@
 import type { Accounting } from "../../../accounting.ts";
 import type { DocumentFormat } from "../../../domain/document.ts";
 import type { BoxId, JobId, QueueName } from "../../../domain/ids.ts";
+import { restIdOf } from "../../../domain/job-parts.ts";
 import type { Job, Sender } from "../../../domain/job.ts";
 import type { Actor } from "../../../domain/ledger.ts";
 import { isRefusal, type Refusal, type RefusalCode } from "../../../domain/refusal.ts";
@@ -22,6 +23,7 @@ import type { PrinterMonitor } from "../../../printing/printers/printer-monitor.
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { Log } from "../../../runtime/log.ts";
+import type { SettlementAnswer } from "../../../state/decide/settle.ts";
 import type { EndedJob } from "../../../state/job-index.ts";
 import type { SignedInPeople } from "../../sign-in/index.ts";
 import type { PlainSenders } from "../plain-senders.ts";
@@ -116,16 +118,13 @@ function createCanceller(
     accounting.execute({ name: "cancel-job", job: id, reason: canceledBySender, by });
 
   /**
-   * A job that is stopped before any page is printed goes back to being held. In that case cancel it, as the
-   * sender asked.
+   * A job that is stopped before any page is printed goes back to being held, and one that jammed leaves its
+   * rest. Cancel that, as the sender asked.
    */
-  const endIfHeldAgain = async (
-    done: Promise<{ heldAgain: boolean }>,
-    id: JobId,
-    by: Actor,
-  ): Promise<void> => {
+  const endIfHeldAgain = async (done: Promise<SettlementAnswer>, id: JobId, by: Actor): Promise<void> => {
     try {
-      if ((await done).heldAgain) await cancelHeldJob(id, by);
+      const { heldAgain, rest } = await done;
+      if (heldAgain || rest) await cancelHeldJob(rest ? restIdOf(id) : id, by);
     } catch (error) {
       log.warn("a job that was to be canceled is held", { job: id, error });
     }
@@ -159,7 +158,9 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
 
   const cancelWhole = createCanceller(parts, findLiveJob);
 
-  const endedJobs = (): readonly EndedJob[] => accounting.query({ name: "ended-jobs" });
+  // A rest has the number of the job that stopped, so IPP clients see none.
+  const endedJobs = (): readonly EndedJob[] =>
+    accounting.query({ name: "ended-jobs" }).filter(({ job }) => !job.rest);
   /**
    * For each queue whose jobs a client has purged, the time up to which the queue's ended jobs are hidden.
    * Kept in memory only, like the ended jobs themselves.
@@ -245,7 +246,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
             .filter(({ job, endedAt }) => endedAt > (purgedUntil.get(job.queue) ?? 0))
             .map(toEndedJobView)
         : [
-            ...accounting.query({ name: "jobs" }),
+            ...accounting.query({ name: "jobs" }).filter(({ rest }) => !rest),
             ...intake.freshJobs().filter((job) => !accounting.query({ name: "job", id: job.id })),
           ].map(toJobView),
     cancel: async (id, by) => (findLiveJob(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
@@ -263,7 +264,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
       const unsubscribers = [
         // Report only this box's jobs, because job numbers are per box.
         accounting.follow((fact) => {
-          if (fact.kind === "job" && fact.job.spoolBox === box)
+          if (fact.kind === "job" && fact.job.spoolBox === box && !fact.job.rest)
             notify({ kind: "job", number: fact.job.number });
           else if (fact.kind === "config") notify({ kind: "queues" });
         }),

@@ -3,7 +3,14 @@
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { actResult, maxActTargets } from "../../../http/schemas/bulk-actions.ts";
-import { printerName, queueName, text, typedLogin, undoSeconds } from "../../../http/schemas/shapes.ts";
+import {
+  jobId,
+  printerName,
+  queueName,
+  text,
+  typedLogin,
+  undoSeconds,
+} from "../../../http/schemas/shapes.ts";
 
 const jobAct = z.discriminatedUnion("act", [
   z.strictObject({
@@ -31,7 +38,7 @@ export const actRoutes = defineRoutes({
     freshProof: "never",
     approval: "never",
     repeat: "by-key",
-    body: z.strictObject({ jobs: z.array(z.uuid()).min(1).max(maxActTargets), what: jobAct }),
+    body: z.strictObject({ jobs: z.array(jobId).min(1).max(maxActTargets), what: jobAct }),
     answer: actResult,
   },
 });

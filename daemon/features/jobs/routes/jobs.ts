@@ -106,6 +106,24 @@ export const jobView = z
     deleting: z.literal(true).exactOptional(),
     /** True if the printer's report did not prove how many pages were printed. */
     unproven: z.literal(true).exactOptional(),
+    /** For a stopped job: the id of the job that its rest became. */
+    restJob: z.string().exactOptional(),
+    /** For a later part of a stopped job: its rest, or the pages that came out after the stop. */
+    part: z.enum(["rest", "late"]).exactOptional(),
+    /** For a rest that waits or prints. */
+    rest: z
+      .object({
+        /** Where the print stopped. */
+        printer: z.string(),
+        /** Where the rest begins. Without a page, unfinished copies begin again. */
+        page: z.int().exactOptional(),
+        copy: z.int().exactOptional(),
+        /** Set until a person has chosen the page, if the printer did not prove it. */
+        suggested: z.literal(true).exactOptional(),
+        /** Set if the first printer did not confirm the cancellation. */
+        mayComeOut: z.literal(true).exactOptional(),
+      })
+      .exactOptional(),
     /** Why an administrator should review the job. */
     review: z.string().exactOptional(),
   })

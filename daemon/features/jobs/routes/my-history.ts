@@ -1,9 +1,9 @@
 // API routes for a user's own history: ended jobs, account statement and usage totals.
 import { z } from "zod";
-import type { JobId, RowId } from "../../../domain/ids.ts";
+import type { RowId } from "../../../domain/ids.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { priceBreakdownFields, priceLine } from "../../../http/schemas/price-line.ts";
-import { count, moneyOut, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
+import { count, jobId, moneyOut, queryBoolean, text, time } from "../../../http/schemas/shapes.ts";
 import { statementRow } from "../../credit/routes.ts";
 import { jobView } from "./jobs.ts";
 
@@ -40,10 +40,7 @@ export const myHistoryRoutes = defineRoutes({
     query: z.strictObject({
       search: text.exactOptional(),
       printed: queryBoolean.exactOptional(),
-      before: z
-        .uuid()
-        .transform((id) => id as JobId)
-        .exactOptional(),
+      before: jobId.exactOptional(),
       limit: count(200).default(50),
     }),
     answer: z.object({ jobs: z.array(myEndedJob), total: z.int() }),

@@ -1,10 +1,9 @@
 // The routes by which a person asks for the approval of a print, and an approver answers.
 import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
-import { done, moneyOut, printerName, purse, text, time } from "../../../http/schemas/shapes.ts";
-import type { JobId } from "../../../domain/ids.ts";
+import { done, jobId, moneyOut, printerName, purse, text, time } from "../../../http/schemas/shapes.ts";
 
-const job = z.uuid().transform((id) => id as JobId);
+const job = jobId;
 
 const printToApprove = z
   .object({

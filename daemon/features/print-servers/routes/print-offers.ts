@@ -1,11 +1,10 @@
 // API routes that offer a cheaper printer for a document that a computer is about to print directly.
 import { z } from "zod";
 import { maxTicketCopies } from "../../../domain/document.ts";
-import type { JobId } from "../../../domain/ids.ts";
 import { defineRoutes, note } from "../../../http/route.ts";
-import { moneyOut, text } from "../../../http/schemas/shapes.ts";
+import { jobId, moneyOut, text } from "../../../http/schemas/shapes.ts";
 
-const job = z.object({ job: z.uuid().transform((id) => id as JobId) });
+const job = z.object({ job: jobId });
 const state = z.object({
   state: z
     .enum(["waiting", "taken", "declined"])

@@ -45,6 +45,8 @@ export interface PrintOrder {
   readonly accountingCode?: AccountingCode;
   readonly bytes: number;
   readonly expected: ExpectedPages;
+  /** For the second batch of a job's rest: the printer's report of the first, for the delivery record. */
+  readonly firstBatch?: Evidence;
   /** The box has written every copy into the document. */
   readonly repeated?: true;
   /**
@@ -87,6 +89,8 @@ export interface Progress {
    * job and be refunded.
    */
   readonly mayStop?: boolean;
+  /** Set by the release while the printer is stopped, if the rest could be finished at another printer. */
+  readonly resumable?: true;
   /** Set if the printer has stopped with the whole document in its memory, and cannot be told to drop it. */
   readonly keeps?: true;
 }

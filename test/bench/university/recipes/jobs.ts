@@ -62,6 +62,8 @@ const stuckJob: Recipe = async (campus) => {
   return { params: { job }, finish: () => setTrouble({}) };
 };
 
+const stuckJobToFinish: Recipe = async (campus, trial) => ({ ...(await stuckJob(campus, trial)), body: {} });
+
 /** Replaces the last rule by one that sends jobs of two copies to the administrator for approval. */
 const addApprovalRule = ({ owner, size }: Campus) => {
   const rule = {
@@ -149,6 +151,8 @@ export const jobRecipes: Recipes = {
   }),
   "POST /jobs/{job}/stop": stuckJob,
   "POST /me/jobs/{job}/stop": stuckJob,
+  "POST /jobs/{job}/rest": stuckJobToFinish,
+  "POST /me/jobs/{job}/rest": stuckJobToFinish,
   "POST /jobs/{job}/queue": async (campus, trial) => ({
     ...(await newJob(campus, trial)),
     body: { queue: `${queue}-${campus.size.printersOfQueue}` },

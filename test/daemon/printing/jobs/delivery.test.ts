@@ -240,14 +240,14 @@ test("after 2 minutes the person may stop, and by doing so cancels", async () =>
   following.stop();
   assert.equal(call.following.signal.aborted, true);
   call.end(canceled);
-  assert.deepEqual(await delivering, { ...canceled, reasons: ["media-jam"] });
+  assert.deepEqual(await delivering, { ...canceled, interrupted: true, reasons: ["media-jam"] });
 });
 
 test("after 5 minutes it is canceled, whoever waits", async () => {
   const { call, delivering } = await startStalledDelivery(5 * minute);
   assert.equal(call.following.signal.aborted, true);
   call.end(canceled);
-  assert.deepEqual(await delivering, { ...canceled, reasons: ["media-jam"] });
+  assert.deepEqual(await delivering, { ...canceled, interrupted: true, reasons: ["media-jam"] });
 });
 
 test("who leaves a printer that has stood for 2 minutes has the job canceled at once; before that, at 2 minutes", async () => {
@@ -306,7 +306,7 @@ test("a recalled job is asked about at once, whoever has the printer, and is und
   clock.advance(5 * minute);
   assert.deepEqual([call.following.signal.aborted, printing.following.signal.aborted], [true, false]);
   call.end(canceled);
-  assert.deepEqual(await recalling, canceled);
+  assert.deepEqual(await recalling, { ...canceled, interrupted: true });
   printing.end(done);
   assert.deepEqual(await first, done);
 });

@@ -71,6 +71,7 @@ async function startStuckJob({ out = 0 } = {}) {
     box,
     log: { warn: () => undefined },
     releases: { running: () => undefined },
+    monitor: { condition: () => ({ state: "stopped" }) },
     recovery: { stop: settle },
   };
   const spendable = () => accounting.query({ name: "user-credit", user: ann })?.spendable;

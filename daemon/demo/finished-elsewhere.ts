@@ -1,0 +1,25 @@
+// Finishes a jammed print of the school's past at the library's printer.
+import type { JobId, PrinterName } from "../domain/ids.ts";
+import { restIdOf } from "../domain/job-parts.ts";
+import type { Actor } from "../domain/ledger.ts";
+import type { Money } from "../domain/money.ts";
+import type { PastBox } from "./past-box.ts";
+
+/** Returns what the rest was charged. */
+export function finishElsewhere(past: PastBox, at: number, job: JobId, by: Actor): Money {
+  const printer = "cdi" as PrinterName;
+  const { id, quote } = past.must(at, {
+    name: "reserve",
+    by,
+    job: restIdOf(job),
+    printer,
+    settler: past.box,
+  });
+  const evidence = {
+    source: "paper-log",
+    final: "completed",
+    impressions: quote.impressions,
+    sent: true,
+  } as const;
+  return past.must(at, { name: "settle", by, reservation: id, evidence }).charged;
+}

@@ -1,0 +1,52 @@
+// API routes that get the rest of a stopped job ready. It is then released like any held job.
+import { z } from "zod";
+import { maxDocumentPages, maxTicketCopies } from "../../../domain/document.ts";
+import { defineRoutes } from "../../../http/route.ts";
+import { jobRef, printerName } from "../../../http/schemas/shapes.ts";
+import { jobView } from "./jobs.ts";
+
+const params = z.object({ job: jobRef });
+
+const resumePoint = {
+  /** The first missing page of the document. The rest begins with the sheet that has it. */
+  page: z.int().min(1).max(maxDocumentPages).exactOptional(),
+  /** The copy in which that page is missing. */
+  copy: z.int().min(1).max(maxTicketCopies).exactOptional(),
+};
+
+export const restRoutes = defineRoutes({
+  "POST /api/v1/jobs/{job}/rest": {
+    summary: {
+      en: "Get the rest of a stopped job, to release it at another printer. A job that is still at its printer is canceled there first",
+      fr: "Obtenir la suite d'une impression arrêtée, pour la libérer sur une autre imprimante. Encore en cours, elle est d'abord annulée",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject({
+      ...resumePoint,
+      /** The printer for which the rest is priced. If its queue does not print there, it moves to one that does. */
+      printer: printerName.exactOptional(),
+    }),
+    answer: jobView,
+  },
+  "POST /api/v1/me/jobs/{job}/rest": {
+    summary: {
+      en: "Get the rest of a stopped job of mine, or choose the page at which it begins",
+      fr: "Obtenir la suite d'une de mes impressions arrêtées, ou choisir la page où elle reprend",
+    },
+    subject: "me",
+    who: "person",
+    permission: "account",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    body: z.strictObject(resumePoint),
+    answer: jobView.pick({ id: true, impressions: true, rest: true }),
+  },
+});

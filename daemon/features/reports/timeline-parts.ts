@@ -1,0 +1,55 @@
+// Joins a stopped print, its rests and the pages that came out late into one story for the timeline.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { JobId, UserId } from "../../domain/ids.ts";
+import { isHeld } from "../../domain/job.ts";
+import { firstPartOf, isFirstPart, isLatePages, latePagesIdOf } from "../../domain/job-parts.ts";
+import { endOfJob, type JobRow } from "../../domain/ledger.ts";
+import { countSides } from "../../domain/output-order.ts";
+import type { TimelineEntry } from "../../http/schemas/timeline.ts";
+import { type Language, say } from "../../words/index.ts";
+import { reviewSentence, stopReasonsSentence } from "../../words/reasons.ts";
+
+type Part = NonNullable<TimelineEntry["parts"]>[number];
+
+/** Lists the parts of a job that are this user's, if there are several. A rest may have been given to another. */
+export function toPartsField(
+  { books, accounting }: Core,
+  user: UserId,
+  { job, restJob }: Pick<JobRow, "job" | "restJob">,
+  language: Language,
+): Pick<TimelineEntry, "parts"> {
+  if (isFirstPart(job) && restJob === undefined) return {};
+  const parts: Part[] = [];
+  let id: JobId | undefined = firstPartOf(job);
+  while (id !== undefined) {
+    const row: JobRow | undefined = books.endedJob(id);
+    const late = row?.evidence?.final === "unknown" ? books.endedJob(latePagesIdOf(id)) : undefined;
+    for (const ended of [row, late]) if (ended?.user === user) parts.push(toEndedPart(ended, language));
+    const live = row ? undefined : accounting.query({ name: "job", id });
+    if (live?.sender.user === user) {
+      const impressions = live.document?.facts && countSides(live.document.facts, live.ticket);
+      const state = isHeld(live) ? "waiting" : "printing";
+      parts.push({ job: id, state, ...defined({ printer: live.printer, impressions }) });
+    }
+    id = row?.restJob;
+  }
+  return parts.length > 1 && parts.some((part) => part.job === job) ? { parts } : {};
+}
+
+/** Says what a later part of a job is. */
+export const describePart = (job: JobId, language: Language): string | undefined =>
+  isFirstPart(job) ? undefined : say(language, isLatePages(job) ? "rest.late" : "rest.part");
+
+function toEndedPart(row: JobRow, language: Language): Part {
+  const { job, printer, impressions, charged, reason, review } = row;
+  const cause = isLatePages(job) ? describePart(job, language) : stopReasonsSentence(language, reason);
+  const sentence = [cause, review && reviewSentence(language, review)].filter(Boolean).join(" · ");
+  return {
+    job,
+    // Without a count, nobody knows that nothing was printed.
+    state: impressions === 0 && row.restJob ? "stopped" : endOfJob(row),
+    ...defined({ printer, sentence: sentence || undefined }),
+    ...(impressions > 0 ? { impressions, price: charged } : {}),
+  };
+}

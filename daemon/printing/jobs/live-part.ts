@@ -1,0 +1,9 @@
+// Finds the job that still needs a document: the one that brought it, or the rest of that job.
+import type { Accounting } from "../../accounting.ts";
+import type { JobId } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+import { findPart } from "../../domain/job-parts.ts";
+
+/** Returns this job if it has not ended, or else its rest that waits or prints. */
+export const findLivePart = (accounting: Pick<Accounting, "query">, job: JobId): Job | undefined =>
+  findPart(job, (id) => accounting.query({ name: "job", id }));

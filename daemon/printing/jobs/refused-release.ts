@@ -1,0 +1,72 @@
+// What follows a refused release: a request for approval, and a line in the owner's history.
+import type { Accounting } from "../../accounting.ts";
+import { afterRequest, type Refusal, type RefusalCode } from "../../domain/refusal.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import type { Log } from "../../runtime/log.ts";
+import { type ApprovalRequest, requestApproval } from "./approval-request.ts";
+
+interface RefusalDeps {
+  readonly accounting: Pick<Accounting, "execute" | "query">;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/**
+ * Refusals that are not recorded in the user's history, because the user can resolve them by refreshing or by
+ * typing a PIN or password.
+ */
+const transientRefusals: ReadonlySet<RefusalCode> = new Set([
+  "job-not-found",
+  "job-not-possible",
+  "job-password-wait",
+  "price-changed",
+  "rest-page-needed",
+  "strength-too-low",
+  "upgrade-under-way",
+]);
+/**
+ * The longest time that the response to a refused release waits for the refusal to be written to the user's
+ * history.
+ */
+const recordTimeoutMs = 1_000;
+
+/**
+ * Acts on a refused release: asks for the approval that it needs, and records the refusal in the owner's
+ * history. Returns the refusal as it stands afterwards. Never rejects.
+ */
+export async function handleRefusal(
+  deps: RefusalDeps,
+  request: ApprovalRequest,
+  found: Refusal,
+): Promise<Refusal> {
+  const { accounting, log } = deps;
+  const refusal =
+    found.refused === "rule-approval-needed"
+      ? await requestApproval(accounting, request).then(
+          (refused) => refused ?? afterRequest(found),
+          (error: unknown) => {
+            log.warn("an approval was not requested", { error, job: request.job });
+            return found;
+          },
+        )
+      : found;
+  await recordRefusal(deps, request, refusal);
+  return refusal;
+}
+
+async function recordRefusal(
+  deps: RefusalDeps,
+  { job, printer, by }: ApprovalRequest,
+  refusal: Refusal,
+): Promise<void> {
+  const { accounting, clock, log } = deps;
+  // A job that nobody stands at is left waiting by a price that a cut has raised, so its owner must learn why.
+  const waitsForYes = by.kind === "box" && refusal.with?.["cutOff"] !== undefined;
+  if (transientRefusals.has(refusal.refused) && !waitsForYes) return;
+  const recorded = accounting
+    .execute({ name: "record-refusal", job, printer, refusal, by })
+    .catch((error: unknown) =>
+      log.warn("a refusal was not recorded", { error, job, refused: refusal.refused }),
+    );
+  await Promise.race([recorded, clock.sleep(recordTimeoutMs)]);
+}

@@ -1,0 +1,103 @@
+// Commits the charge of a print, and cleans up what the print left in the spool.
+import type { Accounting } from "../../accounting.ts";
+import type { JobId } from "../../domain/ids.ts";
+import { firstPartOf } from "../../domain/job-parts.ts";
+import type { Evidence } from "../../domain/page-count-evidence.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import type { Reservation } from "../../domain/reservation.ts";
+import type { Clock } from "../../runtime/clock.ts";
+import { isFault } from "../../runtime/faults.ts";
+import type { Log } from "../../runtime/log.ts";
+import type { SettlementAnswer } from "../../state/decide/settle.ts";
+import type { RemoteDocuments } from "./remote-documents.ts";
+import type { UnconfirmedPrints } from "./unconfirmed-prints.ts";
+
+export interface SettlementDeps {
+  readonly accounting: Pick<Accounting, "execute" | "query">;
+  readonly spool: { clearDelivery(id: JobId): Promise<void> };
+  readonly documents?: Pick<RemoteDocuments, "leave">;
+  readonly unconfirmed?: Pick<UnconfirmedPrints, "remember">;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/**
+ * Delay between attempts to commit a job's final charge. Meanwhile the printer's report is kept in memory,
+ * and the delivery record stays on disk.
+ */
+const settleRetryMs = 1_000;
+
+export class Settlements {
+  readonly #deps: SettlementDeps;
+  #stopped = false;
+
+  constructor(deps: SettlementDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Commits the charge for a print attempt, retrying until the store responds, and cleans up what the attempt
+   * left in the spool.
+   */
+  async settle(job: JobId, reservation: Reservation, evidence: Evidence): Promise<SettlementAnswer> {
+    await this.#deps.unconfirmed?.remember(reservation, evidence);
+    const settled = await this.#commitSettlement(reservation, evidence);
+    await this.#removeForeignDocument(job);
+    // If the job or its rest waits, clear its delivery record, so that it does not look half sent. An ended job's
+    // record is deleted with its spool file anyway. If clearing fails, the stale record is harmless and the
+    // next attempt replaces it.
+    if (settled.heldAgain || settled.rest)
+      await this.#deps.spool
+        .clearDelivery(firstPartOf(job))
+        .catch((error: unknown) => this.#deps.log.warn("delivery record not cleared", { error, job }));
+    return settled;
+  }
+
+  /** Destroys the local copy of another box's document. If that fails, the next start destroys it. */
+  async #removeForeignDocument(id: JobId): Promise<void> {
+    const { documents, accounting, log } = this.#deps;
+    const job =
+      documents &&
+      (accounting.query({ name: "job", id }) ?? accounting.query({ name: "ended-job", id })?.job);
+    if (job)
+      await documents
+        .leave(job)
+        .catch((error: unknown) => log.warn("a copy of a document was not destroyed", { error, job: id }));
+  }
+
+  async #commitSettlement(
+    reservation: Pick<Reservation, "id" | "by">,
+    evidence: Evidence,
+  ): Promise<SettlementAnswer> {
+    for (;;) {
+      try {
+        const settled = await this.#deps.accounting.execute({
+          name: "settle",
+          reservation: reservation.id,
+          evidence,
+          by: reservation.by,
+        });
+        if (isRefusal(settled)) throw new ReservationClosed(settled);
+        return settled;
+      } catch (error) {
+        if (!isFault(error) || error.retry === "never" || this.#stopped) throw error;
+        await this.#deps.clock.sleep(settleRetryMs);
+      }
+    }
+  }
+
+  /** Stops retrying. What is not settled is left to the recovery after the next start. */
+  close(): void {
+    this.#stopped = true;
+  }
+}
+
+/** Thrown when the reservation was already settled or voided; the ledger has the outcome. */
+export class ReservationClosed extends Error {
+  override readonly name = "AlreadyOver";
+  readonly refusal: Refusal;
+  constructor(refusal: Refusal) {
+    super(refusal.refused);
+    this.refusal = refusal;
+  }
+}

@@ -1,0 +1,219 @@
+// Tests what a stopped print leaves to be finished elsewhere, and what each part costs.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import type { BoxId, JobId, PrinterName, QueueName } from "../../../daemon/domain/ids.ts";
+import type { Job } from "../../../daemon/domain/job.ts";
+import { chooseResumePoint } from "../../../daemon/domain/job-rest.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
+import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
+import { refuse } from "../../../daemon/domain/refusal.ts";
+import type { Reservation } from "../../../daemon/domain/reservation.ts";
+import { keys } from "../../../daemon/state/keys.ts";
+import {
+  asAmelie,
+  buildDocumentFacts,
+  byBox,
+  colorCapabilities,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+  pages,
+  printedEvidence,
+} from "./school.ts";
+import { settleUnconfirmed } from "./unconfirmed-print.ts";
+import { box, type World } from "./world.ts";
+
+const j1 = "j1" as JobId;
+const restId = "j1-rest1" as JobId;
+const threeCopies: Ticket = { ...plainTicket, copies: 3, sides: "two-sided-long-edge" };
+
+function createHall(able: Partial<Capabilities> = {}, credit = 50_000): World {
+  const world = createSchool(money(credit));
+  world.must({
+    name: "report-printer",
+    by: byBox,
+    printer: hall,
+    capabilities: { ...colorCapabilities, collations: ["collated"], ...able },
+    evidence: { perCopy: false, countsBlankBacks: false, calibratedAt: 1 },
+  });
+  return world;
+}
+
+const jamAfter = (impressions: number): Evidence => ({
+  source: "ipp",
+  final: "canceled",
+  sent: true,
+  interrupted: true,
+  impressions,
+});
+const reserve = (job: JobId) =>
+  ({ name: "reserve", by: asAmelie, job, printer: hall, settler: box }) as const;
+const restOf = (world: World) => world.get(keys.job(restId)) as Job | undefined;
+const charges = (world: World) =>
+  world.rows.flatMap((row) => (row.kind === "job" ? [[row.job, row.impressions, row.charged]] : []));
+
+function print(world: World, job: JobId, evidence: Evidence) {
+  const { id } = world.must(reserve(job));
+  const settled = world.must({ name: "settle", by: byBox, reservation: id, evidence });
+  assert.deepEqual(world.breaches(), []);
+  return settled;
+}
+
+/** Prints a document of five black pages. */
+function printNew(world: World, job: Partial<Job>, evidence: Evidence) {
+  world.must({ name: "accept-job", by: byBox, job: { ...jobOf(j1, buildDocumentFacts(5)), ...job } });
+  return print(world, j1, evidence);
+}
+
+test("a rest keeps its PIN and its secrecy, but no answer; half a sheet is paid with it", () => {
+  const world = createHall();
+  const job = {
+    ticket: threeCopies,
+    pin: "hash",
+    confidential: true,
+    agreed: true,
+    approvals: [],
+    warned: true,
+  } as const;
+  assert.deepEqual(printNew(world, job, jamAfter(8)).rest, { printer: hall, copy: 2, page: 3 });
+  const { pin, confidential, agreed, approvals, warned } = restOf(world) as Job;
+  assert.deepEqual(
+    [pin, confidential, agreed, approvals, warned],
+    ["hash", true, undefined, undefined, undefined],
+  );
+  print(world, restId, { ...printedEvidence(5), firstBatch: printedEvidence(3) });
+  assert.deepEqual(charges(world), [
+    [j1, 7, 3_500],
+    [restId, 8, 4_000],
+  ]);
+  assert.deepEqual([...world.scan("/q/resolve/")], []);
+});
+
+test("no rest is left by a stop at a working printer, by a lost printer, or beside an older box", () => {
+  const stopped = { ...printedEvidence(2, "canceled"), stoppedBy: asAmelie };
+  const old = createHall();
+  old.apply(new Map([[keys.meta, { ...(old.get(keys.meta) as object), level: 2 }]]));
+  for (const [world, evidence] of [
+    [createHall(), stopped],
+    [createHall(), printedEvidence(2, "unknown")],
+    [old, jamAfter(2)],
+  ] as const) {
+    assert.equal(printNew(world, {}, evidence).impressions, 2);
+    assert.equal(restOf(world), undefined);
+  }
+});
+
+test("without a count, a known order or a confirmation, the rest waits for a person's page", () => {
+  const { impressions: _, ...uncounted } = jamAfter(0);
+  for (const [world, evidence, suggestion] of [
+    [createHall(), uncounted, { page: 1, copy: 1 }],
+    [createHall({ collations: [] }), jamAfter(7), { page: 3, copy: 2 }],
+    [createHall(), { ...jamAfter(7), sheets: 3 }, { page: 3, copy: 2 }],
+    [createHall(), { ...jamAfter(7), final: "unknown" }, { page: 3, copy: 2 }],
+  ] as const) {
+    const { rest } = printNew(world, { ticket: threeCopies }, evidence);
+    assert.equal(rest?.mayComeOut, evidence.final === "unknown" || undefined);
+    assert.deepEqual(world.execute(reserve(restId)), refuse("rest-page-needed", suggestion));
+    const job = restOf(world) as Job;
+    assert.deepEqual(
+      chooseResumePoint(job, { page: 6 }),
+      refuse("bad-input", { field: "resume-page", detail: "too-big", n: 5 }),
+    );
+    const ticket = chooseResumePoint(job, { copy: 3, page: 4 }) as Ticket;
+    assert.equal(world.must({ ...reserve(restId), ticket }).quote.impressions, 3, "from the front of page 4");
+  }
+});
+
+test("a stapled set, a PCL file and a driver's original begin the interrupted copy again", () => {
+  const { document } = jobOf(j1, buildDocumentFacts(5));
+  assert.ok(document?.facts);
+  const ticket = { ...plainTicket, copies: 3 };
+  const original = { ...document.facts, original: { own: plainTicket, sent: ticket } };
+  const jobs: Partial<Job>[] = [
+    { ticket: { ...ticket, finishing: "staple" } },
+    { ticket, document: { ...document, format: "application/vnd.hp-PCL" } },
+    { ticket, document: { ...document, format: "application/postscript", facts: original } },
+  ];
+  for (const job of jobs) {
+    const world = createHall({
+      finishings: { staple: 4 },
+      formats: ["application/pdf", "application/vnd.hp-PCL"],
+    });
+    const raw = job.document?.facts === original;
+    world.must({ name: "set-queue", by: operator, makeDefault: true, queue: { name: pages, raw } });
+    assert.deepEqual(printNew(world, job, jamAfter(7)).rest, { printer: hall });
+    assert.deepEqual(chooseResumePoint(restOf(world) as Job, { page: 3 }), refuse("rest-begins-again"));
+    assert.equal(world.must(reserve(restId)).quote.impressions, 10);
+  }
+});
+
+test("a printer that takes no page ranges gets a rest only if the box can cut it", () => {
+  const world = createHall({ pageRanges: false });
+  printNew(world, {}, jamAfter(2));
+  assert.match(JSON.stringify(world.execute(reserve(restId))), /printer-not-compatible.*page-ranges/);
+  assert.equal(world.must({ ...reserve(restId), engines: ["ghostscript"] }).quote.impressions, 3);
+});
+
+test("the rest of a direct queue with one printer waits in the default queue", () => {
+  const world = createHall();
+  const annex = "annex" as PrinterName;
+  const queue = "direct" as QueueName;
+  world.must({ name: "set-printer", by: operator, printer: annex, uri: "folder:/paper/annex" });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: true,
+    queue: { name: pages, printers: [hall, annex] },
+  });
+  world.must({
+    name: "set-queue",
+    by: operator,
+    makeDefault: false,
+    queue: { name: queue, mode: "direct", printers: [hall] },
+  });
+  printNew(world, { queue }, jamAfter(2));
+  assert.equal(restOf(world)?.queue, pages);
+});
+
+const lateReport = (reservation: Reservation | undefined, evidence: Evidence) =>
+  ({ name: "settle-late-pages", by: byBox, reservation: reservation as Reservation, evidence }) as const;
+
+test("late pages are charged once, and taken out of a rest that still waits", () => {
+  const world = createHall();
+  const report = lateReport(settleUnconfirmed(world, j1), jamAfter(2));
+  world.from = "box-2" as BoxId;
+  assert.ok("refused" in world.execute(report), "only the box that printed reports");
+  world.from = box;
+  assert.deepEqual([world.must(report), world.must(report)], [{ impressions: 1 }, { impressions: 0 }]);
+  assert.equal(restOf(world)?.rest?.mayComeOut, undefined);
+  print(world, restId, printedEvidence(1));
+  assert.deepEqual(charges(world), [
+    [j1, 1, 500],
+    ["j1-late", 1, 500],
+    [restId, 1, 500],
+  ]);
+});
+
+test("a rest ends if all of it came out late, and nothing is charged without a count", () => {
+  const world = createHall();
+  const reservation = settleUnconfirmed(world, j1);
+  assert.deepEqual(world.must(lateReport(reservation, printedEvidence(undefined))), { impressions: 0 });
+  assert.ok(restOf(world));
+  assert.deepEqual(world.must(lateReport(reservation, printedEvidence(3))), { impressions: 2 });
+  assert.deepEqual([restOf(world), world.breaches()], [undefined, []]);
+});
+
+test("late pages never overdraw a credit that the rest has used up", () => {
+  const world = createHall({}, 1_700);
+  const reservation = settleUnconfirmed(world, j1);
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 2 }) as Ticket;
+  world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+  print(world, restId, printedEvidence(2));
+  world.must(lateReport(reservation, printedEvidence(3)));
+  const legs = world.rows.findLast((row) => row.kind === "charge");
+  assert.deepEqual(legs?.kind === "charge" && legs.legs.map(({ amount }) => amount), [-200, -800, 1_000]);
+  assert.deepEqual(world.breaches(), []);
+});

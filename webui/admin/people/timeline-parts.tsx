@@ -1,0 +1,44 @@
+// A job that was finished at another printer, as one event of a timeline.
+import { Anchor } from "@mantine/core";
+import { Link } from "wouter";
+import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
+import { useWords } from "../../shared/words.tsx";
+import { endedJobUrl, jobUrl } from "../parts/urls.ts";
+
+/** Keeps only the newest entry of each job that has several parts. */
+export const foldParts = (entries: readonly TimelineEntry[]): TimelineEntry[] =>
+  entries.filter(
+    (entry) =>
+      !entry.parts || entries.find(({ parts }) => parts?.[0]?.job === entry.parts?.[0]?.job) === entry,
+  );
+
+/** One line for each part. It links to the part, which is refunded by itself. */
+export function JobParts({ parts }: { readonly parts: NonNullable<TimelineEntry["parts"]> }) {
+  const { say, money, printerName } = useWords();
+  return (
+    <>
+      {say("rest.story", { n: parts.length })}
+      {parts.map(({ job, state, printer, impressions, price, sentence }) => (
+        <div key={job}>
+          <Anchor
+            component={Link}
+            href={state === "waiting" || state === "printing" ? jobUrl(job) : endedJobUrl(job)}
+            inherit
+            c="inherit"
+            display="inline-block"
+            mih={24}
+          >
+            {[
+              impressions !== undefined && say("person.pages", { n: impressions }),
+              printer && printerName(printer),
+              price === undefined ? say(`timeline.state.${state}`) : money(price),
+              sentence,
+            ]
+              .filter(Boolean)
+              .join(" · ")}
+          </Anchor>
+        </div>
+      ))}
+    </>
+  );
+}
