@@ -10,6 +10,7 @@ import type { JobFieldValues } from "./job-field.ts";
 import type { PrintApproval } from "./print-approval.ts";
 import type { Purse } from "./purse.ts";
 import type { RefusalCode } from "./refusal.ts";
+import type { Watermark } from "./watermark.ts";
 
 export type JobState =
   | "pending"
@@ -93,6 +94,8 @@ export interface RestOrigin {
   readonly mayComeOut?: true;
   /** Set if the printer proved where it broke down, so that a card alone may print the rest. */
   readonly certain?: true;
+  /** The watermark of the stopped print. The rest bears it even where its rule no longer applies. */
+  readonly watermark?: Watermark;
 }
 
 export interface Job {

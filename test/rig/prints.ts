@@ -39,7 +39,11 @@ export function* printViolations(
     const ended = [...new Set([...(byTitle.get(id) ?? []), ...here])];
     const paper = sides.get(id) ?? [];
     sides.delete(id);
-    yield* keptOnce(submission, ended, waiting.has(id));
+    yield* keptOnce(
+      submission,
+      ended.filter(({ restJob }) => restJob === undefined),
+      waiting.has(id),
+    );
     yield* releaseViolations(releasesById.get(id)?.length ?? 0, submission, paper);
     const jobs = new Set(ended.map(({ job }) => job));
     yield* chargeViolations(

@@ -1,22 +1,19 @@
 // Gets the rest of a stopped job ready for its release at another printer.
 import type { ResumePoint } from "../../domain/document.ts";
-import type { JobId, PrinterName } from "../../domain/ids.ts";
+import type { PrinterName } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/job.ts";
 import { chooseResumePoint } from "../../domain/job-rest.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/user.ts";
 import { findLivePart } from "../../printing/jobs/live-part.ts";
+import type { StopRequest } from "../../printing/jobs/stop-printing.ts";
 import { isDelegatedTo } from "./api-release-checks.ts";
 import { chooseQueue } from "./job-changes.ts";
 import { type JobRef, resolveJobId, unknownJob } from "./job-refs.ts";
 import type { JobsContext } from "./service.ts";
 
 type ChosenPoint = Partial<Pick<ResumePoint, "page" | "copy">>;
-
-/** How long to wait until this box has the settlement that another box has answered with. */
-const replicationWaitMs = 2_000;
-const pollIntervalMs = 25;
 
 /** Prepares a rest for an operator. It moves to a queue of `printer`, if its own does not print there. */
 export async function prepareRest(
@@ -39,7 +36,9 @@ export async function prepareRest(
   };
   // A mistyped printer must not stop the print.
   const possible = queueFor(job);
-  const rest = isRefusal(possible) ? possible : await holdRest(context, id, job, point, by);
+  // A repeated request must not stop the rest that the first one set going.
+  const elsewhere = job.id === id ? "anyway" : "if-stalled";
+  const rest = isRefusal(possible) ? possible : await holdRest(context, elsewhere, job, point, by);
   if (isRefusal(rest)) return rest;
   const queue = queueFor(rest);
   if (isRefusal(queue)) return queue;
@@ -55,21 +54,21 @@ export async function prepareOwnRest(
 ): Promise<Job | Refusal> {
   const id = resolveJobId(context, ref);
   const job = id && findLivePart(context.accounting, id);
-  return id && job && (job.sender.user === me.id || (isHeld(job) && isDelegatedTo(context, me, job)))
-    ? holdRest(context, id, job, point, by)
+  return job && (job.sender.user === me.id || (isHeld(job) && isDelegatedTo(context, me, job)))
+    ? holdRest(context, "if-stalled", job, point, by)
     : unknownJob(ref);
 }
 
 /** Returns the held rest. If nothing came out, that is the job itself. */
 async function holdRest(
   context: JobsContext,
-  named: JobId,
+  elsewhere: NonNullable<StopRequest["elsewhere"]>,
   job: Job,
   point: ChosenPoint,
   by: Actor,
 ): Promise<Job | Refusal> {
   if (job.attempt === 0 || job.order !== undefined) return refuse("rest-not-found");
-  const rest = isHeld(job) ? job : await stopForRest(context, named, job, by);
+  const rest = isHeld(job) ? job : await stopForRest(context, elsewhere, job, by);
   if (isRefusal(rest) || (point.page ?? point.copy) === undefined) return rest;
   const ticket = chooseResumePoint(rest, point);
   return isRefusal(ticket)
@@ -78,19 +77,15 @@ async function holdRest(
 }
 
 async function stopForRest(
-  { accounting, stops, clock }: JobsContext,
-  named: JobId,
+  { accounting, stops }: JobsContext,
+  elsewhere: NonNullable<StopRequest["elsewhere"]>,
   { id, reservation }: Job,
   by: Actor,
 ): Promise<Job | Refusal> {
   if (!reservation || !accounting.query({ name: "reservation", id: reservation })?.resumable)
     return refuse("rest-not-found");
-  // A repeated request must not stop the rest that the first one set going.
-  const stopped = await stops.stop({ job: id, by, elsewhere: id === named ? "anyway" : "if-stalled" });
+  const stopped = await stops.stop({ job: id, by, elsewhere });
   if (!isRefusal(stopped) && !stopped.settled) return refuse("rest-not-ready");
-  const deadline = clock.monotonic() + (isRefusal(stopped) ? 0 : replicationWaitMs);
-  while (accounting.query({ name: "reservation", id: reservation }) && clock.monotonic() < deadline)
-    await clock.sleep(pollIntervalMs);
   const rest = findLivePart(accounting, id);
   if (!rest || isHeld(rest)) return rest ?? refuse("rest-not-found");
   return isRefusal(stopped) ? stopped : refuse("rest-not-ready");

@@ -48,6 +48,10 @@ const peerPath = "stop";
 export const stopTimeoutMs = 4_000;
 const peerTimeoutMs = stopTimeoutMs + 2_000;
 
+/** How long to wait until this box has the settlement that another box has answered with. */
+const replicationWaitMs = 2_000;
+const pollIntervalMs = 25;
+
 /** Stops a job at this box, or forwards the request to the box that is printing it. */
 export class Stops {
   readonly #deps: StopsDeps;
@@ -76,7 +80,18 @@ export class Stops {
         accounting.query({ name: "job", id: request.job }) ? "job-not-printing" : "job-not-found",
       );
     if (reservation.settler === box || !peers) return this.#stopLocally(request, reservation);
-    return this.#stopRemotely(peers, request, reservation);
+    const stopped = await this.#stopRemotely(peers, request, reservation);
+    if (request.elsewhere && !isRefusal(stopped) && stopped.settled)
+      await this.#waitForSettlement(reservation);
+    return stopped;
+  }
+
+  async #waitForSettlement({ id }: Reservation): Promise<void> {
+    const { accounting, clock } = this.#deps;
+    for (let waited = 0; waited < replicationWaitMs; waited += pollIntervalMs) {
+      if (!accounting.query({ name: "reservation", id })) return;
+      await clock.sleep(pollIntervalMs);
+    }
   }
 
   #reservationOf(id: JobId): Reservation | undefined {

@@ -75,6 +75,7 @@ export function holdRest(
     rest: {
       printer: reservation.printer,
       at: view.at,
+      ...defined({ watermark: reservation.quote.ruled?.watermark }),
       ...(evidence.final === "unknown" ? { mayComeOut: true } : {}),
       ...(isCertain ? { certain: true } : {}),
     },

@@ -107,13 +107,14 @@ export function priceRelease(
   const prices = findFreePrices(view, payer, printer) ?? pricesFor(profile, view.at, groupsOf(view, payer));
   const request = { job, format, facts, queue, engines };
   const ways = createPrintPlanner(view, request);
-  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> => planWithBatches(ways, facts, ticket, at);
+  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> =>
+    planWithBatches(ways, facts, ticket, at);
   const priced = (ticket: Ticket): Quote => {
     const way = waysTo(ticket);
     return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
   };
   const baseTicket = buildBaseTicket(view, requested, { queue, payer, printer });
-  const ruled = applyRules(view, {
+  const outcome = applyRules(view, {
     job,
     facts,
     user: payer,
@@ -124,6 +125,7 @@ export function priceRelease(
       can: (ticket) => keepsSheets(baseTicket, ticket) && mayRuleChange(queue, facts, ticket, waysTo(ticket)),
     },
   });
+  const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
   const usual = waysTo(ruled.ticket);
   if (usual === unchangeableDocument) return refuse("document-unchangeable");
   const canPrint = (other: Printer): boolean => !("lacks" in waysTo(ruled.ticket, other));
@@ -149,7 +151,9 @@ export function priceRelease(
     profile: ruledPrices,
     queue,
     quote: {
-      ...(ruled.applied.length === 0 ? total : withRules(total, ruled, baseTicket, priced)),
+      ...(ruled.applied.length === 0 && !ruled.watermark
+        ? total
+        : withRules(total, ruled, baseTicket, priced)),
       ...toQuoteFields(way),
       ...toPurseField(choice?.purse),
     },

@@ -1,6 +1,7 @@
 // Tests finishing a job elsewhere with real boxes that are killed and cut off, and with a printer that does not
 // confirm the cancellation.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { integer } from "../../../daemon/ipp-protocol/build.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
@@ -13,6 +14,7 @@ import {
   fetchUser,
   pressKeys,
   restartBoxProcess,
+  startHall,
   startHallInOwnProcess,
   tapCard,
   waitForEndedJobs,
@@ -126,4 +128,22 @@ test("a printer ignores the cancellation: a warning, then its late pages are cha
   const refund = await restarted.quoin("job", "refund", `${job}-late`, "--reason", "printed twice");
   assert.equal(refund["balance"], 50_000 - 400 - 1_500);
   await restarted.quoin("ledger", "verify");
+});
+
+test("a rest is cut for a printer without page ranges, and keeps a watermark that is for longer jobs", {
+  skip: needs("gs", "pdftotext"),
+  timeout,
+}, async (t) => {
+  const { box, printer: hall } = await startHall(t, { printer: { omits: ["page-ranges-supported"] } });
+  const library = await addLibrary(t, box);
+  const stamping = { id: "long", when: { pagesOver: 4 }, action: { do: "watermark" } } as const;
+  for (const rules of [[], [stamping]]) {
+    await box.client.call("PUT /api/v1/rules", { body: { rules } });
+    const job = await sendThesis(box, 5);
+    await jamAtLibrary({ box, printer: library }, job, 3);
+    await box.quoin("job", "continue", job, "--printer", "hall");
+    const text = execFileSync("pdftotext", ["-", "-"], { input: hall.documents.at(-1), encoding: "utf8" });
+    assert.deepEqual(text.match(/Page \d/g), ["Page 4", "Page 5"]);
+    assert.equal(text.match(/Amélie/g)?.length ?? 0, 2 * rules.length);
+  }
 });

@@ -2,6 +2,7 @@
 import { defined } from "../../../../daemon/domain/defined.ts";
 import { packFacts, plainTicket } from "../../../../daemon/domain/document.ts";
 import type { JobId, OrderId, ReservationId } from "../../../../daemon/domain/ids.ts";
+import { restIdOf } from "../../../../daemon/domain/job-parts.ts";
 import type { Job } from "../../../../daemon/domain/job.ts";
 import type { Actor } from "../../../../daemon/domain/ledger.ts";
 import type { Purse } from "../../../../daemon/domain/purse.ts";
@@ -113,15 +114,24 @@ async function release(scene: Scene, document: Document, by: Actor, isWhole = fa
   if (reserved === undefined || isRefusal(reserved) || !(await awaitReservation(scene, reserved.id)))
     return false;
   await site.clock.sleep(site.chance.below(6_000));
-  const sides = isWhole || site.chance.is(0.8) ? document.sides : 1 + site.chance.below(document.sides);
-  site.auditor.observe({ kind: "paper", ...paperOf(scene, document, sides) });
+  const counted = isWhole || site.chance.is(0.8) ? document.sides : 1 + site.chance.below(document.sides);
+  // A sheet that jams between its front and its back does not come out.
+  const sides = document.isTwoSided && counted < document.sides ? counted - (counted % 2) : counted;
+  if (sides > 0) site.auditor.observe({ kind: "paper", ...paperOf(scene, document, sides) });
   const evidence = {
     source: "paper-log",
     final: sides < document.sides ? "aborted" : "completed",
     sent: true,
-    impressions: sides,
+    impressions: counted,
   } as const;
   await reportWithRetries(scene, { name: "settle", by: boxActor(box), reservation: reserved.id, evidence });
+  if (sides < document.sides)
+    await executeWithRetries(scene, {
+      name: "cancel-job",
+      by,
+      job: restIdOf(document.job),
+      reason: "unwanted",
+    });
   return true;
 }
 
