@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
-import type { BoxId, JobId, PrinterName, QueueName } from "../../../daemon/domain/ids.ts";
+import type { BoxId, CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { chooseResumePoint } from "../../../daemon/domain/job-rest.ts";
 import { money } from "../../../daemon/domain/money.ts";
@@ -12,6 +12,7 @@ import { refuse } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import {
+  amelie,
   asAmelie,
   buildDocumentFacts,
   byBox,
@@ -20,6 +21,7 @@ import {
   hall,
   jobOf,
   operator,
+  owner,
   pages,
   printedEvidence,
 } from "./school.ts";
@@ -216,4 +218,73 @@ test("late pages never overdraw a credit that the rest has used up", () => {
   const legs = world.rows.findLast((row) => row.kind === "charge");
   assert.deepEqual(legs?.kind === "charge" && legs.legs.map(({ amount }) => amount), [-200, -800, 1_000]);
   assert.deepEqual(world.breaches(), []);
+});
+
+test("a budget pays all parts, late pages too", () => {
+  const world = createHall();
+  world.must({ name: "change-user", by: operator, user: amelie, change: { department: owner.name } });
+  world.must({ name: "set-budget", by: operator, owner, change: { pays: true } });
+  world.must({
+    name: "allocate-budget",
+    by: operator,
+    id: "term" as CommandId,
+    owner,
+    amount: money(5_000),
+    reason: "term",
+  });
+  const reservation = settleUnconfirmed(world, j1);
+  world.must(lateReport(reservation, jamAfter(2)));
+  print(world, restId, printedEvidence(1));
+  assert.deepEqual(
+    world.rows.flatMap((row) => (row.kind === "job" ? [`${row.purse} ${row.charged}`] : [])),
+    new Array(3).fill("department:maths 500"),
+  );
+});
+
+test("offered pages go on through the parts, and none is offered twice", () => {
+  const world = createHall();
+  const quota = {
+    owner: { kind: "user", name: amelie },
+    limits: { pages: 2 },
+    span: "month",
+    zone: "UTC",
+    offered: { beyond: "credit" },
+  } as const;
+  world.must({ name: "set-quota", by: operator, quota });
+  world.must(lateReport(settleUnconfirmed(world, j1), jamAfter(2)));
+  print(world, restId, printedEvidence(1));
+  assert.deepEqual(
+    charges(world).map(([, , charged]) => charged),
+    [0, 0, 500],
+  );
+});
+
+test("a rest has the sides of the first part, whatever the rules say of it now", () => {
+  const rule = { id: "paper", when: {}, action: { do: "two-sided" } } as const;
+  for (const [before, after, sheets] of [
+    [[rule], [], 2],
+    [[], [rule], 3],
+  ] as const) {
+    const world = createHall();
+    world.must({ name: "set-rules", by: operator, rules: before, zone: "UTC" });
+    printNew(world, {}, jamAfter(2));
+    world.must({ name: "set-rules", by: operator, rules: after, zone: "UTC" });
+    assert.equal(world.must(reserve(restId)).quote.sheets, sheets);
+  }
+});
+
+test("a delegate may choose where a rest begins, and nothing else", () => {
+  const world = createHall();
+  const to = "u-ann" as UserId;
+  world.must({ name: "add-user", by: operator, user: to, login: "ann", displayName: "Ann", limited: true });
+  world.must({ name: "set-delegation", by: asAmelie, user: amelie, to, endsAt: world.now + 86_400_000 });
+  const { sender } = jobOf(j1, buildDocumentFacts(5), "proven");
+  printNew(world, { sender }, { ...jamAfter(2), final: "unknown" });
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 4 }) as Ticket;
+  const release = { ...reserve(restId), by: { kind: "user", name: "ann" } } as const;
+  assert.deepEqual(
+    world.execute({ ...release, ticket: { ...ticket, copies: 2 } }),
+    refuse("account-authorization-failed"),
+  );
+  assert.equal(world.must({ ...release, ticket }).quote.impressions, 2);
 });
