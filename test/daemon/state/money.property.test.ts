@@ -193,7 +193,8 @@ class Scenario {
     const found = pick(this.#releases, which);
     if (!found) return;
     const { id, release } = found;
-    const evidence = { ...printedEvidence(impressions, final), sent };
+    // A person stops these prints, so they leave no rest. The simulator audits jams.
+    const evidence = { ...printedEvidence(impressions, final), sent, stoppedBy: operator };
     const answer = this.world.execute({ name: "settle", by: byBox, reservation: id, evidence });
     assert.equal(isRefusal(answer), release.state !== "open", "a reservation ends once");
     if (isRefusal(answer)) return;

@@ -180,13 +180,14 @@ class SchoolOffice {
       return assert.ok(lacking.has(lackOf(held)), `${JSON.stringify(held)}, by the manual ${[...lacking]}`);
     assert.equal(lacking.size, 0, `printed, by the manual it lacks ${[...lacking]}`);
     assert.equal(held.quote.total, all.price);
+    const onWholeSheets = printedPages - (options.bothSides ? printedPages % 2 : 0);
     const isStopped =
       options.copies === 1 &&
-      printedPages > 0 &&
+      onWholeSheets > 0 &&
       printedPages < all.pages &&
       document.every(({ size }) => size !== "a3");
-    const out = isStopped ? calculateUse(document, options, this.#tariff, printedPages) : all;
-    const evidence = printedEvidence(out.pages, isStopped ? "aborted" : "completed");
+    const out = isStopped ? calculateUse(document, options, this.#tariff, onWholeSheets) : all;
+    const evidence = isStopped ? printedEvidence(printedPages, "aborted") : printedEvidence(out.pages);
     const answer = world.must({ name: "settle", by: byBox, reservation: held.id, evidence });
     assert.equal(answer.charged, out.price);
     this.#paid.push({ reservation: held.id, price: out.price, paid: notebook.print(out, this.#now) });

@@ -388,7 +388,7 @@ test("a jam amid two copies, with one page in colour: the sides that came out ar
     name: "settle",
     by: byBox,
     reservation: reservation.id,
-    evidence: printedEvidence(4, "aborted"),
+    evidence: { ...printedEvidence(4, "aborted"), source: "ipp" },
   });
   assert.deepEqual([reservation.quote.total, settled.charged], [6000, 2000]);
 });
