@@ -145,7 +145,12 @@ test("a stapled set, a PCL file and a driver's original begin the interrupted co
       formats: ["application/pdf", "application/vnd.hp-PCL"],
     });
     const raw = job.document?.facts === original;
-    world.must({ name: "set-queue", by: operator, makeDefault: true, queue: { name: pages, raw } });
+    world.must({
+      name: "set-queue",
+      by: operator,
+      makeDefault: true,
+      queue: { name: pages, mode: "pull", printers: [hall], raw },
+    });
     assert.deepEqual(printNew(world, job, jamAfter(7)).rest, { printer: hall });
     assert.deepEqual(chooseResumePoint(restOf(world) as Job, { page: 3 }), refuse("rest-begins-again"));
     assert.equal(world.must(reserve(restId)).quote.impressions, 10);
@@ -168,7 +173,7 @@ test("the rest of a direct queue with one printer waits in the default queue", (
     name: "set-queue",
     by: operator,
     makeDefault: true,
-    queue: { name: pages, printers: [hall, annex] },
+    queue: { name: pages, mode: "pull", printers: [hall, annex] },
   });
   world.must({
     name: "set-queue",
