@@ -23,6 +23,7 @@ import type { BudgetOpeningCommands } from "../../../daemon/state/decide/budget-
 import type { DebtCommands } from "../../../daemon/state/decide/debts.ts";
 import type { GrantPlanCommands } from "../../../daemon/state/decide/grant-plans.ts";
 import type { HeldPaymentCommands } from "../../../daemon/state/decide/held-payments.ts";
+import type { LatePageCommands } from "../../../daemon/state/decide/late-pages.ts";
 import type { PayOutCommands } from "../../../daemon/state/decide/pay-outs-and-transfers.ts";
 import type { MonthClosingCommands } from "../../../daemon/state/decide/month-closing.ts";
 import type { PayerCommands } from "../../../daemon/state/decide/payers.ts";
@@ -64,6 +65,7 @@ type MoneyCommands = CreditCommands &
   TillCountCommands &
   TillShortageCommands &
   VoucherCommands &
+  LatePageCommands &
   PaymentCommands &
   PaymentFindingCommands;
 
