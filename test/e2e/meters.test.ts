@@ -67,7 +67,7 @@ test("yellow lasts about 9 days and is ordered by one mail; a changed board leav
   );
   const ofDay = await box.client.call("GET /api/v1/meter-readings", { query: { day: before[0]?.day ?? "" } });
   assert.deepEqual(ofDay.readings, before.slice(0, 1));
-  await box.quoin("ledger", "verify");
+  assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
 
   const { id } = await box.quoin(
     "report",
