@@ -27,7 +27,7 @@ export async function signLeases({ box }: { readonly box: DemoBox }): Promise<vo
   const fiveYearsFrom = (starts: string) => ({ starts, ends: addDays(addMonths(starts, 60), -1) });
   const running = fiveYearsFrom(addMonths(firstDayOfSpan("year", today), -24));
   const leases = {
-    profs: { ...running, reference: "L-20417", rent: 2_850_000, blackIncluded: 40_000, colorIncluded: 1_000 },
+    profs: { ...running, reference: "L-20417", rent: 2_850_000, blackIncluded: 60_000, colorIncluded: 4_000 },
     sciences: { ...running, reference: "L-20418", rent: 960_000 },
     hall: { ...fiveYearsFrom(addMonths(month, -55)), reference: "L-17302", rent: 1_740_000 },
   };
@@ -45,7 +45,7 @@ export async function signLeases({ box }: { readonly box: DemoBox }): Promise<vo
     ...(await bill(box, "profs", last, excess)),
   });
   // The laboratory's board was changed in these months, so its readings cannot refute the invoice.
-  await box.call("POST /leases/sciences/invoices", { number: "F-60348", ...last, black: { clicks: 19_400 } });
+  await box.call("POST /leases/sciences/invoices", { number: "F-60348", ...last, black: { clicks: 4_100 } });
 
   const { black, color } = await bill(box, "hall", last, excess);
   const lines = [

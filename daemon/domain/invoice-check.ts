@@ -203,9 +203,10 @@ function countMost(
   const sides = mayBeSheets ? 2 * total : (readCounter(counters, kind) ?? total) + others;
   const second = countSecondClicks(counters, kind, device);
   if (second === undefined) doubts.add("no-a3");
-  // Some makes keep both counts, and the readings may hold the one that counts A3 once.
-  const unsure =
-    device.terms.a3 === "two-in-counter" && kind !== "total" ? (counters[`${kind}Large`] ?? 0) : 0;
+  // Some makes keep both counts, and the dealer's setting need not reach the Printer MIB's counter.
+  const untold = first?.source === "standard" && device.mayPrintA3 ? sides : 0;
+  const large = (kind === "total" ? undefined : counters[`${kind}Large`]) ?? untold;
+  const unsure = device.terms.a3 === "two-in-counter" ? large : 0;
   if (unsure > 0) doubts.add("a3-once");
   return sides + (second ?? sides) + unsure;
 }

@@ -9,7 +9,6 @@ import type { View } from "./transaction-view.ts";
 
 export interface LeasedDevice {
   readonly title: string;
-  /** The name under which the ledger has its jobs. */
   readonly name: string;
   readonly price: PriceName;
   readonly mayPrintColor: boolean;

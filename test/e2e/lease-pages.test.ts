@@ -34,7 +34,7 @@ test("a lease is entered, and a dropped invoice is confirmed, checked and answer
   await page.locator("input[type=file]").setInputFiles({ name: "facture.csv", mimeType: "text/csv", buffer });
   await page.getByText(/Ligne non reprise.*Location copieur/).waitFor();
   assert.equal(await field("lease.invoice.newIndex").last().inputValue(), "38912");
-  await assertAccessible("invoice");
+  await assertAccessible();
   await press("lease.invoice.check");
   await page.getByText(/facturé 4\s210, comptage inconnu/).waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), press("lease.invoice.pdf")]);

@@ -9,7 +9,7 @@ import {
   splitByIncludedPeriod,
   toClicks,
 } from "../../domain/lease-cost.ts";
-import { listMeterSteps } from "../../domain/meter-reading.ts";
+import { copierOfMeter, listMeterSteps } from "../../domain/meter-reading.ts";
 import { costOf, noSums, type PeriodSums, pagesOf, type ReportSums } from "../../domain/report.ts";
 import { beginningOf } from "../../runtime/days.ts";
 import type { LeaseOfDevice } from "../../state/queries/leases.ts";
@@ -50,11 +50,11 @@ export async function computeFigures(core: Core, found: LeaseOfDevice): Promise<
 
 const sumJobs = (
   { books, zone }: Core,
-  { lease, device }: LeaseOfDevice,
+  { lease }: LeaseOfDevice,
   periods: readonly Period[],
 ): Promise<PeriodSums> =>
   books.periodSums({
-    only: { printer: device?.name ?? lease.printer },
+    only: { printer: copierOfMeter(lease.printer) ?? lease.printer },
     periods: periods.map(({ from, to }) => ({
       from: beginningOf(from, zone),
       to: beginningOf(addDays(to, 1), zone),

@@ -56,7 +56,7 @@ export const leases = {
   "lease.a3.one": "one click",
   "lease.a3.two": "two clicks, but one on the counter",
   "lease.a3.two-in-counter": "two clicks, also on the counter",
-  "lease.a3.hint": "To find out, copy one A3 page and watch the counter in Quoin.",
+  "lease.a3.hint": "To find out, copy one A3 page and watch the counter.",
   "lease.per.month": "per month",
   "lease.per.quarter": "per quarter",
   "lease.per.half-year": "per half-year",

@@ -3,21 +3,18 @@ import { Anchor, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
-import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { leaseUrl } from "../parts/urls.ts";
 import { LeaseFigures } from "./lease-figures.tsx";
+import { leasesQuery } from "./queries.ts";
 
 export function LeaseCard({ printer }: { readonly printer: string }) {
   const { say, language } = useWords();
   const may = usePermissions();
-  const { data, error } = useQuery({
-    queryKey: ["leases", { printer }],
-    queryFn: () => callApi("GET /api/v1/leases", { query: { printer } }),
-  });
+  const { data, error } = useQuery(leasesQuery({ printer }));
   if (!data) return <ProblemNotice error={error} />;
   const [lease] = data.leases;
   if (!lease && !may("prices.change")) return null;

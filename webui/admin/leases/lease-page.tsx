@@ -21,20 +21,13 @@ import { Section } from "../parts/section.tsx";
 import { InvoiceForm } from "./invoice-form.tsx";
 import { LeaseFigures, StageBadge } from "./lease-figures.tsx";
 import { LeaseForm } from "./lease-form.tsx";
+import { leaseWithInvoicesQuery } from "./queries.ts";
 
 const invoicesAtFirst = 3;
 
 export function LeasePage() {
   const { name: printer = "" } = useParams<{ name: string }>();
-  const params = { printer };
-  const { data, error, refetch } = useQuery({
-    queryKey: ["leases", printer],
-    queryFn: () =>
-      Promise.all([
-        callApi("GET /api/v1/leases/{printer}", { params }),
-        callApi("GET /api/v1/leases/{printer}/invoices", { params }),
-      ]),
-  });
+  const { data, error, refetch } = useQuery(leaseWithInvoicesQuery(printer));
   if (!data) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={480} />;
   return <LeaseRecord key={printer} lease={data[0]} checks={data[1].invoices} />;
 }

@@ -6,7 +6,6 @@ import { useMemo } from "react";
 import { Link, useLocation } from "wouter";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
-import { callApi } from "../../shared/api.ts";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -16,14 +15,12 @@ import { Allowed } from "../parts/permissions.tsx";
 import { leaseUrl } from "../parts/urls.ts";
 import { StageBadge } from "./lease-figures.tsx";
 import { NewLeaseForm } from "./lease-form.tsx";
+import { leasesQuery } from "./queries.ts";
 
 export function LeasesPage() {
   const words = useWords();
   const { say } = words;
-  const { data, error, refetch } = useQuery({
-    queryKey: ["leases"],
-    queryFn: () => callApi("GET /api/v1/leases"),
-  });
+  const { data, error, refetch } = useQuery(leasesQuery({}));
   const aside = useAside();
   const [, navigate] = useLocation();
   const columns = useMemo(() => buildColumns(words), [words]);

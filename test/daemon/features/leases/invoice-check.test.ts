@@ -101,6 +101,8 @@ test("A3 counts as the lease says, and a device with one counter is compared by 
     verdict: "unproven",
     doubts: ["no-a3"],
   });
+  const standard = dailyReadings.map((each) => ({ ...each, source: "standard" }));
+  assert.deepEqual(check(tooMany, standard, { a3: "two-in-counter" }).counted, [3_870, 7_740]);
   const totals = dailyReadings.map(({ black: _black, color: _color, ...rest }) => rest);
   assert.equal(check(tooMany, totals).verdict, "unproven");
   assert.deepEqual(check({ black: { clicks: 28_660 }, ...tooMany }, totals), {

@@ -126,6 +126,23 @@ test("the cost of a page stands beside its price and the charges of the same day
   );
 });
 
+test("a copier without readings is costed by its jobs, and keeps its lease when it is removed", async () => {
+  await using it = await startLeasedHall([]);
+  await must(it.socket, "PUT /copiers/office", { address: "simulated:office", interface: "none" });
+  const periodSums = async ({ periods, only }: PeriodsQuery) => ({
+    firstJobAt: 0,
+    sums: periods.map(() => ({ ...noSums, mono: only?.printer === "office" ? 5_000 : 0 })),
+  });
+  Object.assign(it.box.deps.books, { periodSums });
+  const { json } = await quoin(
+    it,
+    "lease set copier:office --starts 2025-01-11 --ends 2029-01-10 --rent 100 --json",
+  );
+  assert.partialDeepStrictEqual(json.cost, { basis: "jobs", total: 1_000_000, perPage: { black: 200 } });
+  await must(it.socket, "DELETE /copiers/office");
+  assert.deepEqual((await must(it.socket, "GET /leases/copier:office")).cost, json.cost);
+});
+
 test("wrong terms and figures are refused, and the kept invoices do not grow", async () => {
   await using it = await startLeasedHall([]);
   for (const [words, reason] of [
