@@ -34,12 +34,10 @@ test("two boxes that reach a printer by SNMPv3 leave one row a day, also after k
   await formCluster(boxes, 1);
   await furnishBox(boxes.at(0), printer.uri);
   const setPrinter = (name: string) =>
-    boxes
-      .at(0)
-      .client.call("PUT /api/v1/printers/{printer}", {
-        params: { printer: name },
-        body: { uri: printer.uri, snmp: user },
-      });
+    boxes.at(0).client.call("PUT /api/v1/printers/{printer}", {
+      params: { printer: name },
+      body: { uri: printer.uri, snmp: user },
+    });
   await setPrinter("hall");
   const reading = await waitForReading(boxes.at(0), "hall");
   assert.equal(reading.total, 4_210);
