@@ -19,7 +19,7 @@ const rareLives: readonly (readonly CommandName[])[] = [
   ["add-join-token", "join-box"],
   ["accept-job", "cancel-job"],
   ["close-till", "top-up", "take-back-top-up"],
-  ["add-api-key", "end-api-key"],
+  ["add-api-key", "take-over-api-key", "end-api-key"],
   ["give-slip", "spend-slip-link"],
   ["add-vouchers", "end-vouchers"],
   ["set-lease", "set-lease-invoice", "remove-lease-invoice", "remove-lease"],

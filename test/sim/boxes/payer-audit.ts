@@ -1,7 +1,8 @@
 // Audits who pays at several boxes: budgets, the establishment and offered pages. It works out each bill from
 // the plan, the answers and the paper, and imports only types from the product.
 import type { Account } from "../../../daemon/domain/account.ts";
-import type { JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
+import { type JobId, jobOfCharge, type ReservationId, type UserId } from "../../../daemon/domain/ids.ts";
+import { firstPartOf, restIdOf } from "../../../daemon/domain/job-parts.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import type { Purse } from "../../../daemon/domain/purse.ts";
 import type { QuotaAccount } from "../../../daemon/domain/quota.ts";
@@ -63,6 +64,8 @@ export class PayerAudit {
   /** The document of each release that was asked for, and may thus hold offered pages. */
   readonly #asked: Document[] = [];
   readonly #promises = new Map<ReservationId, { document: Document; purse: Purse; room: Count }>();
+  /** What jams left of a job. There can be several, if cut-off boxes each printed their copy of it. */
+  readonly #rests = new Map<JobId, readonly Document[]>();
   readonly #bills = new Map<ReservationId, Bill>();
   readonly #findings: string[] = [];
 
@@ -80,7 +83,10 @@ export class PayerAudit {
 
   /** Checks a granted release. `hasAgreed`: the person said yes to a price that a cut has raised. */
   checkRelease(job: JobId, { id, quote }: ReservationAnswer, hasAgreed: boolean): void {
-    const document = this.#documentOf(job);
+    const rests = this.#rests.get(job);
+    const rest = rests?.find(({ sides }) => sides.length === quote.impressions);
+    if (rests && !rest) this.#findings.push(`${id} is for ${quote.impressions} sides, which no jam left`);
+    const document = rest ?? this.#documentOf(job);
     const { user } = document;
     const member = this.#memberOf(user);
     const purse = this.#purseOf(document);
@@ -109,6 +115,11 @@ export class PayerAudit {
     const promise = this.#promises.get(id);
     if (!promise) return void this.#findings.push(`${id} was printed without a release`);
     const { document, purse, room } = promise;
+    const rest = restIdOf(jobOfCharge(id));
+    this.#rests.set(rest, [
+      ...(this.#rests.get(rest) ?? []),
+      { ...document, sides: document.sides.slice(out) },
+    ]);
     this.#bills.set(id, computeBill({ ...document, sides: document.sides.slice(0, out) }, purse, room));
   }
 
@@ -180,7 +191,7 @@ export class PayerAudit {
   }
 
   #documentOf(job: JobId): Document {
-    return this.#documents.get(job) as Document;
+    return this.#documents.get(firstPartOf(job)) as Document;
   }
 }
 

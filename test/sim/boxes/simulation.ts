@@ -9,6 +9,7 @@ import type { Purse } from "../../../daemon/domain/purse.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { SimTime } from "../clock.ts";
 import { sum } from "../money/audit/observations.ts";
+import { simCapabilities } from "../printer.ts";
 import { removeQuotaCommands, setQuotaCommands } from "../quotas.ts";
 import { Chance } from "../random.ts";
 import { type Bug, type BugReplacements, bugs, type PayerBugName, payerBugs } from "./bugs.ts";
@@ -126,6 +127,7 @@ export class ClusterSimulation {
       profile: { name: price, mono: money(sidePrice), color: money(2_000), sizes: {} },
     });
     say({ name: "set-printer", by, printer: hall, uri: "sim:hall" });
+    say({ name: "report-printer", by, printer: hall, capabilities: simCapabilities });
     const queue = {
       name: pages,
       mode: "pull",
