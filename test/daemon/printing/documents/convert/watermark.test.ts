@@ -29,6 +29,7 @@ import { readAnnouncedCapabilities } from "../../../../../daemon/printing/printe
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import type { Pixels } from "../../../../fixtures/blocks.ts";
 import { fixture } from "../../../../fixtures/make.ts";
+import { urfFile } from "../../../../fixtures/raster-bytes.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 import { needs, toolPath } from "../../../../setup/tools.ts";
 import { renderPcl5, renderPclXl } from "../../convert/pcl-renderer.ts";
@@ -54,8 +55,10 @@ interface Print {
   readonly watermark?: Watermark;
 }
 
+const formatOf = (bytes: Uint8Array) => sniffFormat(bytes) ?? assert.fail("an unknown format");
+
 async function inspect(bytes: Uint8Array): Promise<PackedFacts> {
-  const facts = await inspection.inspect(sniffFormat(bytes), () => asSingleChunk(bytes), bytes.length);
+  const facts = await inspection.inspect(formatOf(bytes), () => asSingleChunk(bytes), bytes.length);
   assert.ok(!isRefusal(facts), JSON.stringify(facts));
   return packFacts(facts);
 }
@@ -95,7 +98,7 @@ async function print(t: TestContext, bytes: Uint8Array, options: Print = {}): Pr
   await deliverAsPdf(deliver, inspection.toPdf)(
     {
       ...buildPrintOrder(1),
-      format: sniffFormat(bytes),
+      format: formatOf(bytes),
       bytes: bytes.length,
       document: () => asSingleChunk(bytes),
     },
@@ -107,7 +110,7 @@ async function print(t: TestContext, bytes: Uint8Array, options: Print = {}): Pr
     const folder = join(tmpdir(), "quoin-pictures");
     mkdirSync(folder, { recursive: true });
     writeFileSync(
-      join(folder, `watermark-${++printCount}.${sniffFormat(received).split(/[/.]/).at(-1)}`),
+      join(folder, `watermark-${++printCount}.${formatOf(received).split(/[/.]/).at(-1)}`),
       received,
     );
   }
@@ -314,5 +317,24 @@ for (const format of isSweep ? producibleFormats : (["image/pwg-raster"] as cons
         page.rgb.every((value, i) => value === page.rgb[i - (i % 3)]),
         "every pixel is grey",
       );
+    }
+  });
+
+if (isSweep)
+  test("a raster stays one for a printer of rasters, with its picture and every copy", {
+    skip,
+  }, async (t) => {
+    const page = { width: 1240, height: 1754, dpi: 150, kind: "srgb", pixel: () => [0, 0, 200] } as const;
+    const sent = await print(t, urfFile([page, page]), {
+      ticket: { copies: 2, sides: "two-sided-long-edge" },
+      facts: { sidesInside: "two-sided-long-edge" },
+      printer: { formats: ["image/urf"], urfDpi: [150], backs: { "image/urf": "rotated" } },
+    });
+    assert.equal((await inspect(sent)).pages, "AAAA");
+    for (const side of [0, 1, 2, 3]) {
+      const { width, height, rgb } = decodeRasterPage(sent, side);
+      const readRow = (y: number) => rgb.subarray((y * width + 9) * 3, ((y + 1) * width - 9) * 3);
+      assert.deepEqual(new Set(readRow(800)), new Set([0, 200]), "the picture is unchanged");
+      assert.ok(readRow(side % 2 === 0 ? height - 50 : 50).includes(255), "the strip turns with the back");
     }
   });
