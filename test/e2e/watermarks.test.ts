@@ -93,49 +93,49 @@ test("a rule stamps name, date and a number that leads back to the job, within r
   assert.doesNotMatch(JSON.stringify(erased), /am[eé]lie|Exam/i);
 });
 
-test("an administrator adds the rule in the console, and types the number of a sheet into its search", {
-  skip: skip || needs("chromium-headless-shell"),
-  timeout,
-}, async (t) => {
-  const { box, printer } = await startHall(t);
-  await printJob(box.ready.ipp, buildCalibrationPdf("Sujet"), "amelie", "Sujet");
-  const { page, picture } = await openConsole(t, box, {}, "/admin/rules");
-  const takePictures = async (name: string): Promise<void> => {
-    for (const size of ["phone", "desk"] as const) {
-      await page.setViewportSize(sizes[size]);
-      await page
-        .getByRole("dialog")
-        .getByText(/filigrane/i)
-        .last()
-        .scrollIntoViewIfNeeded();
-      await picture(`watermark-${name}-${size}`);
-    }
-  };
-  await page.getByRole("button", { name: "Ajouter une règle" }).first().click();
-  const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("Alors").first().click();
-  await page.getByRole("option", { name: "Ajouter un filigrane" }).click();
-  await dialog.getByLabel("Texte en plus").fill("Ne pas diffuser");
-  await dialog.getByLabel("Aussi en travers").check();
-  await takePictures("rule");
-  await dialog.getByRole("button", { name: "Ajouter une règle" }).click();
-  await dialog.waitFor({ state: "hidden" });
-  const { now } = await box.client.call("GET /api/v1/rules", {});
-  assert.deepEqual(now.rules[0]?.action, { do: "watermark", message: "Ne pas diffuser", diagonal: true });
-
-  await releaseWithCard(box);
-  await waitForEndedJobs(box);
-  const number = readWatermark(printer.documents[0], 3, /Ne pas diffuser Amélie/);
-  await page.keyboard.press("Control+k");
-  await page.keyboard.type("0");
-  await page.keyboard.insertText(number.slice(1).toLowerCase());
-  await page.getByRole("option", { name: `Impression au filigrane ${number}` }).click();
-  await dialog.getByRole("link", { name: "Amélie" }).waitFor();
-  await dialog.getByText(number, { exact: true }).waitFor();
-  await takePictures("job");
-});
-
 if (isSweep) {
+  test("an administrator adds the rule in the console, and types the number of a sheet into its search", {
+    skip: skip || needs("chromium-headless-shell"),
+    timeout,
+  }, async (t) => {
+    const { box, printer } = await startHall(t);
+    await printJob(box.ready.ipp, buildCalibrationPdf("Sujet"), "amelie", "Sujet");
+    const { page, picture } = await openConsole(t, box, {}, "/admin/rules");
+    const takePictures = async (name: string): Promise<void> => {
+      for (const size of ["phone", "desk"] as const) {
+        await page.setViewportSize(sizes[size]);
+        await page
+          .getByRole("dialog")
+          .getByText(/filigrane/i)
+          .last()
+          .scrollIntoViewIfNeeded();
+        await picture(`watermark-${name}-${size}`);
+      }
+    };
+    await page.getByRole("button", { name: "Ajouter une règle" }).first().click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Alors").first().click();
+    await page.getByRole("option", { name: "Ajouter un filigrane" }).click();
+    await dialog.getByLabel("Texte en plus").fill("Ne pas diffuser");
+    await dialog.getByLabel("Aussi en travers").check();
+    await takePictures("rule");
+    await dialog.getByRole("button", { name: "Ajouter une règle" }).click();
+    await dialog.waitFor({ state: "hidden" });
+    const { now } = await box.client.call("GET /api/v1/rules", {});
+    assert.deepEqual(now.rules[0]?.action, { do: "watermark", message: "Ne pas diffuser", diagonal: true });
+
+    await releaseWithCard(box);
+    await waitForEndedJobs(box);
+    const number = readWatermark(printer.documents[0], 3, /Ne pas diffuser Amélie/);
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type("0");
+    await page.keyboard.insertText(number.slice(1).toLowerCase());
+    await page.getByRole("option", { name: `Impression au filigrane ${number}` }).click();
+    await dialog.getByRole("link", { name: "Amélie" }).waitFor();
+    await dialog.getByText(number, { exact: true }).waitFor();
+    await takePictures("job");
+  });
+
   test("a queue without cards holds a job whose watermark has no font, and tells the owner", {
     skip,
   }, async (t) => {
