@@ -85,6 +85,9 @@ const confine = `import("/usr/lib/quoin/daemon/runtime/sandbox.js").then(async (
   startConfined(await findSandbox(), "/bin/sh", ["-c", process.argv[1]], { limits, stdio: "inherit" });
 })`;
 
+const runConfined = (podman: Podman, script: string): Promise<string> =>
+  podman.exec("/usr/lib/quoin/bin/node", "--eval", confine, script);
+
 async function checkConfinement(site: Site): Promise<void> {
   const { podman } = site;
   assert.match(await podman.exec("cat", "/proc/1/status"), /Uid:(\t800){4}\n.*CapEff:\t0+\n/s);
@@ -92,14 +95,14 @@ async function checkConfinement(site: Site): Promise<void> {
   const look =
     "for at in '' /proc/1/root; do test -e $at/var/lib/quoin/secrets && echo data; done; grep -o eth0 /proc/net/dev; echo end";
   assert.equal(await podman.exec("sh", "-c", look), "data\ndata\neth0\nend");
-  assert.equal(await podman.exec("/usr/lib/quoin/bin/node", "--eval", confine, look), "end");
+  assert.equal(await runConfined(podman, look), "end");
   console.log(
     "the box runs as uid 800 without capabilities; converters see neither its data nor the network",
   );
 }
 
 async function checkContents({ podman, folder }: Site): Promise<void> {
-  assert.match(await podman.exec("tesseract", "--list-langs"), /eng\nfra\nosd/);
+  assert.match(await runConfined(podman, "tesseract --list-langs"), /eng\nfra\nosd/);
   const authority = join(folder, "authority.pem");
   const curl = (...args: string[]): Promise<string> =>
     run("curl", "--fail", "--silent", "--noproxy", "*", ...args);
@@ -182,7 +185,7 @@ async function carryCupsQueue(site: Site): Promise<void> {
   const server = await startPrintServer([{ name: "staff", device: printer.uri }]);
   try {
     await readSavedQueues(server);
-    const { key } = await box.quoin("api-key", "add", "cups", "--scopes", "administrator");
+    const { token } = await box.quoin("api-key", "add", "cups", "--scopes", "administrator");
     const { inForce } = await box.client.call("GET /api/v1/certificate", {});
     const socket = server.at("socket");
     const options = {
@@ -190,7 +193,7 @@ async function carryCupsQueue(site: Site): Promise<void> {
       cups: server.at("etc"),
       socket,
       box: https,
-      token: key,
+      token,
       fingerprint: inForce?.fingerprint,
     };
     const { code, stdout, stderr } = await runQuoinInProcess([

@@ -83,6 +83,7 @@ export async function tryUpdates(site: Site): Promise<void> {
     "lib/quoin/bin/etcd",
     "share/fonts",
     "share/poppler",
+    "share/tesseract-ocr",
     ...["samba", "gconv", "perl-base", "libgs.so.10.05", "libicudata.so.76.1"].map(
       (each) => `lib/x86_64-linux-gnu/${each}`,
     ),
