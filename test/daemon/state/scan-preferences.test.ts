@@ -23,7 +23,7 @@ test("a cloud folder needs a listed server, and its password goes with the folde
   world.must({ ...command, cloud: "none" });
   assert.doesNotMatch(JSON.stringify(world.get(keys.scanPreferences(user))), /sealed/);
   world.must({ ...command, cloud });
-  world.must({ name: "close-user", by, user, jobs: [] });
+  world.must({ name: "close-user", by, user, jobs: [], reason: "left" });
   assert.equal(world.get(keys.scanPreferences(user)), undefined);
 });
 
