@@ -110,7 +110,10 @@ export function* scanInvoice(
     const heads = readHeads(line);
     if (heads) {
       // Heads that wrap lie on several lines.
-      columns = [...above.filter((head) => !heads.some((each) => overlaps(head, each))), ...inheritKinds(heads, above)];
+      columns = [
+        ...above.filter((head) => !heads.some((each) => overlaps(head, each))),
+        ...inheritKinds(heads, above),
+      ];
       above = columns;
       for (const head of heads) if (head.kind && !head.role) scanned.ignored.add(head.text);
       continue;
