@@ -1,3 +1,7 @@
+// Prints a released job, from reserving the credit to settling the charge. Three things are guaranteed. The
+// credit reservation is committed before anything prints. A record that the job is being sent (the delivery
+// record) is on disk before the first byte is sent. The reservation made at the start is the one that is
+// settled, whatever happens in between.
 import { defined } from "../../domain/defined.ts";
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
 import { expectedPagesOf } from "../../domain/final-charge.ts";

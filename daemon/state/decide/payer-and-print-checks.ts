@@ -114,17 +114,10 @@ export function priceRelease(
     return quoteDocument(facts, "lacks" in way ? ticket : way.ticket, prices);
   };
   const baseTicket = buildBaseTicket(view, requested, { queue, payer, printer });
-  const outcome = applyRules(view, {
-    job,
-    facts,
-    user: payer,
-    printer,
-    ticket: baseTicket,
-    at: {
-      priced,
-      can: (ticket) => keepsSheets(baseTicket, ticket) && mayRuleChange(queue, facts, ticket, waysTo(ticket)),
-    },
-  });
+  const can = (ticket: Ticket): boolean =>
+    keepsSheets(baseTicket, ticket) && mayRuleChange(queue, facts, ticket, waysTo(ticket));
+  const at = { priced, can };
+  const outcome = applyRules(view, { job, facts, user: payer, printer, ticket: baseTicket, at });
   const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
   const usual = waysTo(ruled.ticket);
   if (usual === unchangeableDocument) return refuse("document-unchangeable");

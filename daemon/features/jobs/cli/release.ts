@@ -1,3 +1,4 @@
+// Releases a job from the command line, and waits for its end.
 import { BoxUnreachable, ProblemAnswer } from "../../../cli/client.ts";
 import type { Cli, Context, Output } from "../../../cli/context.ts";
 import { parsePurseArgument } from "../../../cli/purses.ts";
