@@ -17,6 +17,17 @@ export function readPgm(bytes: Uint8Array, dpi: number): GrayPage {
   return page;
 }
 
+/** Reads the red, green and blue of a PPM as pdftoppm writes it. Throws if it is incomplete. */
+export function readPpmChannels(bytes: Uint8Array, { width, height, dpi }: GrayPage): readonly GrayPage[] {
+  const samples = bytes.subarray(`P6\n${width} ${height}\n255\n`.length);
+  if (samples.length !== 3 * width * height) throw new Error("a page was not rendered in colour");
+  return [0, 1, 2].map((channel) => {
+    const pixels = new Uint8Array(width * height);
+    for (let at = 0; at < pixels.length; at++) pixels[at] = samples[3 * at + channel] as number;
+    return { width, height, dpi, pixels };
+  });
+}
+
 export const writePgm = ({ width, height, pixels }: GrayPage): readonly Uint8Array[] => [
   Buffer.from(`P5\n${width} ${height}\n255\n`),
   pixels,
@@ -37,7 +48,7 @@ export function turnPage(page: GrayPage, degrees: number): GrayPage {
 const cellsPerInch = 75;
 /** 4 mm at each edge are ignored, where the sheet casts its shadow. */
 const edgeCells = 12;
-/** Pencil and a yellow marker differ from the paper by more; print that shows through it, mostly by less. */
+/** Pencil differs from the paper by more; print that shows through it, mostly by less. */
 const inkContrast = 24;
 /** A mark of more cells may be writing: a “1” of 8 points is six cells high. */
 const maxSpeckCells = 5;

@@ -6,7 +6,7 @@ import { maxRecognizedBytes } from "../../../domain/scan-recognition.ts";
 import { type ConverterLimits, runConverter } from "../../../printing/documents/convert/converter-program.ts";
 import { createHeldDocument, type HeldDocument } from "../../../printing/documents/inspect/held-document.ts";
 import { scratchFolder } from "../../../runtime/sandbox.ts";
-import { type GrayPage, readPgm, writePgm } from "./gray-page.ts";
+import { type GrayPage, readPgm, readPpmChannels, writePgm } from "./gray-page.ts";
 import { NotRecognized, type RecognitionTools } from "./protocol.ts";
 
 /** A page of small print takes Tesseract a minute on a slow box. */
@@ -117,6 +117,17 @@ export async function renderPage(
     onStderr: (text) => (complaints = text),
   });
   return { ...readPgm(pgm, dpi), isFaultless: complaints === "" };
+}
+
+/** Renders the page of `picture` again, as its red, green and blue. */
+export async function renderChannels(
+  tools: RecognitionTools,
+  pdf: HeldDocument,
+  number: number,
+  picture: GrayPage,
+): Promise<readonly GrayPage[]> {
+  const args = ["-cropbox", "-r", String(picture.dpi), ...selectPage(number), input];
+  return readPpmChannels(await run(tools, "pdftoppm", args, pdf), picture);
 }
 
 /** Counts the words that a page has as text already. */

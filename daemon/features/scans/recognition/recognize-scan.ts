@@ -12,6 +12,7 @@ import {
   guessTurn,
   type Reading,
   readText,
+  renderChannels,
   renderPage,
 } from "./programs.ts";
 import { NotRecognized, type RecognitionTask } from "./protocol.ts";
@@ -83,7 +84,10 @@ async function examinePage(scan: OpenScan, page: ScannedPage, number: number): P
   const picture = await renderPage(tools, pdf, number, chooseDpi(page));
   if (isBlankPage(picture)) {
     if (!picture.isFaultless) throw new Error(`page ${number} cannot be rendered`);
-    return { ...unchanged, isBlank: ownWords === 0 };
+    if (ownWords > 0 || !scan.dropsBlankPages) return unchanged;
+    // In grey, yellow ink is as light as the paper.
+    const channels = await renderChannels(tools, pdf, number, picture);
+    return { ...unchanged, isBlank: channels.every(isBlankPage) };
   }
   const text = await readUpright(scan, picture);
   const turn = turnsPages ? text.turn : 0;

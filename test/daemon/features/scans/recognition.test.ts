@@ -113,6 +113,15 @@ test("a page with dust is blank; one with a page number, a pencil stroke or dark
   assert.ok(!isBlank([], { before: ".2 setgray clippath fill" }));
 });
 
+test("a page in a colour as light as its paper is not dropped", { skip }, async () => {
+  const paper = ".95 setgray clippath fill";
+  const yellow = scanSheet(letterLines, { before: `${paper} 1 1 .2 setrgbcolor` });
+  const scan = await joinSheets([scanSheet(letterLines), yellow, scanSheet([], { before: paper })]);
+  const { pdf, droppedPages } = await makeSearchable(scan, { dropsBlankPages: true });
+  assert.equal(droppedPages, 1);
+  assert.ok(pdf.includes(yellow));
+});
+
 test("a picture that cannot be read is not taken for a blank page", { skip }, async () => {
   const sheet = scanSheet(letterLines);
   const scan = await joinSheets([sheet, sheet]);
