@@ -3,7 +3,12 @@ import type { Scanning } from "./scan.ts";
 
 /** A folder in the site's Nextcloud, reached with the person's `CloudAccess`, or on another WebDAV server. */
 export type CloudFolder =
-  | { readonly kind: "nextcloud"; readonly path: string }
+  | {
+      readonly kind: "nextcloud";
+      /** Signing in to Nextcloud needs no fresh proof, so it must not lead the scans to another account. */
+      readonly account: string;
+      readonly path: string;
+    }
   | {
       readonly kind: "webdav";
       /** Normalised, with a slash at its end. */

@@ -95,7 +95,7 @@ export class CloudFolders {
         ? folder
         : "cloud-server";
     const access = this.nextcloudAccessOf(user);
-    if (!access) return "cloud-off";
+    if (!access || access.account !== folder.account) return "cloud-off";
     const path = [access.account, ...folder.path.split("/")].map(encodeURIComponent).join("/");
     return {
       kind: "webdav",

@@ -54,10 +54,11 @@ export async function saveCloudFolder(
 ): Promise<ScanPreferencesView | Refusal> {
   const place = typed.kind === "webdav" ? parseWebdavFolder(typed.url) : parseNextcloudFolder(typed.path);
   if (isRefusal(place)) return place;
+  const account = context.scans.clouds.nextcloudAccessOf(caller.me.id)?.account ?? "";
   const cloud: CloudFolder =
     typed.kind === "webdav"
       ? { kind: "webdav", url: place, login: typed.login, secret: context.secrets.seal(typed.password) }
-      : { kind: "nextcloud", path: place };
+      : { kind: "nextcloud", account, path: place };
   const refusal = await context.scans.clouds.trial(caller.me.id, cloud, caller.language);
   return refusal ?? savePreferences(context, caller, { cloud });
 }
