@@ -77,7 +77,10 @@ export class CopierClient implements PanelClient {
 
   async findPerson(login: string): Promise<PanelPerson | undefined> {
     await this.#parts.known.slowDown(this.#address);
-    return this.#parts.accounting.query({ name: "user-by-name", typed: login, present: true });
+    const find = (typed: string): User | undefined =>
+      this.#parts.accounting.query({ name: "user-by-name", typed, present: true });
+    const user = find(login);
+    return user && find(user.login)?.id !== user.id ? { ...user, loginWithDomain: login } : user;
   }
 
   async signInByLogin(login: string, secret: string): Promise<PanelPerson | PanelOutcome> {

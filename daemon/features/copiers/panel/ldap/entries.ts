@@ -5,7 +5,10 @@ import { type Entry, oids, type SearchRequest } from "./messages.ts";
 import { personNameOf } from "./names.ts";
 
 /** All that a copier learns about somebody. */
-export type PanelPerson = Pick<User, "login" | "name" | "email">;
+export interface PanelPerson extends Pick<User, "login" | "name" | "email"> {
+  /** Names the entry of somebody who shares their login: the copier binds with that name next. */
+  readonly loginWithDomain?: string;
+}
 
 /** Canon's copiers read their base from here when none is typed. */
 export const rootEntry: Entry = {
@@ -25,8 +28,8 @@ export const buildBaseEntry = (name: string): Entry => ({
 });
 
 /** The entry fits the filters that copiers have for OpenLDAP and those for Active Directory. */
-export const buildPersonEntry = ({ login, name, email }: PanelPerson): Entry => ({
-  name: personNameOf(login),
+export const buildPersonEntry = ({ login, loginWithDomain, name, email }: PanelPerson): Entry => ({
+  name: personNameOf(loginWithDomain ?? login),
   attributes: {
     objectClass: ["top", "person", "organizationalPerson", "inetOrgPerson", "user"],
     uid: [login],
