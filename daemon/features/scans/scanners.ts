@@ -1,7 +1,7 @@
 // Lookups for configured scanners, combined with the settings of the copier that has the same name.
 import type { Accounting } from "../../accounting.ts";
 import { type GroupedPrinter, judgeRight } from "../../domain/access-right.ts";
-import type { Copier } from "../../domain/copier.ts";
+import { type Copier, controlOf } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import {
@@ -17,6 +17,11 @@ type State = Pick<Accounting, "query">;
 
 const copierOf = (accounting: State, name: string): Copier | undefined =>
   accounting.query({ name: "copiers" }).find((copier) => copier.name === name);
+
+export function isCopierLocked(accounting: State, name: string): boolean {
+  const copier = copierOf(accounting, name);
+  return copier !== undefined && controlOf(copier) === "locked";
+}
 
 /**
  * Lists the scanners. If a scanner has no title, address or terminal of its own, the missing value is taken

@@ -19,7 +19,7 @@ import { RecognitionQueue, type RecognitionQueueParts } from "./recognition-queu
 import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
-import { allowedScanTargets, defaultScanTarget, listScanners } from "./scanners.ts";
+import { allowedScanTargets, defaultScanTarget, isCopierLocked, listScanners } from "./scanners.ts";
 
 export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting">, RecognitionQueueParts {
   readonly store: ScanStore;
@@ -133,8 +133,11 @@ export class Scans {
    */
   usersAt(scanner: ScannerName): readonly UserId[] {
     const terminal = this.scanner(scanner)?.terminal;
-    const places = [panelPlaceOf(scanner), ...(terminal === undefined ? [] : [terminal])];
-    return [...new Set(places.flatMap((place) => this.#parts.visits.lately(place, attributionWindowMs)))];
+    const { visits, accounting } = this.#parts;
+    const atTerminal = terminal === undefined ? [] : visits.lately(terminal, attributionWindowMs);
+    // At a copier that is not locked, a stranger's scan could go to somebody who has left its panel.
+    if (atTerminal.length === 0 && !isCopierLocked(accounting, scanner)) return [];
+    return [...new Set([...visits.lately(panelPlaceOf(scanner), attributionWindowMs), ...atTerminal])];
   }
 
   /** Receives a scan and resolves once it is on disk. Counting and delivery follow in the background. */

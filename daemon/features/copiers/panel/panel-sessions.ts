@@ -1,6 +1,6 @@
 // Admits or refuses the people who have proved who they are at a panel, and ends their sessions: LDAP has no
 // sign-out.
-import { type Copier, controlOf } from "../../../domain/copier.ts";
+import type { Copier } from "../../../domain/copier.ts";
 import { type PanelOutcome, panelPlaceOf } from "../../../domain/copier-panel.ts";
 import type { CopierName, UserId } from "../../../domain/ids.ts";
 import { hasPermission } from "../../../domain/role-permissions.ts";
@@ -85,9 +85,7 @@ export class PanelSessions {
     const { begun, end } = copiers.visitAtPanel(name, { user, copied: () => this.#notePages(name) });
     const ending = new AbortController();
     ending.signal.addEventListener("abort", end);
-    // At a copier that is not locked, a stranger's scan could go to somebody who has walked away.
-    if (controlOf(copier) === "locked")
-      ending.signal.addEventListener("abort", terminalSessions.begin(panelPlaceOf(name), user));
+    ending.signal.addEventListener("abort", terminalSessions.begin(panelPlaceOf(name), user));
     const session = { user, begun, ending, lastPageAt: 0, isReleasing: false, cancelRest: () => undefined };
     this.#sessions.set(name, session);
     return session;

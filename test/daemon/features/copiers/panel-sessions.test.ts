@@ -76,8 +76,8 @@ async function startPanelBox(t: TestContext) {
     }
     return sums;
   };
-  const scansFor = () => terminalSessions.now(panelPlaceOf(library));
-  return { ...place, copier, pass, admit, tryPanel, pagesByOwner, scansFor };
+  const signedIn = () => terminalSessions.now(panelPlaceOf(library));
+  return { ...place, copier, pass, admit, tryPanel, pagesByOwner, signedIn };
 }
 
 test("a session lasts while pages come, and ends at the next sign-in or when the counters rest", {
@@ -118,11 +118,11 @@ test("a run that goes on after the next sign-in is not charged to the next perso
 });
 
 test("a copier is locked only after a sign-in led to a copy and a refusal to none", { skip }, async (t) => {
-  const { machine, admit, tryPanel, pagesByOwner, copier, call, scansFor, ann } = await startPanelBox(t);
+  const { machine, admit, tryPanel, pagesByOwner, copier, call, signedIn, ann } = await startPanelBox(t);
   const copy = () => machine.press({ copy: 1 });
   const signIn = async (outcome: string): Promise<void> => assert.equal(await admit("ann"), outcome);
   await signIn("admitted");
-  assert.equal(scansFor(), undefined);
+  assert.equal(signedIn(), ann);
   assert.equal(await tryPanel("refused", copy), "panel-trial-first");
   assert.equal(await tryPanel("admitted", copy), "panel-no-sign-in");
   assert.equal(await tryPanel("admitted", () => signIn("admitted").then(copy)), "counted");
@@ -131,7 +131,7 @@ test("a copier is locked only after a sign-in led to a copy and a refusal to non
   assert.equal(await tryPanel("refused", () => signIn("trial")), "locked");
   assert.deepEqual(await pagesByOwner(), {});
   await signIn("admitted");
-  assert.equal(scansFor(), ann);
+  assert.equal(signedIn(), ann);
 
   await call("PUT", "copiers/library", { title: "Library" });
   assert.equal(controlOf(copier()), "locked");

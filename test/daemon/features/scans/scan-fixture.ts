@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import type { Rights } from "../../../../daemon/domain/access-right.ts";
+import type { Copier } from "../../../../daemon/domain/copier.ts";
 import type { Membership } from "../../../../daemon/domain/group-nesting.ts";
 import type { ScannerName, TerminalName, UserId } from "../../../../daemon/domain/ids.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
@@ -46,6 +47,7 @@ export interface ScanFixture {
   readonly visits: TerminalSessionLog;
   readonly directory: string;
   readonly mails: Mail[];
+  readonly copiers: Copier[];
   readonly homeFolders: Map<UserId, string>;
   scanning: Scanning;
   rights: Rights;
@@ -92,7 +94,7 @@ export async function createScanFixture(
       name === "scanning"
         ? made.scanning
         : name === "copiers"
-          ? []
+          ? made.copiers
           : name === "rights"
             ? made.rights
             : name === "groups-of"
@@ -130,6 +132,7 @@ export async function createScanFixture(
     directory,
     visits,
     mails: [] as Mail[],
+    copiers: [] as Copier[],
     homeFolders: new Map<UserId, string>(),
     rights: {} as Rights,
     mailFails: undefined as MailFailure | undefined,

@@ -1,0 +1,33 @@
+// Tests whose scan it is at a copier that has sign-in on its panel, and a terminal beside it.
+import assert from "node:assert/strict";
+import { Readable } from "node:stream";
+import { type TestContext, test } from "node:test";
+import type { Copier } from "../../../../daemon/domain/copier.ts";
+import { panelPlaceOf } from "../../../../daemon/domain/copier-panel.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { amelie, createScanFixture, hall, hugo, pdf, scanner } from "./scan-fixture.ts";
+
+async function signInAtPanel(t: TestContext, locked: boolean) {
+  const site = await createScanFixture(t);
+  site.copiers.push({
+    name: scanner,
+    interface: "counters",
+    trial: { made: 3, counted: 3 },
+    panel: { trial: { locked } },
+  } as unknown as Copier);
+  site.visits.begin(panelPlaceOf(scanner), amelie);
+  const scan = async () => {
+    const taken = await site.scans.take({ scanner, document: Readable.from([pdf]), isProvisional: true });
+    assert.ok(!isRefusal(taken));
+    return [taken.owner, taken.near];
+  };
+  return { site, scan };
+}
+
+for (const locked of [true, false])
+  test(`a scan at ${locked ? "a locked" : "an unlocked"} panel does not go to somebody at the terminal`, async (t) => {
+    const { site, scan } = await signInAtPanel(t, locked);
+    assert.deepEqual(await scan(), locked ? [amelie, [amelie]] : [undefined, []]);
+    site.visits.begin(hall, hugo);
+    assert.deepEqual(await scan(), [undefined, [amelie, hugo]]);
+  });
