@@ -23,9 +23,9 @@ export function skewOf({ time }: WatchedClock): { readonly skew?: number } {
  * clock with the last ledger row from before this start, whose time the current clock cannot have affected.
  */
 export function createClockCheck(watched: WatchedClock, books: Books, clock: Clock): () => boolean {
-  const [last] = books.rowsAfter(Math.max(0, books.rows - 1));
+  const last = books.lastActivityAt();
   return () => {
     const { time } = watched;
-    return time !== undefined && mayJudgeAge(time.trust(), { now: clock.now(), up: time.up() }, last?.at);
+    return time !== undefined && mayJudgeAge(time.trust(), { now: clock.now(), up: time.up() }, last);
   };
 }

@@ -32,6 +32,7 @@ import {
   findHighestJobNumber,
   findJob,
   findJobsByNumber,
+  findLastActivityTime,
   hasMoney,
   iterateArchiveRows,
   iterateStoredRows,
@@ -106,6 +107,8 @@ export interface Books {
   tillHeldBefore(till: TillName, row: RowId): number;
   archiveRows(first: number, last: number): Iterable<ArchiveRow>;
   balances(): readonly AccountSum[];
+  /** The time of the last row that is no meter reading. */
+  lastActivityAt(): number | undefined;
   /** Says whether any amount was ever booked. */
   hasMoney(): boolean;
   /** Yields money rows, newest first, and undefined wherever the caller should pause for other work. */
@@ -162,6 +165,7 @@ export function openBooks(
     tillDifferences: (till) => listTillDifferences(file, till),
     archiveRows: (first, last) => iterateArchiveRows(file, first, last),
     balances: () => sumBalances(file),
+    lastActivityAt: () => findLastActivityTime(file),
     hasMoney: () => hasMoney(file),
     entries: (query) => searchEntries(file, query),
     entry: (id) => findEntry(file, id),

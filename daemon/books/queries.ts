@@ -186,6 +186,13 @@ export function readStatement(
 export const hasMoney = (books: BooksFile): boolean =>
   books.guard(() => books.database.prepare("SELECT 1 FROM leg LIMIT 1").get()) !== undefined;
 
+/** Passes over meter readings, which an idle box records within seconds, whatever year its clock shows. */
+export function findLastActivityTime(books: BooksFile): number | undefined {
+  const select = "SELECT at FROM row WHERE kind <> 'meter' ORDER BY seq DESC LIMIT 1";
+  const last = books.guard(() => books.database.prepare(select).get());
+  return last && Number(last["at"]);
+}
+
 /** Computes each account's balance in each currency, by summing its amounts over the whole ledger. */
 export function sumBalances(books: BooksFile): AccountSum[] {
   const found = books.guard(() =>
