@@ -89,9 +89,9 @@ function toLines(
   const machineOf = (name: string): string => devices.get(name)?.host || `/${name}`;
   const lines = new Map<string, MeterLine>();
   for (const period of found) {
-    const { printer } = period.last;
+    const { printer, day } = period.last;
     const twin = lines.get(machineOf(printer));
-    if (!twin || period.since < twin.since)
+    if (!twin || (day === twin.last.day ? period.since < twin.since : day > twin.last.day))
       lines.set(machineOf(printer), { ...period, title: devices.get(printer)?.title ?? printer });
   }
   const unread = [...devices.values()].filter(

@@ -1,0 +1,70 @@
+// Tests the readings that a lessor gets by scheduled mail.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { PrinterName } from "../../../../daemon/domain/ids.ts";
+import { dayMs } from "../../../../daemon/domain/time-units.ts";
+import { scheduleReportMails, sendReportNow } from "../../../../daemon/features/reports/report-mails.ts";
+import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { mailSettings } from "../../../fakes/mail-settings.ts";
+import { startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { byBox, operator as by } from "../../state/school.ts";
+import { box } from "../../state/world.ts";
+import { readingOf } from "./readings-fixture.ts";
+
+const monthly = {
+  id: "m1",
+  report: "meters",
+  span: "month",
+  as: "csv",
+  to: ["readings@lessor.example"],
+  language: "en",
+  zone: "UTC",
+} as const;
+
+/** A site at noon on 31 March, which is day 30 of the readings. */
+function furnishSite(mailPort: number, hosts: Readonly<Record<string, string>>) {
+  const clock = new ManualClock(Date.UTC(2026, 2, 31, 12));
+  const { deps, world, config } = fakeBox(clock);
+  config.mail = mailSettings(mailPort);
+  for (const [name, host] of Object.entries(hosts))
+    world.must({ name: "set-printer", by, printer: name as PrinterName, uri: `ipp://${host}/${name}` });
+  const record = (printer: string, day: number, total: number) =>
+    world.must({ name: "record-meter", by: byBox, box, reading: readingOf(day, { printer, total }) });
+  return { clock, deps, world, record };
+}
+
+test("the timer mails a lessor its own device's reading after each month", async () => {
+  await using server = await startSmtpServer();
+  const { clock, deps, world, record } = furnishSite(server.port, { hall: "a.example", office: "b.example" });
+  record("hall", -1, 41_000);
+  record("hall", 30, 41_300);
+  record("office", 30, 77_000);
+  world.must({ name: "set-report-mail", by, mail: { ...monthly, printer: "hall" } });
+  for (const [days, file, figures] of [
+    [1, "meters-2026-03-01-2026-03-31.csv", /Total: 41,300\s+Pages: 300/],
+    [30, "meters-2026-04-01-2026-04-30.csv", /Total: 41,350\s+Pages: 50/],
+  ] as const) {
+    clock.advance((days - 0.1) * dayMs);
+    world.now = clock.now();
+    record("hall", 31, 41_350);
+    const timer = scheduleReportMails(deps);
+    clock.advance(0.1 * dayMs);
+    const { to, text } = await server.mail((mail) => mail.text.includes(file));
+    await timer.stop();
+    assert.deepEqual(to, monthly.to);
+    assert.match(text, figures);
+    assert.doesNotMatch(text, /office/);
+  }
+  assert.equal(server.mails.length, 2);
+});
+
+test("a machine that is two printers is reported by the one that is still read", async () => {
+  await using server = await startSmtpServer();
+  const { deps, world, record } = furnishSite(server.port, { hall: "a.example", tray: "a.example" });
+  record("tray", -90, 20_000);
+  record("hall", -29, 40_000);
+  record("hall", -1, 41_000);
+  await sendReportNow(deps, world.must({ name: "set-report-mail", by, mail: monthly }));
+  assert.match((await server.mail(() => true)).text, /Total: 41,000/);
+});
