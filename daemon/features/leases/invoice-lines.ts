@@ -14,10 +14,12 @@ import {
   findKinds,
   findRole,
   findSerials,
+  isBareKind,
   namesAllPages,
   namesOtherDays,
   namesOtherFigures,
   namesOtherGoods,
+  namesPart,
 } from "./invoice-terms.ts";
 import type { TypedCounter } from "./routes.ts";
 
@@ -236,7 +238,8 @@ function readCounters(line: InvoiceLine, fields: readonly Field[]): BilledLine["
   if (hasNumber && figures.some(({ kind }) => kind))
     return clickKinds.flatMap((kind) => {
       const own = figures.filter((field) => field.kind === kind);
-      const isOtherFigure = !fields[0]?.role && namesOtherFigures(fields[0]?.text ?? "");
+      const title = fields[0]?.role ? "" : (fields[0]?.text ?? "");
+      const isOtherFigure = namesOtherFigures(title) || namesOtherGoods(title);
       const counter = isOtherFigure ? undefined : readFigures(own);
       return own.length === 0 ? [] : [counter && { kind, ...counter }];
     });
@@ -249,7 +252,9 @@ function readCounters(line: InvoiceLine, fields: readonly Field[]): BilledLine["
   const inColumns = readFigures(labelled.length > 0 ? labelled : figures);
   const counter = inColumns?.newIndex === undefined ? (findSubtraction(line) ?? inColumns) : inColumns;
   const hasIndexes = counter?.newIndex !== undefined;
-  if (kind && counter && !namesOtherGoods(label) && (hasIndexes || namesAllPages(label)))
+  const beside = isBareKind(label) ? fields.filter(({ role }) => !role).map(({ text }) => text) : [];
+  const isAllPages = hasIndexes || (namesAllPages(label) && !beside.some(namesPart));
+  if (kind && counter && isAllPages && ![label, ...beside].some(namesOtherGoods))
     return [{ kind, ...counter }];
   // A quantity of one is a rent or a fee.
   const isSuspect =

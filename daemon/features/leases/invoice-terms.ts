@@ -84,6 +84,12 @@ export function namesAllPages(label: string): boolean {
   );
 }
 
+/** Whether a label is only a kind, such as "Colour", and leaves it to other cells to say of what. */
+export const isBareKind = (label: string): boolean => bareKind.test(toWords(label));
+
+/** Whether a text names included or additional pages. */
+export const namesPart = (text: string): boolean => partWords.test(toWords(text));
+
 /** Whether a row under the heads "Black" and "Colour" holds indexes, prices or a part of the clicks. */
 export const namesOtherFigures = (label: string): boolean =>
   [meterWords, moneyWords, partWords].some((each) => each.test(toWords(label)));

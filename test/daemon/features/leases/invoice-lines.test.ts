@@ -117,3 +117,19 @@ test("what has two meanings stays empty", async () => {
     assert.match(problems, expected);
   }
 });
+
+test("scans, supplies and a part of the pages are not taken where the colour has a cell of its own", async () => {
+  for (const lines of [
+    ["Désignation;Type;Qté", "Forfait;Couleur;9000"],
+    ["Désignation;Type;Qté", "Pages supplémentaires;Couleur;210"],
+    ["Désignation;Type;Qté", "Toner;Noir;2"],
+    ["Désignation;Type;Ancien index;Nouvel index", "Scans;Couleur;100;9100"],
+    [";Noir;Couleur", "Numérisations;800;9000"],
+  ]) {
+    const { invoice, problems } = await read(...lines);
+    assert.deepEqual(invoice, {}, lines[1]);
+    assert.match(problems, /Line not taken/);
+  }
+  const { invoice } = await read("Désignation;Type;Qté", "Copies;Couleur;4210");
+  assert.deepEqual(invoice, { color: { clicks: 4_210 } });
+});
