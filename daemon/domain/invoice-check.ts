@@ -129,9 +129,17 @@ export function checkInvoice<Reading extends MeterReading>(
   const evidence = { inner, outer, widened, first, doubts };
   const isSplit = readings.every((reading) => readCounter(reading, "color") !== undefined);
   if (!isSplit && (device.mayPrintColor || invoice.color)) doubts.add("no-color");
-  const counters = listBilled(invoice, isSplit).map(([kind, billed]) =>
-    checkCounter(kind, billed, invoice, device, evidence),
-  );
+  const atStart = [
+    findLastBefore(addDays(invoice.from, -1)) ?? first,
+    all.find(({ day }) => day === addDays(invoice.from, 1)) ??
+      all.find(({ day }) => day === invoice.from) ??
+      first,
+  ];
+  const byCounter: CheckedDevice = { ...device, terms: { ...device.terms, a3: "one" } };
+  const counters = listBilled(invoice, isSplit).map(([kind, billed]) => {
+    const isByCounter = device.terms.a3 === "two" && billsOwnCounter(kind, billed, atStart);
+    return checkCounter(kind, billed, invoice, isByCounter ? byCounter : device, evidence);
+  });
   return {
     verdict:
       invoiceVerdicts.find((verdict) => counters.some((each) => each.verdict === verdict)) ?? "unproven",
@@ -141,6 +149,24 @@ export function checkInvoice<Reading extends MeterReading>(
     breaks,
     readings,
   };
+}
+
+/**
+ * Whether the invoice bills the advance of the very counter that was read, with nothing added for A3. Its old
+ * index then lies between the readings around the period's start, where earlier A3 sides would have raised it.
+ */
+function billsOwnCounter(
+  kind: CounterKind,
+  { clicks, oldIndex, newIndex }: BilledCounter,
+  [before, after]: readonly (MeterReading | undefined)[],
+): boolean {
+  if (kind === "total" || oldIndex === undefined || newIndex !== oldIndex + clicks) return false;
+  const low = before && readCounter(before, kind);
+  const high = after && readCounter(after, kind);
+  if (low === undefined || high === undefined || oldIndex < low || oldIndex > high) return false;
+  const large = before?.[`${kind}Large`];
+  // A young device may have printed no A3 yet.
+  return large === undefined ? oldIndex >= clicks : oldIndex < low + large;
 }
 
 /** Counts the clicks of the readings, from after the last break that they alone would not reveal. */
@@ -198,7 +224,8 @@ function countMost(
   // Pages in one or two colours are in neither counter, and lessors bill them as either kind.
   const others = hasBoth && kind !== "total" ? Math.max(0, total - black - color) : 0;
   if (others > 0) doubts.add("other-pages");
-  const mayBeSheets = first?.unit === "sheets" && !hasBoth;
+  // The Printer MIB has no black counter: that of a black printer is its total.
+  const mayBeSheets = first?.unit === "sheets" && (!hasBoth || first.source === "standard");
   if (mayBeSheets) doubts.add("sheets");
   const sides = mayBeSheets ? 2 * total : (readCounter(counters, kind) ?? total) + others;
   const second = countSecondClicks(counters, kind, device);

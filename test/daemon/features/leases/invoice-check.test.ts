@@ -173,3 +173,34 @@ test("no gap, late reading, reset, new board or missing counter gets an honest i
   );
   assert.ok(caught > 20, "a dishonest invoice is found in the lives without a break");
 });
+
+test("under the default A3 terms, an index that is the device's own counter holds no second clicks", () => {
+  const judge = (oldIndex: number, readings: readonly MeterReading[], difference = 4_210) =>
+    check({ color: { clicks: 4_210, oldIndex, newIndex: oldIndex + difference } }, readings, { a3: "two" });
+  const withA3 = dailyReadings.map((each, n) => ({ ...each, colorLarge: 7_000 + 4 * n }));
+  for (const readings of [dailyReadings, withA3]) {
+    assert.partialDeepStrictEqual(judge(34_702, readings), { verdict: "over", counted: [3_870, 3_870] });
+    assert.notEqual(judge(34_702 + 7_020, readings).verdict, "over", "the index includes them");
+    assert.notEqual(judge(34_702, readings, 3_870).verdict, "over", "they are added to the difference");
+  }
+  const firstA3 = dailyReadings.map((each, n) => ({ ...each, colorLarge: n < 50 ? 0 : 340 }));
+  assert.equal(judge(34_702, firstA3).verdict, "agrees");
+  const young = dailyReadings.map((each) => ({
+    ...each,
+    color: each.color - 34_000,
+    total: each.total - 34_000,
+  }));
+  assert.equal(judge(702, young).verdict, "unproven");
+  const offAtNight = dailyReadings.map((each) => ({ ...each, at: each.at + 8 * 3_600_000 }));
+  assert.partialDeepStrictEqual(judge(34_702, offAtNight), { verdict: "over", counted: [3_827, 3_913] });
+});
+
+test("a black printer that counts sheets is not held against an invoice of sides", () => {
+  const sheets = dailyReadings.map(
+    (each) => ({ ...each, total: each.black, color: 0, source: "standard", unit: "sheets" }) as const,
+  );
+  assert.partialDeepStrictEqual(check({ black: { clicks: 40_000 } }, sheets), {
+    verdict: "unproven",
+    doubts: ["sheets"],
+  });
+});
