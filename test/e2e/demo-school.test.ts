@@ -200,7 +200,7 @@ test("every feature has something in it", { timeout }, async () => {
   }
   assert.deepEqual(empty, []);
   const rules = await fetch(new URL("/api/v1/rules", linkOf(it, "guest")), { headers: { authorization } });
-  assert.equal(((await rules.json()) as { now: { rules: unknown[] } }).now.rules.length, 5);
+  assert.equal(((await rules.json()) as { now: { rules: unknown[] } }).now.rules.length, 6);
   await until("a mail", async () => (await readdir(join(it.data, "../mail")))[0]);
   await until("a backup", async () => (await readdir(join(it.data, "../backups")))[0]);
 });
