@@ -2,7 +2,8 @@
 // load these texts.
 import { settings as en } from "./en/settings.ts";
 import { sections as enSections } from "./en/setting-sections.ts";
-import { settings as fr, musts } from "./fr/settings.ts";
+import { musts } from "./fr/setting-values.ts";
+import { settings as fr } from "./fr/settings.ts";
 import { sections as frSections } from "./fr/setting-sections.ts";
 import { fill, type Language, typeset } from "./say.ts";
 

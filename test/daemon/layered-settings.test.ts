@@ -11,7 +11,8 @@ import { undoSettings } from "../../daemon/settings-file.ts";
 import { isFault } from "../../daemon/runtime/faults.ts";
 import { settings as en } from "../../daemon/words/en/settings.ts";
 import { sections as enSections } from "../../daemon/words/en/setting-sections.ts";
-import { settings as fr, musts } from "../../daemon/words/fr/settings.ts";
+import { musts } from "../../daemon/words/fr/setting-values.ts";
+import { settings as fr } from "../../daemon/words/fr/settings.ts";
 import { sections as frSections } from "../../daemon/words/fr/setting-sections.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-settings-"));

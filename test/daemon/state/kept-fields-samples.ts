@@ -1,5 +1,4 @@
 // Sample commands for `kept-fields.test.ts`. A new command without one does not compile.
-import { addDays } from "../../../daemon/domain/calendar.ts";
 import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
 import type {
   CommandId,
@@ -40,6 +39,7 @@ import {
   third,
   visitor,
 } from "./kept-fields-fixtures.ts";
+import { meterSamples } from "./kept-fields-meters.ts";
 import { moneySamples } from "./kept-fields-money.ts";
 import {
   amelie,
@@ -141,19 +141,6 @@ export const samples: Samples<CommandName> = {
     cause: "jam",
     since: n,
     ...(n % 2 ? { until: n + 1 } : {}),
-  }),
-  "record-meter": (_, n) => ({
-    by,
-    box,
-    ordersToner: true,
-    reading: {
-      printer: hall,
-      day: addDays("1970-01-01", n),
-      at: n * 86_400_000,
-      total: 100 * n,
-      source: "standard",
-      supplies: [{ name: "Black", level: Math.max(0, 90 - n), colors: [] }],
-    },
   }),
   "claim-received-mail": (_, n) => ({ by, mail: `m${n % 3}`, ...(n % 2 ? { isOver: true as const } : {}) }),
   "add-push": (_, n) => ({
@@ -422,14 +409,7 @@ export const samples: Samples<CommandName> = {
     queue: { name: n % 2 ? pages : exam, mode: "pull", printers: [hall] },
   }),
   "remove-queue": () => ({ by, queue: exam }),
-  "set-lease": () => ({ by, device: "hall", terms: { starts: "2026-01-01", ends: "2030-12-31" } }),
-  "remove-lease": () => ({ by, device: "hall" }),
-  "set-lease-invoice": (_, clicks) => ({
-    by,
-    device: "hall",
-    invoice: { from: "2026-01-01", to: "2026-03-31", black: { clicks } },
-  }),
-  "remove-lease-invoice": () => ({ by, device: "hall", invoice: "2026-01-01_2026-03-31" }),
+  ...meterSamples,
   "set-price": (_, n) => ({
     by,
     profile: { name: n % 2 ? price : ("default" as PriceName), mono: money(n), color: money(n), sizes: {} },
