@@ -96,6 +96,8 @@ export interface RestOrigin {
   readonly certain?: true;
   /** The watermark of the stopped print. The rest bears it even where its rule no longer applies. */
   readonly watermark?: Watermark;
+  /** The sides of the stopped print, and their number over all its copies. */
+  readonly output?: { readonly sides: Ticket["sides"]; readonly impressions: number };
 }
 
 export interface Job {

@@ -5,10 +5,10 @@ import type { PackedFacts, Ticket } from "../../domain/document.ts";
 import { trustedCapabilities } from "../../domain/format-support.ts";
 import type { Settlement } from "../../domain/final-charge.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import { type Job, waitingReasons } from "../../domain/job.ts";
+import { type Job, type RestOrigin, waitingReasons } from "../../domain/job.ts";
 import { maxRests, restIdOf, restNumberOf } from "../../domain/job-parts.ts";
 import { buildRestTicket, describeResumable, isBreakdown } from "../../domain/job-rest.ts";
-import { splitIntoBatches } from "../../domain/output-order.ts";
+import { countSides, splitIntoBatches } from "../../domain/output-order.ts";
 import type { Printer } from "../../domain/printing.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import { featureLevelOf, restsFrom } from "../feature-levels.ts";
@@ -75,6 +75,7 @@ export function holdRest(
     rest: {
       printer: reservation.printer,
       at: view.at,
+      output: outputOf(reservation.facts, reservation.ticket),
       ...defined({ watermark: reservation.quote.ruled?.watermark }),
       ...(evidence.final === "unknown" ? { mayComeOut: true } : {}),
       ...(isCertain ? { certain: true } : {}),
@@ -83,6 +84,24 @@ export function holdRest(
   view.put(keys.resolve(reservation.id), "settled");
   view.put(keys.job(rest.id), rest);
   return rest;
+}
+
+const outputOf = (
+  facts: PackedFacts,
+  { resumeAt: _, ...whole }: Ticket,
+): NonNullable<RestOrigin["output"]> => ({
+  sides: whole.sides,
+  impressions: countSides(facts, whole),
+});
+
+/**
+ * Whether a ticket only continues a stopped print. No rule changes its sides then, since its sheets must follow
+ * those that came out.
+ */
+export function continuesSheets({ rest }: Job, facts: PackedFacts, ticket: Ticket): boolean {
+  if (!ticket.resumeAt || !rest?.output) return false;
+  const { sides, impressions } = outputOf(facts, ticket);
+  return sides === rest.output.sides && impressions <= rest.output.impressions;
 }
 
 /** A direct queue with one printer has no other to offer, so its rests wait in the default pull queue. */

@@ -37,7 +37,7 @@ import {
   toQuoteFields,
   unchangeableDocument,
 } from "./driver-passthrough.ts";
-import { planWithBatches } from "./job-rests.ts";
+import { continuesSheets, planWithBatches } from "./job-rests.ts";
 import { validateTicket } from "./jobs.ts";
 import { offerPages, type PlannedOffer } from "./offered-pages.ts";
 import {
@@ -115,7 +115,8 @@ export function priceRelease(
   };
   const baseTicket = buildBaseTicket(view, requested, { queue, payer, printer });
   const can = (ticket: Ticket): boolean =>
-    keepsSheets(baseTicket, ticket) && mayRuleChange(queue, facts, ticket, waysTo(ticket));
+    (ticket.sides === baseTicket.sides || !continuesSheets(job, facts, baseTicket)) &&
+    mayRuleChange(queue, facts, ticket, waysTo(ticket));
   const at = { priced, can };
   const outcome = applyRules(view, { job, facts, user: payer, printer, ticket: baseTicket, at });
   const ruled = { ...defined({ watermark: job.rest?.watermark }), ...outcome };
@@ -153,10 +154,6 @@ export function priceRelease(
     ...defined({ original: way.original, payer, activity, choice }),
   });
 }
-
-/** No rule changes the sides of a rest, whose sheets must follow those that came out. */
-const keepsSheets = ({ resumeAt, sides }: Ticket, ruled: Ticket): boolean =>
-  !resumeAt || ruled.sides === sides;
 
 /** A tracked queue refuses no purse, and an order got its purse when it was accepted. */
 const purseChooserFor = ({ order }: Job, { mode }: Queue): typeof choosePurse =>

@@ -293,3 +293,17 @@ test("a delegate may choose where a rest begins, and nothing else", () => {
   );
   assert.equal(world.must({ ...release, ticket }).quote.impressions, 2);
 });
+
+test("a rest that is made one-sided or longer does not escape a rule for two sides", () => {
+  for (const [when, change] of [
+    [{}, { sides: "one-sided" }],
+    [{ pagesOver: 10 }, { copies: 4 }],
+  ] as const) {
+    const world = createHall();
+    const rules = [{ id: "paper", when, action: { do: "two-sided" } }] as const;
+    world.must({ name: "set-rules", by: operator, rules, zone: "UTC" });
+    printNew(world, {}, jamAfter(2));
+    const ticket = { ...(restOf(world) as Job).ticket, ...change };
+    assert.deepEqual(world.must({ ...reserve(restId), ticket }).quote.ruled?.becomes, ["two-sided"]);
+  }
+});
