@@ -99,7 +99,7 @@ export function buildRestTicket(
   const ruled: Ticket = {
     ...whole,
     ...(quote.ruled?.becomes.includes("black") ? { color: "monochrome" } : {}),
-    ...defined({ confidential: ticket.confidential }),
+    ...(ticket.confidential || quote.ruled?.becomes.includes("confidential") ? { confidential: true } : {}),
   };
   if (!resumable?.uncut) {
     const point = findResumePoint(facts, ticket, printed);

@@ -307,3 +307,19 @@ test("a rest that is made one-sided or longer does not escape a rule for two sid
     assert.deepEqual(world.must({ ...reserve(restId), ticket }).quote.ruled?.becomes, ["two-sided"]);
   }
 });
+
+test("the rest of an original stays confidential where its rule no longer applies", () => {
+  const world = createHall();
+  const queue = { name: pages, mode: "pull", printers: [hall], raw: true } as const;
+  const rules = [{ id: "secret", when: {}, action: { do: "confidential" } }] as const;
+  world.must({ name: "set-queue", by: operator, makeDefault: true, queue });
+  world.must({ name: "set-rules", by: operator, rules, zone: "UTC" });
+  world.apply(
+    new Map([[keys.printer(hall), { ...(world.get(keys.printer(hall)) as object), cleared: true }]]),
+  );
+  const { document } = jobOf(j1, buildDocumentFacts(5));
+  assert.ok(document?.facts);
+  const facts = { ...document.facts, original: { own: plainTicket } };
+  printNew(world, { document: { ...document, format: "application/postscript", facts } }, jamAfter(2));
+  assert.equal(restOf(world)?.ticket.confidential, true);
+});
