@@ -66,7 +66,7 @@ function settleLatePages(
     if (late.charges.some(({ amount }) => amount > (row.refunded ?? 0))) return refuse("job-not-possible");
     bookLatePages(command, view, row, late);
   }
-  if (evidence.final !== "unknown") updateRest(command, view, isCounted ? whole : undefined);
+  if (evidence.final !== "unknown") updateRest(command, view, isCounted ? whole : undefined, impressions);
   return { impressions };
 }
 
@@ -123,7 +123,12 @@ function bookLatePages(command: Command, view: View, row: JobRow, settlement: Se
 }
 
 /** Lifts the warning from a rest that still waits, and takes out of it what the printer has counted. */
-function updateRest({ reservation, by }: Command, view: View, counted: Settlement | undefined): void {
+function updateRest(
+  { reservation, by }: Command,
+  view: View,
+  counted: Settlement | undefined,
+  lateSides: number,
+): void {
   const job = view.get(keys.job(restIdOf(reservation.job)));
   if (!job?.rest || !isHeld(job) || job.order !== undefined) return;
   if (counted?.impressions === reservation.quote.impressions) {
@@ -133,6 +138,9 @@ function updateRest({ reservation, by }: Command, view: View, counted: Settlemen
   }
   const { mayComeOut: _, ...rest } = job.rest;
   const { interruption } = counted ?? {};
-  const ticket = interruption ? buildRestTicket(job.ticket, reservation, interruption) : job.ticket;
+  const { resumeAt } = job.ticket;
+  const keepsChoice = lateSides === 0 && resumeAt !== undefined && !resumeAt.suggested;
+  const ticket =
+    interruption && !keepsChoice ? buildRestTicket(job.ticket, reservation, interruption) : job.ticket;
   view.put(keys.job(job.id), { ...job, rest, ticket });
 }

@@ -149,6 +149,7 @@ export function placeOrder(
   const ticket = { ...job.ticket, copies: wish.copies };
   const problem = validateTicket(ticket);
   if (problem) return problem;
+  if (ticket.resumeAt?.suggested) return refuse("rest-page-needed", { page: ticket.resumeAt.page });
   const isOffered = (name: string | undefined, options: PrintRoom["papers"]): boolean =>
     name === undefined || options.some((option) => option.name === name);
   if (!isOffered(wish.paper, papers)) return refuse("bad-input", { field: "paper" });

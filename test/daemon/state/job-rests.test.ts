@@ -2,7 +2,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
-import type { BoxId, CommandId, JobId, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
+import type {
+  BoxId,
+  CommandId,
+  JobId,
+  OrderId,
+  PrinterName,
+  QueueName,
+  UserId,
+} from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { chooseResumePoint } from "../../../daemon/domain/job-rest.ts";
 import { money } from "../../../daemon/domain/money.ts";
@@ -322,4 +330,31 @@ test("the rest of an original stays confidential where its rule no longer applie
   const facts = { ...document.facts, original: { own: plainTicket } };
   printNew(world, { document: { ...document, format: "application/postscript", facts } }, jamAfter(2));
   assert.equal(restOf(world)?.ticket.confidential, true);
+});
+
+test("a late confirmation without new pages leaves the page that a person chose", () => {
+  const world = createHall();
+  const reservation = settleUnconfirmed(world, j1);
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 1 }) as Ticket;
+  world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+  world.must(lateReport(reservation, jamAfter(1)));
+  assert.deepEqual([restOf(world)?.ticket, restOf(world)?.rest?.mayComeOut], [ticket, undefined]);
+});
+
+test("the print room takes a rest only once its page is chosen", () => {
+  const world = createHall();
+  world.must({ name: "set-print-room", by: operator, room: { open: true, papers: [], bindings: [] } });
+  settleUnconfirmed(world, j1);
+  const order = {
+    name: "place-order",
+    by: asAmelie,
+    user: amelie,
+    order: "o1" as OrderId,
+    job: restId,
+    wish: { copies: 1 },
+  } as const;
+  assert.deepEqual(world.execute(order), refuse("rest-page-needed", { page: 2 }));
+  const ticket = chooseResumePoint(restOf(world) as Job, { page: 1 }) as Ticket;
+  world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+  assert.equal(world.must(order).state, "asked");
 });
