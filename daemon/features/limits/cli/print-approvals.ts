@@ -62,7 +62,7 @@ async function answerRequest(
   approves: boolean,
   reason: string | undefined,
 ): Promise<Output> {
-  const [, job, number] = /^([\da-f-]{36})\/(\d+)$/.exec(text) ?? [];
+  const [, job, number] = /^([\da-f-]{36}(?:-rest\d+)?)\/(\d+)$/.exec(text) ?? [];
   if (job === undefined) throw new UsageError(say(language, "cli.usage.print-request", { text }));
   const value = await client.call("POST /api/v1/print-approvals/{job}", {
     params: { job },

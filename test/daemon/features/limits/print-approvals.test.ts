@@ -1,6 +1,7 @@
 // Tests approvals of prints on the command line, and what a person's export says of approvals and budgets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { restIdOf } from "../../../../daemon/domain/job-parts.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
 import { messageSentence } from "../../../../daemon/words/messages.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
@@ -41,6 +42,23 @@ test("an administrator lists the open requests and answers each once, in their o
   const release = async (job: string | undefined): Promise<string | undefined> =>
     (await ask(ann, `POST /me/jobs/${job}/release`, { printer: "hall", shown: 1_000 })).json.code;
   assert.deepEqual([await release(jobs[0]), await release(jobs[1])], [undefined, "rule-approval-declined"]);
+});
+
+test("the command line approves the rest of a stopped print", async () => {
+  await using it = await startFurnishedApi();
+  const { ann } = await askTwice(it);
+  const first = it.box.hold("Thesis", findUser(it, "ann").id);
+  const id = restIdOf(first.id);
+  it.box.hold("Thesis", first.sender.user, { id });
+  await must(ann, `POST /me/jobs/${id}/approval`, { printer: "hall" });
+  const { code, stderr } = await runQuoinInProcess([
+    "print-approval",
+    "approve",
+    `${id}/1`,
+    "--data",
+    it.data,
+  ]);
+  assert.equal(code, 0, stderr);
 });
 
 test("an administrator does not approve their own print", async () => {
