@@ -84,14 +84,16 @@ function* writeEmbeddedJson(data: PersonData): Generator<string> {
     yield piece.replaceAll("\n", "").replaceAll("<", "\\u003c");
 }
 
-/** Blanks the titles of documents wherever they occur, and the file names of scans. */
+/** Blanks the titles of documents wherever they occur, and the file names and recipients of scans. */
 export function* withoutTitles({ rows, waiting, scans, ...rest }: PersonData): LongWork<PersonData> {
   const blank = <T>(part: T, fields: readonly string[] = ["title"]): T =>
     JSON.parse(JSON.stringify(part, (name, value: unknown) => (fields.includes(name) ? "" : value))) as T;
   return {
     ...blank(rest),
     waiting: yield* mapInSteps(waiting, (job) => blank(job)),
-    scans: blank(scans, ["title", "name"]),
+    scans: scans.map(({ mailTo: _mailTo, sentTo: _sentTo, faxTo: _faxTo, ...scan }) =>
+      blank(scan, ["title", "name"]),
+    ),
     rows: yield* mapInSteps(rows, (row) => blank(row)),
   };
 }

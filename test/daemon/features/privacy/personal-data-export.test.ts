@@ -8,8 +8,10 @@ import type { User } from "../../../../daemon/domain/user.ts";
 import {
   type PersonData,
   renderPersonalDataPage,
+  withoutTitles,
 } from "../../../../daemon/features/privacy/personal-data-export.ts";
 import type { Scan } from "../../../../daemon/features/scans/scan-store.ts";
+import { finishInTurns } from "../../../../daemon/runtime/event-loop.ts";
 
 const at = Date.UTC(2026, 0, 5, 8);
 const user = { id: "u-1", login: "amelie", name: "Amélie", password: "a hash" } as unknown as User;
@@ -75,4 +77,10 @@ test("copies, scans, budgets and approvals stand in the tables and in the data f
   const rows = Array<JobRow>(maxExportedRows).fill({ kind: "alert", at } as never);
   const long = render({ ...data, rows });
   assert.match(long, /What happened before .* is left out/);
+});
+
+test("an export without titles names no recipient of a scan", async () => {
+  const sent = { ...scan, mailTo: "a@town.example", sentTo: ["b@town.example"], faxTo: "c@town.example" };
+  const data = { user, rows: [], waiting: [], scans: [sent] } as unknown as PersonData;
+  assert.deepEqual((await finishInTurns(withoutTitles(data))).scans, [{ ...scan, name: "" }]);
 });
