@@ -146,7 +146,10 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     directories: directories.start(core, { ledger, certificates, addresses }),
     tills: tills.start(core, { visits: peopleService.visits }),
     payments: payments.start(core, { certificates, addresses, ledger, clustered }),
-    copiers: copiers.start(core, { nextNumber: () => printing.spool.nextNumber() }),
+    copiers: copiers.start(core, {
+      monitor: printing.monitor,
+      nextNumber: () => printing.spool.nextNumber(),
+    }),
   };
 }
 
@@ -184,6 +187,7 @@ async function startDocumentFeatures(
     terminalSessions,
   });
   const scansService = await scans.start(core, {
+    ...base.copiers,
     printing,
     visits: terminalSessions,
     stay,

@@ -49,13 +49,26 @@ export function applyCounterReading(record: CopierRecord, look: CounterReading):
   if (typeof made === "string")
     return control === "none" ? next : { ...next, ...raiseCounterAlarm(record, { before, look, why: made }) };
   if (look.hasPrinted) return next;
-  const visits = made.some(({ service }) => service === "copy")
+  const hasCopies = made.some(({ service }) => service === "copy");
+  const { stall, terminalScanUntil = Number.NEGATIVE_INFINITY } = record;
+  const owner = ownerOf(record, before, look);
+  const mayBeOthers = ({ service }: MadePages): boolean =>
+    service === "scan"
+      ? terminalScanUntil + lateMs > before.at
+      : service === "copy" && stall !== undefined && stall.user !== owner.user;
+  const ownerOfPages = (pages: MadePages): PageOwner =>
+    owner.user !== undefined && mayBeOthers(pages) ? { review: reviews.two } : owner;
+  const visits = hasCopies
     ? extendRunningSessions(record.visits, { since: before.at, until: at, lateMs })
     : record.visits;
   return {
     ...next,
     visits: filterUnsettledSessions(visits, at, lateMs),
-    unbooked: addUnbookedPages(record.unbooked, made, ownerOf(record, before, look), at),
+    ...(stall && hasCopies ? { stall: { ...stall, until: Math.max(stall.until, at + lateMs) } } : {}),
+    unbooked: made.reduce(
+      (all, pages) => addUnbookedPages(all, [pages], ownerOfPages(pages), at),
+      record.unbooked,
+    ),
   };
 }
 

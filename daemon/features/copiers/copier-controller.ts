@@ -23,6 +23,7 @@ import {
   sumSession,
 } from "./session-totals.ts";
 import { filterUnsettledSessions } from "./sessions.ts";
+import { updateStall } from "./stalls.ts";
 
 /** A handle for controlling the session of a user who is signed in at a copier. */
 export interface CopierSessionHandle {
@@ -37,6 +38,8 @@ export interface CopierPointParts extends PageBookingParts {
   readonly meter: CopierMeter;
   /** Says whether the same machine is printing a job now. */
   readonly isPrinting: () => boolean;
+  /** Says whether the machine is known to have stopped, as with a jam or without paper. */
+  readonly isStopped?: () => boolean;
 }
 
 /**
@@ -146,6 +149,13 @@ export class CopierPoint {
     const printedAt = this.#parts.clock.now();
     this.#printedAt = printedAt;
     void this.#enqueue(() => this.#write((record) => ({ ...record, printedAt }))).catch(() => undefined);
+  }
+
+  /** Records that a terminal's scan, which the box charges itself, runs for at most `forMs` more. */
+  noteTerminalScan(forMs: number): void {
+    if (!this.#parts.copier.panel) return;
+    const terminalScanUntil = this.#parts.clock.now() + forMs;
+    void this.#enqueue(() => this.#write((record) => ({ ...record, terminalScanUntil })));
   }
 
   /**
@@ -286,6 +296,7 @@ export class CopierPoint {
   async #processCounts(counts: Counts): Promise<void> {
     const { file, clock, meter, copier } = this.#parts;
     const at = clock.now();
+    if (copier.panel || file.record.stall) await this.#noteStall(at);
     const { look } = file.record;
     const hasMoved = !areCountsEqual(look?.counts, counts);
     if (hasMoved || (this.#session !== undefined && at - (look?.at ?? 0) >= heartbeatMs)) {
@@ -308,6 +319,14 @@ export class CopierPoint {
     }
     this.#processedAt = at;
     if (hasMoved) this.#reportTotals();
+  }
+
+  async #noteStall(until: number): Promise<void> {
+    const { meter, isStopped } = this.#parts;
+    const since = this.#processedAt;
+    const unsettled = filterUnsettledSessions(this.record.visits, since, meter.lateMs);
+    const stall = updateStall(this.record.stall, unsettled, { since, until }, isStopped?.() === true);
+    if (stall !== this.record.stall) await this.#write((record) => ({ ...record, stall }));
   }
 
   async #begin(visitor: ActiveSession): Promise<void> {

@@ -11,7 +11,7 @@ import { makeDirectory, replaceFile } from "../../runtime/files.ts";
 import { encodeInSteps } from "../../runtime/long-json.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import type { MadePages } from "./made-pages.ts";
-import type { CopierSession } from "./sessions.ts";
+import type { CopierSession, Stall } from "./sessions.ts";
 
 /** Pages that a copier has counted, but that are not yet recorded and charged in the replicated state. */
 export interface UnbookedPages extends MadePages {
@@ -56,6 +56,9 @@ export interface CopierRecord {
   readonly doubt?: CounterDoubt;
   /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
   readonly printedAt?: number;
+  /** When the last scan from a terminal ends, in ms since 1970. Recorded only with sign-in on the panel. */
+  readonly terminalScanUntil?: number;
+  readonly stall?: Stall | undefined;
   /**
    * The copier's `movedAt` (when another box last took over reading its counters), as it was when these
    * counters were read. If the copier has a different `movedAt` now, another box has read its counters in the

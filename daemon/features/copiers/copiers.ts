@@ -32,6 +32,7 @@ export interface CopiersParts {
   readonly box: BoxId;
   readonly titleOf: CopierPointParts["titleOf"];
   readonly nextNumber: () => Promise<number>;
+  readonly isPrinterStopped?: (printer: PrinterName) => boolean;
   readonly snmp: SnmpDeps;
   readonly guard: Guard;
   /** If true, addresses that begin with `simulated:` are simulated copiers for the demo. */
@@ -259,6 +260,8 @@ export class Copiers {
       file,
       log: log.child("copiers"),
       by: { kind: "box", name: box },
+      isStopped: () =>
+        copier.printer !== undefined && this.#parts.isPrinterStopped?.(copier.printer) === true,
       isPrinting: () =>
         accounting
           .query({ name: "reservations" })

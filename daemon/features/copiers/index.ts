@@ -1,6 +1,7 @@
 // Copiers beside terminals: their counters, their user codes, and tests of their counting with real copies.
 
 import type { StartupCore } from "../../core.ts";
+import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import { SnmpSession } from "../../printing/printers/snmp/session.ts";
 import { deriveSnmpUser } from "../../printing/printers/snmp/user.ts";
 import type { Spool } from "../../printing/spool/spool.ts";
@@ -21,9 +22,13 @@ interface CopiersNeeds {
    * jobs.
    */
   readonly nextNumber: Spool["nextNumber"];
+  readonly monitor: Pick<PrinterMonitor, "condition">;
 }
 
-export function start(core: StartupCore, { nextNumber }: CopiersNeeds): { readonly copiers: Copiers } {
+export function start(
+  core: StartupCore,
+  { nextNumber, monitor }: CopiersNeeds,
+): { readonly copiers: Copiers } {
   const { config, clock, random, guard } = core;
   const session =
     config.snmp.user === ""
@@ -34,6 +39,7 @@ export function start(core: StartupCore, { nextNumber }: CopiersNeeds): { readon
     simulated: config.devices.simulated,
     titleOf: (service) => say(config.language, `copier.title.${service}`),
     nextNumber,
+    isPrinterStopped: (printer) => monitor.condition(printer).state === "stopped",
     snmp: { clock, random, access: config.snmp, guard, ...session },
   });
   core.shutdown.add("copiers", () => copiers.close());

@@ -14,6 +14,14 @@ export interface CopierSession {
   readonly isRunning?: true;
 }
 
+/** The machine stopped during a session, so a run may resume by itself under somebody else's. */
+export interface Stall {
+  /** Whose run it would be. Absent if several people were signed in during the stop. */
+  readonly user?: UserId;
+  /** Until when its pages may be counted, in ms since 1970. */
+  readonly until: number;
+}
+
 export interface ReadingInterval {
   /** The times of the two readings, in ms since 1970. */
   readonly since: number;

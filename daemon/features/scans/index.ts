@@ -10,7 +10,7 @@ export { findSendingScanner, takeMailedScans } from "./mail-scans.ts";
 export type { Scan } from "./scan-store.ts";
 export type { ScansService } from "./service.ts";
 
-type ScansNeeds = Pick<ScansStart, "printing" | "visits" | "stay" | "others">;
+type ScansNeeds = Pick<ScansStart, "printing" | "visits" | "stay" | "copiers" | "others">;
 
 export const start = async (core: StartupCore, needs: ScansNeeds): Promise<ScansService> => ({
   scans: await startScans({ ...core, ...needs }),

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 
-import type { BoxId, TerminalName, UserId } from "../../domain/ids.ts";
+import type { BoxId, CopierName, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Scanner } from "../../domain/scan.ts";
 import { zoneOf } from "../../layered-settings.ts";
 import { HoldTimes, type HoldTimesDeps } from "../../printing/jobs/held-time-counter.ts";
@@ -24,6 +24,7 @@ import type { Secrets } from "../../runtime/secrets.ts";
 import type { Shutdown } from "../../runtime/shutdown.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import { say } from "../../words/index.ts";
+import type { Copiers } from "../copiers/index.ts";
 import { CloudFolders } from "./cloud-folders.ts";
 import { startFtpListener } from "./ftp-listener.ts";
 import { PersonalScans, type PersonalScansParts } from "./personal-scans.ts";
@@ -44,6 +45,7 @@ export interface ScansStart {
   readonly http: HttpClient;
   readonly visits: TerminalSessionLog;
   readonly stay: (terminal: TerminalName) => void;
+  readonly copiers: Pick<Copiers, "point">;
   readonly box: BoxId;
   readonly recordSecurityEvent: RecordSecurityEvent;
   readonly others?: PersonalScansParts["others"];
@@ -104,6 +106,8 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
     clock,
     log,
     stay: parts.stay,
+    noteScan: (scanner, forMs) =>
+      parts.copiers.point(scanner as string as CopierName)?.noteTerminalScan(forMs),
     closed: (port) => printing.guard.at(port),
     accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
   });

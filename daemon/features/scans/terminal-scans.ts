@@ -23,6 +23,8 @@ export interface TerminalScansParts {
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
   /** Keeps the user signed in at the terminal while a scan runs. */
   readonly stay: (terminal: TerminalName) => void;
+  /** Tells whoever reads the machine's counters that a scan runs for `forMs` more, unless told again. */
+  readonly noteScan?: (scanner: ScannerName, forMs: number) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -124,11 +126,12 @@ export class TerminalScans {
   }
 
   async #run(terminal: TerminalName, request: TerminalScanRequest, signal: AbortSignal): Promise<void> {
-    const { clock, closed, accept, stay, log } = this.#parts;
+    const { clock, closed, accept, stay, noteScan, log } = this.#parts;
     let isRunning = true;
     const keepAlive = (): void => {
       if (!isRunning) return;
       stay(terminal);
+      noteScan?.(request.scanner.name, 2 * keepAliveIntervalMs);
       clock.after(keepAliveIntervalMs, keepAlive);
     };
     keepAlive();
@@ -150,6 +153,7 @@ export class TerminalScans {
       this.#sendIfLeft(terminal);
     } finally {
       isRunning = false;
+      noteScan?.(request.scanner.name, 0);
       stay(terminal);
       log.info("a scan at a terminal ended", { terminal, scanner: request.scanner.name });
     }

@@ -47,7 +47,9 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
   };
   Object.assign(deps.accounting, { execute: telling });
   let number = 0;
+  const stoppedPrinters = new Set<string>();
   const copiers = new Copiers({
+    isPrinterStopped: (printer) => stoppedPrinters.has(printer),
     data: it.data,
     accounting: deps.accounting,
     box: deps.box,
@@ -97,6 +99,7 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
     by,
     clock,
     copiers,
+    stoppedPrinters,
     ann,
     passUntil,
     during,

@@ -18,12 +18,11 @@ const skip = needs("snmpd");
 /** How long a Kyocera's counters may lag. */
 const lateMs = 5_000;
 
-async function startPanelBox(t: TestContext) {
-  const place = await startSnmpCopierBox(t, "kyocera", { printer: "" as never });
+async function startPanelBox(t: TestContext, printer = "") {
+  const place = await startSnmpCopierBox(t, "kyocera", { printer: printer as never });
   const { it, clock, copiers, call, world, passUntil } = place;
   const { deps } = it.box;
   const terminalSessions = new TerminalSessionLog(clock);
-  // The copier is no printer, so nothing is released.
   const sessions = new PanelSessions({
     ...deps,
     copiers,
@@ -47,8 +46,13 @@ async function startPanelBox(t: TestContext) {
       await new Promise(setImmediate);
     }
   };
+  // The sessions are told of no printer, so nothing is released.
   const admit = (login: string) =>
-    sessions.admit(copier(), deps.accounting.query({ name: "user-by-login", login }) as User, "card");
+    sessions.admit(
+      { ...copier(), printer: undefined as never },
+      deps.accounting.query({ name: "user-by-login", login }) as User,
+      "card",
+    );
   /** Runs a part of the trial by the API, with `act` as the operator at the copier. */
   const tryPanel = async (part: PanelTrialPart, act: () => Promise<unknown>) => {
     const started = Promise.withResolvers<void>();
@@ -115,6 +119,37 @@ test("a run that goes on after the next sign-in is not charged to the next perso
   await machine.set({ copy: 5 });
   await pass(3_000);
   assert.equal(await admit("ann"), "alarm");
+});
+
+test("a scan from a terminal is not charged to the person at the panel", { skip }, async (t) => {
+  const { machine, admit, pass, pagesByOwner, copiers } = await startPanelBox(t);
+  await admit("bob");
+  copiers.point(library)?.noteTerminalScan(10_000);
+  await pass(12_000);
+  await machine.press({ scan: 7, copy: 1 });
+  await pass(lateMs + 2_000);
+  await machine.press({ scan: 2 });
+  assert.deepEqual(await pagesByOwner(), { "copied-by-two": 7, bob: 3 });
+});
+
+test("a run that resumes after a jam is charged to its owner or listed", { skip }, async (t) => {
+  const { machine, admit, pass, pagesByOwner, stoppedPrinters, record } = await startPanelBox(t, "hall");
+  const jam = async (ms: number): Promise<void> => {
+    stoppedPrinters.add("hall");
+    await pass(ms, 10_000);
+    stoppedPrinters.clear();
+  };
+  await admit("ann");
+  await jam(20_000);
+  await machine.press({ copy: 4 });
+  await jam(2 * restMs);
+  await admit("bob");
+  await pass(50_000, 10_000);
+  for (let n = 0; n < 25; n++) await machine.press({ copy: 1 }).then(() => pass(2_000));
+  await pass(lateMs + 4_000);
+  await machine.press({ copy: 2 });
+  assert.deepEqual(await pagesByOwner(), { ann: 4, "copied-by-two": 25, bob: 2 });
+  assert.equal(record()?.stall, undefined);
 });
 
 test("a copier is locked only after a sign-in led to a copy and a refusal to none", { skip }, async (t) => {

@@ -1,0 +1,23 @@
+// Follows the stops of a copier, such as jams, after which a run may resume by itself. Pure.
+import type { CopierSession, ReadingInterval, Stall } from "./sessions.ts";
+
+/** The time that a machine gets to warm up and go on, after it was last seen stopped. */
+const resumeMs = 90_000;
+/** A lasting stall is written to disk no more often than this. */
+const renewalMs = 10_000;
+
+/** Returns the stall after a reading, which is the same object if nothing has changed. */
+export function updateStall(
+  stall: Stall | undefined,
+  unsettled: readonly CopierSession[],
+  { since, until: now }: Pick<ReadingInterval, "since" | "until">,
+  isStopped: boolean,
+): Stall | undefined {
+  const current = stall && stall.until > since ? stall : undefined;
+  const first = current ?? unsettled[0];
+  if (!isStopped || !first) return current;
+  const user = unsettled.every((each) => each.user === first.user) ? first.user : undefined;
+  const until = now + resumeMs;
+  if (current && current.user === user && until - current.until < renewalMs) return current;
+  return user === undefined ? { until } : { user, until };
+}
