@@ -23,6 +23,9 @@ export const latePagesIdOf = (id: JobId): JobId => `${id}-late` as JobId;
 
 export const isLatePages = (id: JobId): boolean => id.endsWith("-late");
 
+/** Returns the part that was sent to the printer: for late pages, the one that they came out of. */
+export const sentPartOf = (id: JobId): JobId => id.replace(/-late$/, "") as JobId;
+
 /** Returns what `find` has for this part or, failing that, for the nearest of its rests. */
 export function findPart<T>(id: JobId, find: (id: JobId) => T | undefined): T | undefined {
   for (let part = id; restNumberOf(part) <= maxRests; part = restIdOf(part)) {

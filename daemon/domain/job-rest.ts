@@ -5,6 +5,7 @@ import { type DocumentFormat, passThroughFormats, type ResumePoint, type Ticket 
 import type { Job } from "./job.ts";
 import {
   countSheetsOut,
+  countTimesOut,
   findNextSide,
   findResumePoint,
   isBoundSet,
@@ -130,6 +131,13 @@ export function chooseResumePoint(
     return refuse("bad-input", { field: "resume-page", detail: "too-big", n: facts.pages.length });
   if (point.copy > copies) return refuse("bad-input", { field: "resume-copy", detail: "too-big", n: copies });
   return { ...ticket, resumeAt: findResumePoint(facts, { ...ticket, resumeAt: point }, 0) };
+}
+
+/** Counts the copies whose last side is still to be printed. */
+export function countUnfinishedCopies({ document, ticket }: Pick<Job, "document" | "ticket">): number {
+  if (!ticket.resumeAt || !document?.facts) return ticket.copies;
+  const order = outputOrderOf(document.facts, ticket);
+  return countTimesOut(order, order.sidesInCopy - 1, Number.POSITIVE_INFINITY);
 }
 
 /** A rest as terminals and the API show it. */

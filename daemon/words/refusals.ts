@@ -265,6 +265,9 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "printer-not-compatible": entry("printer-not-compatible", "client-error-not-possible", 409, {
     reason: "resources-are-not-supported",
     more: {
+      "again-copy": ["page", "copy"],
+      "again-other": ["page", "other"],
+      again: ["page"],
       "option-other": ["option", "other"],
       option: ["option"],
       other: ["other"],

@@ -86,7 +86,8 @@ export async function simulateJams(plan: JamPlan): Promise<{ violations: string[
   return { violations: [...audit(plan, disk, printer)], steps };
 }
 
-function furnish({ accounting }: SimBox): void {
+/** Sets up two printers, their queue, and Ann with her credit. */
+export function furnish({ accounting }: SimBox): void {
   void accounting.execute({
     name: "init-box",
     by,

@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { copiesOf, type Tally, tallyOfCopy } from "../../domain/document.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
-import { isFirstPart, isLatePages } from "../../domain/job-parts.ts";
+import { isFirstPart, isLatePages, sentPartOf } from "../../domain/job-parts.ts";
 import { toRestView } from "../../domain/job-rest.ts";
 import { isHeld, isUnowned, type Job } from "../../domain/job.ts";
 import type { JobField } from "../../domain/job-field.ts";
@@ -174,7 +174,7 @@ const toEndedJobView = (
 });
 
 export const toWatermarkField = (job: JobId, isStamped: boolean | undefined): Pick<JobView, "watermark"> =>
-  isStamped ? { watermark: watermarkNumberOf(job) } : {};
+  isStamped ? { watermark: watermarkNumberOf(sentPartOf(job)) } : {};
 
 const amountsOf = (saved: Savings): NonNullable<JobView["saved"]> =>
   Object.fromEntries(Object.entries(saved).map(([cause, { amount }]) => [cause, amount]));

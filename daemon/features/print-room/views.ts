@@ -4,6 +4,7 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
+import { countUnfinishedCopies } from "../../domain/job-rest.ts";
 import {
   estimateOrderPrice,
   isOpenOrder,
@@ -63,12 +64,13 @@ export function buildOrderView({ accounting }: Core, order: PrintRoomOrder): Ord
   const queuePrinters =
     (job && isHeld(job) && accounting.query({ name: "queue", queue: job.queue })?.printers) || [];
   const room = accounting.query({ name: "print-room" }) ?? noPrintRoom;
+  const request = job?.rest ? { ...order, copies: countUnfinishedCopies(job) } : order;
   return {
     ...toMyOrderView(order),
     login: user.login,
     name: user.name,
     ...(validQuote
-      ? { estimate: estimateOrderPrice(validQuote, order, room), impressions: validQuote.impressions }
+      ? { estimate: estimateOrderPrice(validQuote, request, room), impressions: validQuote.impressions }
       : {}),
     printers: queuePrinters.filter(
       (printer) => !isRefusal(accounting.query({ name: "quote", job: order.job, printer })),

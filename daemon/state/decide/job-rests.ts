@@ -10,6 +10,7 @@ import { maxRests, restIdOf, restNumberOf } from "../../domain/job-parts.ts";
 import { buildRestTicket, describeResumable, isBreakdown } from "../../domain/job-rest.ts";
 import { countSides, splitIntoBatches } from "../../domain/output-order.ts";
 import type { Printer } from "../../domain/printing.ts";
+import type { Refusal } from "../../domain/refusal.ts";
 import type { Reservation } from "../../domain/reservation.ts";
 import { featureLevelOf, restsFrom } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
@@ -134,4 +135,19 @@ export function planWithBatches(
   return (
     batches.find((batch) => "lacks" in batch) ?? { ...way, ticket: { ...defined({ media }), ...way.ticket } }
   );
+}
+
+/** Adds to the refusal of a rest that cannot be cut the page, and if need be the copy, from which it prints. */
+export function offerToBeginAgain(
+  refusal: Refusal,
+  ticket: Ticket,
+  plan: (ticket: Ticket) => PrintWay | MissingFeatures,
+): Refusal {
+  const printsFrom = (copy: number): boolean =>
+    !("lacks" in plan({ ...ticket, resumeAt: { page: 1, copy } }));
+  if (!ticket.resumeAt || !printsFrom(1)) return refusal;
+  return {
+    ...refusal,
+    with: { ...refusal.with, page: 1, ...(printsFrom(ticket.resumeAt.copy) ? {} : { copy: 1 }) },
+  };
 }

@@ -1,6 +1,7 @@
 // Charges the pages that a printer proves after their print was settled without a confirmed cancellation. They
 // are booked as a part of the job with its own row, so that their owner can ask for a refund of just these.
 import { defined } from "../../domain/defined.ts";
+import { rangesOf } from "../../domain/document.ts";
 import { computeSettlement, type Settlement } from "../../domain/final-charge.ts";
 import { reservationId } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/job.ts";
@@ -9,6 +10,7 @@ import { buildRestTicket } from "../../domain/job-rest.ts";
 import { computeLateSettlement } from "../../domain/late-pages.ts";
 import type { JobRow } from "../../domain/ledger.ts";
 import { zero } from "../../domain/money.ts";
+import { countSides } from "../../domain/output-order.ts";
 import type { Evidence } from "../../domain/page-count-evidence.ts";
 import { countingOf } from "../../domain/printing.ts";
 import { payingAccount } from "../../domain/purse.ts";
@@ -66,7 +68,8 @@ function settleLatePages(
     if (late.charges.some(({ amount }) => amount > (row.refunded ?? 0))) return refuse("job-not-possible");
     bookLatePages(command, view, row, late);
   }
-  if (evidence.final !== "unknown") updateRest(command, view, isCounted ? whole : undefined, impressions);
+  if (evidence.final !== "unknown")
+    updateRest(command, view, row, isCounted ? whole : undefined, impressions);
   return { impressions };
 }
 
@@ -126,12 +129,17 @@ function bookLatePages(command: Command, view: View, row: JobRow, settlement: Se
 function updateRest(
   { reservation, by }: Command,
   view: View,
+  row: JobRow,
   counted: Settlement | undefined,
   lateSides: number,
 ): void {
   const job = view.get(keys.job(restIdOf(reservation.job)));
   if (!job?.rest || !isHeld(job) || job.order !== undefined) return;
-  if (counted?.impressions === reservation.quote.impressions) {
+  if (
+    counted?.impressions === reservation.quote.impressions &&
+    job.sender.user === row.user &&
+    !isEnlarged(job, reservation, row.impressions)
+  ) {
     // Without its document, the job is not reported as paper that was saved.
     const { document: _, ...printed } = job;
     return endJob(view, { job: printed, ended: "canceled", by, isSilent: true });
@@ -143,4 +151,16 @@ function updateRest(
   const ticket =
     interruption && !keepsChoice ? buildRestTicket(job.ticket, reservation, interruption) : job.ticket;
   view.put(keys.job(job.id), { ...job, rest, ticket });
+}
+
+/** Whether a rest asks for more than its print left after `printed` sides. */
+function isEnlarged({ ticket }: Job, reservation: Reservation, printed: number): boolean {
+  const { facts } = reservation;
+  const left = buildRestTicket(reservation.ticket, reservation, { printed, isProven: false });
+  const ranges = rangesOf(facts, left);
+  return (
+    ticket.copies > left.copies ||
+    countSides(facts, ticket) > countSides(facts, left) ||
+    rangesOf(facts, ticket).some(([from, to]) => !ranges.some(([first, last]) => first <= from && to <= last))
+  );
 }

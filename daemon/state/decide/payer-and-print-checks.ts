@@ -37,7 +37,7 @@ import {
   toQuoteFields,
   unchangeableDocument,
 } from "./driver-passthrough.ts";
-import { continuesSheets, planWithBatches } from "./job-rests.ts";
+import { continuesSheets, offerToBeginAgain, planWithBatches } from "./job-rests.ts";
 import { validateTicket } from "./jobs.ts";
 import { offerPages, type PlannedOffer } from "./offered-pages.ts";
 import {
@@ -124,7 +124,11 @@ export function priceRelease(
   if (usual === unchangeableDocument) return refuse("document-unchangeable");
   const canPrint = (other: Printer): boolean => !("lacks" in waysTo(ruled.ticket, other));
   if ("lacks" in usual)
-    return refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint);
+    return offerToBeginAgain(
+      refuseUnsupportedFeature(view, queue, printer, toPrintFormat(format), usual.lacks[0], canPrint),
+      ruled.ticket,
+      waysTo,
+    );
   const way = planStampedWay(request, usual, { ruled, printer, prices });
   if ("refused" in way) return way;
   const ruledPrices = applyRulePriceFactor(prices, ruled);

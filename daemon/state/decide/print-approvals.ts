@@ -159,7 +159,11 @@ export function requestPrintApproval(
   if (isRefusal(priced)) return priced;
   const isChanged = !isSameTicket(ticket, job.ticket);
   const isOwner = by.kind === "user" && by.name === priced.payer?.login;
-  if (!mayRelease(view, job, priced.queue, command) || (isChanged && !isOwner))
+  // Whoever may release a rest may say where it begins.
+  const allowed = job.ticket.resumeAt
+    ? { ...job.ticket, ...defined({ resumeAt: ticket.resumeAt }) }
+    : job.ticket;
+  if (!mayRelease(view, job, priced.queue, command) || !(isOwner || isSameTicket(ticket, allowed)))
     return refuse("account-authorization-failed");
   const refusal = checkApproved(view, job, ticket, priced);
   if (refusal === undefined || refusal.refused === "rule-approval-awaited") return done;

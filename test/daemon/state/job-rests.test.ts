@@ -1,6 +1,7 @@
 // Tests what a stopped print leaves to be finished elsewhere, and what each part costs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Core } from "../../../daemon/core.ts";
 import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type {
   BoxId,
@@ -16,9 +17,12 @@ import { chooseResumePoint } from "../../../daemon/domain/job-rest.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
 import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
-import { refuse } from "../../../daemon/domain/refusal.ts";
+import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
+import { toWatermarkField } from "../../../daemon/features/jobs/job-view.ts";
+import { buildOrderView } from "../../../daemon/features/print-room/views.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
 import {
   amelie,
   asAmelie,
@@ -286,7 +290,7 @@ test("a rest has the sides of the first part, whatever the rules say of it now",
   }
 });
 
-test("a delegate may choose where a rest begins, and nothing else", () => {
+test("a delegate may choose where a rest begins and ask for its approval, and nothing else", () => {
   const world = createHall();
   const to = "u-ann" as UserId;
   world.must({ name: "add-user", by: operator, user: to, login: "ann", displayName: "Ann", limited: true });
@@ -299,6 +303,15 @@ test("a delegate may choose where a rest begins, and nothing else", () => {
     world.execute({ ...release, ticket: { ...ticket, copies: 2 } }),
     refuse("account-authorization-failed"),
   );
+  const action = { do: "approve", approver: { kind: "person", name: "ann" } } as const;
+  world.must({ name: "set-rules", by: operator, rules: [{ id: "all", when: {}, action }], zone: "UTC" });
+  const request = { ...release, name: "request-print-approval", candidates: [to] } as const;
+  assert.deepEqual(
+    world.execute({ ...request, ticket: { ...ticket, copies: 2 } }),
+    refuse("account-authorization-failed"),
+  );
+  world.must({ ...request, ticket });
+  world.must({ name: "answer-print-approval", by: operator, job: restId, number: 1, approves: true });
   assert.equal(world.must({ ...release, ticket }).quote.impressions, 2);
 });
 
@@ -357,4 +370,60 @@ test("the print room takes a rest only once its page is chosen", () => {
   const ticket = chooseResumePoint(restOf(world) as Job, { page: 1 }) as Ticket;
   world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
   assert.equal(world.must(order).state, "asked");
+});
+
+test("the refusal of a rest that cannot be cut says how to begin again", () => {
+  for (const [sent, advice, point, impressions] of [
+    [threeCopies, /Choose page 1 to/, { page: 1 }, 10],
+    [{ ...threeCopies, uncollated: true }, /Choose page 1 of copy 1 to/, { page: 1, copy: 1 }, 15],
+  ] as const) {
+    const world = createHall({ pageRanges: false, collations: ["collated", "uncollated"] });
+    printNew(world, { ticket: sent }, jamAfter(8));
+    assert.match(refusalSentence("en", world.execute(reserve(restId)) as Refusal, "EUR"), advice);
+    const ticket = chooseResumePoint(restOf(world) as Job, point) as Ticket;
+    assert.equal(world.must({ ...reserve(restId), ticket }).quote.impressions, impressions);
+  }
+});
+
+test("the print room's estimate binds only the unfinished copies of a rest", () => {
+  const world = createHall();
+  const room = { open: true, papers: [], bindings: [{ name: "comb", price: money(10_000) }] };
+  world.must({ name: "set-print-room", by: operator, room });
+  printNew(world, { ticket: threeCopies }, jamAfter(7));
+  const wish = { copies: 3, binding: "comb" };
+  const order = world.must({
+    name: "place-order",
+    by: asAmelie,
+    user: amelie,
+    order: "o1" as OrderId,
+    job: restId,
+    wish,
+  });
+  const answers: Record<string, unknown> = {
+    user: world.get(keys.user(amelie)),
+    job: restOf(world),
+    quote: { total: 4_000, sheets: 5 },
+    "print-room": room,
+  };
+  const core = { accounting: { query: ({ name }: { name: string }) => answers[name] } } as unknown as Core;
+  assert.equal(buildOrderView(core, order)?.estimate, 24_000);
+});
+
+test("a rest that was enlarged or reassigned stays when everything comes out late", () => {
+  const user = "u-ann" as UserId;
+  for (const change of [{ copies: 2 }, { resumeAt: { page: 1, copy: 1 } }, undefined]) {
+    const world = createHall();
+    world.must({ name: "add-user", by: operator, user, login: "ann", displayName: "Ann", limited: true });
+    const reservation = settleUnconfirmed(world, j1);
+    const ticket = { ...(restOf(world) as Job).ticket, ...change };
+    if (change) world.must({ name: "change-job", by: asAmelie, job: restId, ticket });
+    else world.must({ name: "assign-job", by: operator, job: restId, user, reason: "hers" });
+    world.must(lateReport(reservation, printedEvidence(3)));
+    assert.deepEqual([restOf(world)?.ticket, restOf(world)?.rest?.mayComeOut], [ticket, undefined]);
+  }
+});
+
+test("late pages show the watermark number of the part that printed them", () => {
+  for (const part of [j1, restId])
+    assert.deepEqual(toWatermarkField(`${part}-late` as JobId, true), toWatermarkField(part, true));
 });

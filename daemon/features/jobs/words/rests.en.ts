@@ -21,6 +21,11 @@ export const rests = {
   "keys.stopped.finish": "3 finish elsewhere",
   "pad.stopped.finish": "3 go elsewhere",
   "pad.rest.copy": "Copy no.? {digits}",
+  "refused.printer-not-compatible.again": "This printer can't skip pages. Choose page {page} to start again.",
+  "refused.printer-not-compatible.again-copy":
+    "This printer can't skip pages. Choose page {page} of copy {copy} to start again.",
+  "refused.printer-not-compatible.again-other":
+    "This printer can't skip pages. Use {other}, or choose page {page} to start again.",
   "refused.rest-page-needed": "Choose the first missing page of this document.",
   "refused.rest-begins-again": "This document can't start at a chosen page.",
   "refused.rest-not-found": "This job has no rest to print.",

@@ -25,6 +25,12 @@ export const rests: Translation<typeof english> = {
   "keys.stopped.finish": "3 terminer ailleurs",
   "pad.stopped.finish": "3 finir ailleurs",
   "pad.rest.copy": "Exempl. ? {digits}",
+  "refused.printer-not-compatible.again":
+    "Reprise impossible ici. Choisissez la page {page} pour recommencer.",
+  "refused.printer-not-compatible.again-copy":
+    "Reprise impossible ici. Choisissez la page {page} de l'exemplaire {copy} pour recommencer.",
+  "refused.printer-not-compatible.again-other":
+    "Reprise impossible ici. Utilisez {other}, ou choisissez la page {page} pour recommencer.",
   "refused.rest-page-needed": "Indiquez la première page manquante de ce document.",
   "refused.rest-begins-again": "Ce document ne peut pas reprendre à une page choisie.",
   "refused.rest-not-found": "Cette impression n'a pas de suite à imprimer.",

@@ -1,0 +1,75 @@
+// Tests that the document which a job shares with its rest lasts exactly as long as the rest.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { JobId, UserId } from "../../daemon/domain/ids.ts";
+import { HoldTimes } from "../../daemon/printing/jobs/held-time-counter.ts";
+import { startUpkeep } from "../../daemon/printing/printing-timers.ts";
+import {
+  assertAccepted,
+  createTempDirectory,
+  discardingLog as log,
+} from "../daemon/printing/spool-fixture.ts";
+import { buildDocumentFacts, byBox, hall, jobOf, operator, printedEvidence } from "../daemon/state/school.ts";
+import { ManualClock } from "../fakes/clock.ts";
+import { createMachineTime } from "../fakes/machine-time.ts";
+import { SimBox, simBox } from "./box.ts";
+import { SimTime } from "./clock.ts";
+import { furnish } from "./jam-simulation.ts";
+import { SimPrinter } from "./printer.ts";
+import { Chance } from "./random.ts";
+import { queueName } from "./sent.ts";
+import { emptyKeys } from "./store.ts";
+
+test("a rest is held anew, and its document is destroyed when it expires and not before", async (t) => {
+  const [time, chance, clock] = [new SimTime(), new Chance(1), new ManualClock()];
+  const disk = { keys: emptyKeys(), spool: new Map(), deliveries: new Map(), lastNumber: 0, unsynced: [] };
+  const box = new SimBox({
+    disk,
+    time,
+    chance,
+    printer: new SimPrinter(time, chance, "honest"),
+    step: async () => "go",
+  });
+  furnish(box);
+  await time.pass(100);
+  const { accounting, releases } = box;
+  const sent = jobOf("j1", buildDocumentFacts(5));
+  const job = { ...sent, queue: queueName("pull"), sender: { ...sent.sender, user: "u-ann" as UserId } };
+  assertAccepted(await accounting.execute({ name: "accept-job", by: byBox, job }));
+  const files = new Set([job.id]);
+  const idle = (): undefined => undefined;
+  const holds = await HoldTimes.open(
+    { clock, log, time: createMachineTime(clock, "network", "run 1") },
+    join(await createTempDirectory(t), "hold-times.json"),
+  );
+  const config = { spool: { holdHours: 1, keepPrintedHours: 1 } };
+  const spool = {
+    ids: async () => [...files],
+    isBeingWritten: idle,
+    destroy: async (id: JobId) => files.delete(id),
+  };
+  // The timers get a clock that stands still, so that only the test sweeps.
+  const retention = startUpkeep(
+    { accounting, config, clock: new ManualClock(), log, box: simBox, shutdown: { add: idle } } as never,
+    { spool, holds, releases, intake: { fresh: idle }, monitor: { pollAll: idle }, isUnsure: idle } as never,
+  );
+  const leftAfter = async (minutes: number) => {
+    await retention.sweep();
+    clock.advance(minutes * 60_000);
+    await retention.sweep();
+    return [accounting.query({ name: "jobs" }).map(({ id }) => id), [...files]];
+  };
+  assert.deepEqual(await leftAfter(40), [["j1"], ["j1"]]);
+  const { id } = assertAccepted(
+    await accounting.execute({ name: "reserve", by: operator, job: job.id, printer: hall, settler: simBox }),
+  );
+  await accounting.execute({
+    name: "settle",
+    by: byBox,
+    reservation: id,
+    evidence: printedEvidence(2, "aborted"),
+  });
+  assert.deepEqual(await leftAfter(59), [["j1-rest1"], ["j1"]]);
+  assert.deepEqual(await leftAfter(2), [[], []]);
+});
