@@ -18,7 +18,7 @@ export function JobParts({ parts }: { readonly parts: NonNullable<TimelineEntry[
   return (
     <>
       {say("rest.story", { n: parts.length })}
-      {parts.map(({ job, state, printer, impressions, price, sentence }) => (
+      {parts.map(({ job, state, printer, impressions, price, sentence }, i) => (
         <div key={job}>
           <Anchor
             component={Link}
@@ -28,6 +28,7 @@ export function JobParts({ parts }: { readonly parts: NonNullable<TimelineEntry[
             display="inline-block"
             mih={24}
           >
+            {`${i + 1}. `}
             {[
               impressions !== undefined && say("person.pages", { n: impressions }),
               printer && printerName(printer),
