@@ -61,6 +61,8 @@ async function startHostileBox(t: TestContext): Promise<TestBox> {
   for (const units of ["groups", "activities", "sites"])
     await mustRequest(socket, `PUT ${units}/choir`, { title: bad.name.slice(0, 60) });
   await mustRequest(socket, "PATCH budgets/activity/choir", { pays: true });
+  const lease = { lessor: bad.name.slice(0, 60), starts: "2020-01-01", ends: "2024-12-31" };
+  await mustRequest(socket, "PUT leases/hall", lease);
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "mallory", bad.titles[0]);
   await waitForPricedJobs(box, 1);
   await releaseWithCard(box, "04FFEE11");
