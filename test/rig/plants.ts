@@ -71,8 +71,8 @@ export const plants: Readonly<Record<string, Plant>> = {
   },
   "a document is forgotten by a restart": {
     file: "daemon/printing/jobs/spool-recovery.ts",
-    line: 'if (accounting.query({ name: "job", id })) return "live";',
-    instead: 'if (accounting.query({ name: "job", id })) return "ended";',
+    line: 'if (findLivePart(accounting, id)) return "live";',
+    instead: 'if (findLivePart(accounting, id)) return "ended";',
     by: ["a box is restarted", ...crashes],
   },
   "a copy of the ledger leaves out every twentieth revision": {
