@@ -72,13 +72,19 @@ export async function completeFirstBoot({ machine, box, say }: Site): Promise<vo
   await machine.pullStick();
 }
 
+/** The bound on memory is that of an idle box, which has given back what its start and its restart took. */
+const idleAfterMs = 30_000;
+
 export async function claim({ box, say }: Site): Promise<void> {
   await box.sendRequest("POST /api/v1/setup", { code: stickCode, login: "ada", name: "Ada", password });
-  const { memoryBytes } = await box.sendRequest<{ memoryBytes: number }>("GET /api/v1/status");
-  assert.ok(memoryBytes <= 200e6, `${memoryBytes} bytes of memory`);
-  say(
-    `claimed with that code, which is on its screen, too; the box uses ${Math.round(memoryBytes / 2 ** 20)} MiB of memory`,
-  );
+  const readMemory = async (): Promise<number> =>
+    (await box.sendRequest<{ memoryBytes: number }>("GET /api/v1/status")).memoryBytes;
+  const format = (bytes: number): string => `${Math.round(bytes / 2 ** 20)} MiB of memory`;
+  say(`claimed with that code, which is on its screen, too; the box uses ${format(await readMemory())}`);
+  await clock.sleep(idleAfterMs);
+  const idle = await readMemory();
+  assert.ok(idle <= 200e6, `${format(idle)} when idle`);
+  say(`idle, it uses ${format(idle)}`);
 }
 
 /**
