@@ -23,7 +23,7 @@ async function askSecurity(...args: string[]): Promise<string | undefined> {
  */
 async function sendWithCups(uri: string, document: string): Promise<void> {
   const env = { DEVICE_URI: `${uri}?waitjob=false&waitprinter=false`, CONTENT_TYPE: "application/pdf" };
-  const job = ["1", "amelie", "Homework", "1", "", document];
+  const job = ["1", "amelie", "Encryption", "1", "", document];
   await run("/usr/lib/cups/backend/ipp", job, { ...limits, env });
 }
 
@@ -54,7 +54,7 @@ export async function printEncrypted(site: Site): Promise<void> {
   assert.equal(await countPlainSenders(), before + 1);
 
   const held = await box.sendRequest<{ jobs: { id: string; title: string }[] }>("GET /api/v1/jobs?held=true");
-  const jobs = held.jobs.filter(({ title }) => title.endsWith("Homework"));
+  const jobs = held.jobs.filter(({ title }) => title.endsWith("Encryption"));
   assert.equal(jobs.length, 2);
   for (const { id } of jobs) await box.sendRequest(`DELETE /api/v1/jobs/${id}`);
   say("the IPP port takes a document over TLS, with a certificate that the box's authority proves");
