@@ -33,6 +33,7 @@ import {
   sendLockedJob,
   waitUntilPrinted,
   waitUntilScanned,
+  waitUntilStopped,
 } from "./props.ts";
 import { waitingJob } from "./reads.ts";
 
@@ -59,6 +60,7 @@ const stuckJob: Recipe = async (campus) => {
     params: { job },
     body: { printer, purse: "credit" },
   });
+  await waitUntilStopped(campus, job);
   return { params: { job }, finish: () => setTrouble({}) };
 };
 

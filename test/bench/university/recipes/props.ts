@@ -108,6 +108,12 @@ export const waitUntilPrinted = ({ owner }: Campus, job: string): Promise<true> 
     return state === "completed" || undefined;
   });
 
+export const waitUntilStopped = ({ owner }: Campus, job: string): Promise<true> =>
+  until("a stopped job", async () => {
+    const { state } = await owner.call("GET /jobs/{job}", { params: { job } });
+    return state === "processing-stopped" || undefined;
+  });
+
 export async function printJob(campus: Campus): Promise<string> {
   const job = await sendJob(campus);
   const body = { printer: printerOf(0), purse: "credit" };
