@@ -119,12 +119,12 @@ export class Stops {
     return { printer, ...(await Promise.race([outcome, clock.sleep(stopTimeoutMs).then(() => ({}))])) };
   }
 
-  /** Says whether the job has stopped, or waits behind one that has. */
+  /** Says whether the job has stopped, or is on its way to a printer that has. */
   #isStalled(job: JobId, printer: PrinterName): boolean {
     const { releases, monitor } = this.#deps;
     let isStalled = monitor.condition(printer).state === "stopped";
     const unfollow = releases.running(job)?.follow(({ state }) => {
-      if (state !== "waiting") isStalled = state === "stopped";
+      if (state === "printing" || state === "stopped") isStalled = state === "stopped";
     });
     unfollow?.();
     return isStalled;
