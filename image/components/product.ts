@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import process from "node:process";
 import { type Component, formatPurl, type Part, partOf } from "./cyclonedx.ts";
 
-/** Where an installed package keeps its list, relative to the system's root. */
+/** Where the Debian package installs its list of components, relative to the system's root. */
 export const installedListPath = "usr/share/quoin/components.cdx.json";
 
 const readJson = <T>(file: string): T => JSON.parse(readFileSync(file, "utf8")) as T;

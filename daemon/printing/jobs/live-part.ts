@@ -4,6 +4,6 @@ import type { JobId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { findPart } from "../../domain/job-parts.ts";
 
-/** Returns this job if it has not ended, or else its rest that waits or prints. */
+/** Returns the job if it has not ended, or else the job that holds its unprinted pages. */
 export const findLivePart = (accounting: Pick<Accounting, "query">, job: JobId): Job | undefined =>
   findPart(job, (id) => accounting.query({ name: "job", id }));
