@@ -56,7 +56,7 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
       { retry: "later" },
     );
 
-  const mayStart = (next: WaitingTask): boolean => {
+  const mayStart = (next: Pick<WaitingTask, "weight" | "since">): boolean => {
     if (running >= options.mostRunning) return false;
     if (running > 0 && weight + next.weight > maxWeight) return false;
     return pauses === 0 || (running === 0 && clock.monotonic() - next.since >= options.patienceMs);
@@ -118,8 +118,8 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
   return {
     async run(work, { weight: taskWeight = 1, signal } = {}) {
       signal?.throwIfAborted();
-      if (closed || queue.length >= options.mostWaiting + Math.max(0, options.mostRunning - running))
-        throw createOverloadedFault();
+      const startsAtOnce = queue.length === 0 && mayStart({ weight: taskWeight, since: clock.monotonic() });
+      if (closed || (!startsAtOnce && queue.length >= options.mostWaiting)) throw createOverloadedFault();
       await waitTurn(taskWeight, signal);
       try {
         return await work();

@@ -2,10 +2,10 @@
 // nothing waiting.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { type BoundedQueue, createBoundedQueue } from "../../../daemon/runtime/bounded-queue.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../fakes/clock.ts";
+import { fc } from "../../runner/properties.ts";
 
 const queueOf = (
   clock: ManualClock,
@@ -67,6 +67,21 @@ test("the one too many is refused as overloaded, and may come again when there i
   second.end();
   assert.deepEqual(await Promise.all([waiting, third]), ["b", "c"]);
 });
+
+for (const obstacle of ["weight", "a pause"])
+  test(`places that stay empty because of ${obstacle} do not lengthen the line`, async () => {
+    const queue = queueOf(new ManualClock(), { mostRunning: 3, mostWaiting: 1, mostWeight: 100 });
+    const first = work("a");
+    const running = queue.run(first.run, { weight: obstacle === "weight" ? 100 : 1 });
+    const resume = obstacle === "a pause" ? queue.pause() : undefined;
+    const waiting = queue.run(async () => "b");
+    const refused = queue.run(async () => "c");
+    assert.equal(queue.waiting, 1);
+    await assert.rejects(refused, (error) => isFault(error, "overloaded"));
+    resume?.();
+    first.end();
+    assert.deepEqual(await Promise.all([running, waiting]), ["a", "b"]);
+  });
 
 test("heavy work waits for room, and what is heavier than all of it runs alone", async () => {
   const queue = queueOf(new ManualClock(), { mostRunning: 3, mostWeight: 100 });
@@ -183,7 +198,7 @@ test("whatever comes and goes, the bounds hold and the line runs dry", async () 
     fc.record({ kind: fc.constant("wait" as const), ms: fc.integer({ min: 1, max: 6_000 }) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60 }), async (steps) => {
+    fc.asyncProperty(fc.array(step, { maxLength: 60, size: "max" }), async (steps) => {
       const clock = new ManualClock();
       const queue = queueOf(clock, { mostRunning: 3, mostWaiting: 5, mostWeight: 100 });
       const ends: (() => void)[] = [];
