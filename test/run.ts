@@ -136,7 +136,7 @@ async function e2eStep(filters: readonly string[], options: TestOptions = {}): P
 async function sweepsStep(filters: readonly string[]): Promise<Step> {
   const isSwept = (file: string): boolean =>
     file.startsWith("test/e2e/sweeps/") ||
-    readFileSync(join(root, file), "utf8").includes("runner/sweeps.ts");
+    /runner\/(sweeps|properties)\.ts/.test(readFileSync(join(root, file), "utf8"));
   const files = testFiles(root, "test/**/*.test.ts", "test/runner/", filters).filter(isSwept);
   await using browser = await shareBrowser();
   const env = { ...sweepEnv, ...browser.env, ...withoutPictures, ...(await getBundledBoxes()) };

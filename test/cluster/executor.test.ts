@@ -2,7 +2,6 @@
 // limits.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import fc from "fast-check";
 import {
   createExecutor,
   maxQueuedCommands,
@@ -10,6 +9,7 @@ import {
   StoreUnavailable,
   storeLimits,
 } from "../../cluster/index.ts";
+import { fc } from "../runner/properties.ts";
 import { type Add, addCommand, setUpCounterStore } from "./counter-executor.ts";
 
 const world = setUpCounterStore();

@@ -1,9 +1,9 @@
 // Tests that the example next to a price shows what the box would charge.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { applyPermille, money } from "../../daemon/domain/money.ts";
 import { applyFactor, formatFactor, parsePriceFactor } from "../../webui/admin/printers/price-factors.ts";
+import { fc } from "../runner/properties.ts";
 
 test("a size is read and shown as people write it", () => {
   assert.deepEqual(

@@ -2,8 +2,8 @@
 // from all the tested ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { nextMonday, parseLocalTime, startOfNextDay } from "../../webui/shared/time-zone.ts";
+import { fc } from "../runner/properties.ts";
 import { isSweep } from "../runner/sweeps.ts";
 
 const iso = (at: number | undefined): string | undefined =>

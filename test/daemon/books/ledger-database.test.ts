@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import fc from "fast-check";
 import { toCanonicalJson } from "../../../daemon/books/hash-chain.ts";
 import { type Books, openBooks } from "../../../daemon/books/index.ts";
 import { listPrintedPaper, sumTakings } from "../../../daemon/books/period-totals.ts";
@@ -20,6 +19,7 @@ import {
 } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
+import { fc } from "../../runner/properties.ts";
 import { Ledger } from "./ledger.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-books-"));

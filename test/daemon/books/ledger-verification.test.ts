@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import fc from "fast-check";
 import { type Books, openBooks } from "../../../daemon/books/index.ts";
 import type { MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
+import { fc } from "../../runner/properties.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 import { Ledger } from "./ledger.ts";
 

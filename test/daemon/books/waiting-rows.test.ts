@@ -2,9 +2,9 @@
 // rows must still reach the ledger in order.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { openBooks } from "../../../daemon/books/index.ts";
 import { sortInAccountOrder } from "../../../daemon/books/waiting-rows.ts";
+import { fc } from "../../runner/properties.ts";
 import { Ledger } from "./ledger.ts";
 
 test("rows whose ids, times and places say nothing of their order reach the ledger in that of each account", () => {

@@ -2,7 +2,6 @@
 // because of a dead battery, a person or a time server.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   type ClockAnchor,
   clockToleranceMs,
@@ -11,6 +10,7 @@ import {
   requireTrustedClock,
   resolveCurrentPeriod,
 } from "../../../daemon/domain/clock-trust.ts";
+import { fc } from "../../runner/properties.ts";
 
 const day = 24 * 60 * 60_000;
 const noon = Date.UTC(2026, 10, 26, 12);

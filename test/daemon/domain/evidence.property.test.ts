@@ -2,8 +2,8 @@
 // wherever the job stops.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { judgeEvidence } from "../../../daemon/domain/page-count-evidence.ts";
+import { fc } from "../../runner/properties.ts";
 
 test("whatever the printer's way of counting, a stopped job is never charged more sides than came out", () => {
   fc.assert(

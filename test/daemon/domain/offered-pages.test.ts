@@ -1,13 +1,13 @@
 // Compares the choice of offered sides with a plain walk over the sides, on random documents and quotas.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { packFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { chooseOfferedSides, reservedRoomOf, toPrintSequence } from "../../../daemon/domain/offered-pages.ts";
 import type { OfferRoom } from "../../../daemon/domain/offer.ts";
 import { mapUse, measures, noUse, type QuotaUse } from "../../../daemon/domain/quota-usage.ts";
+import { fc } from "../../runner/properties.ts";
 
 const prices = { name: "p" as PriceName, mono: money(500), color: money(2000), sheet: money(100), sizes: {} };
 

@@ -1,7 +1,6 @@
 // Tests where the rest of a stopped print begins, against the simulator's own way of laying out sheets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
@@ -13,6 +12,7 @@ import {
   toWholeSheets,
 } from "../../../daemon/domain/output-order.ts";
 import { quoteDocument, quoteFirstImpressions } from "../../../daemon/domain/price.ts";
+import { fc } from "../../runner/properties.ts";
 import { listSheets } from "../../sim/printer.ts";
 
 const prices = {

@@ -2,7 +2,6 @@
 // count does not mean that zero pages were printed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   type CountingProfile,
   type Evidence,
@@ -11,6 +10,7 @@ import {
   judgeEvidence,
   type Verdict,
 } from "../../../daemon/domain/page-count-evidence.ts";
+import { fc } from "../../runner/properties.ts";
 
 const ten: ExpectedPages = { impressions: 10, copies: 1, duplex: false };
 const twoCopiesDuplex: ExpectedPages = { impressions: 6, copies: 2, duplex: true };

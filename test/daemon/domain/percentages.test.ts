@@ -1,8 +1,8 @@
 // Tests that percentage shares always add up to 100, each within one point of its exact value.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { toPercentages } from "../../../daemon/domain/percentages.ts";
+import { fc } from "../../runner/properties.ts";
 
 test("eight copies and ninety-two prints are 8 % and 92 %, and nothing is nothing", () => {
   assert.deepEqual(toPercentages([8, 92, 0, 0]), [8, 92, 0, 0]);

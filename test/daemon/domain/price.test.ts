@@ -1,7 +1,6 @@
 // Tests prices against other products' published examples, and properties that hold for any document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   impressionsInCopy,
   impressionsOfCopy,
@@ -21,6 +20,7 @@ import {
   quoteDocument,
   quoteFirstImpressions,
 } from "../../../daemon/domain/price.ts";
+import { fc } from "../../runner/properties.ts";
 
 const profile = (mono: string, color: string, sizes = {}): PriceProfile => ({
   name: "p" as PriceName,

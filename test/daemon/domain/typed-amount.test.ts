@@ -1,10 +1,10 @@
 // Tests amounts as people type them, paste them from a spreadsheet or copy them from a page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { money } from "../../../daemon/domain/money.ts";
 import { readTypedAmount } from "../../../daemon/domain/typed-amount.ts";
 import { disambiguateAmount, formatAmount, formatMoney, readAmount } from "../../../daemon/words/format.ts";
+import { fc } from "../../runner/properties.ts";
 
 test("one amount is read in every way that people write it", () => {
   const ways: readonly (readonly [number, readonly string[]])[] = [

@@ -1,9 +1,9 @@
 // Tests VAT rounding, on one receipt and over a month of receipts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { money, parseMoney } from "../../../daemon/domain/money.ts";
 import { addVat, type VatTotal, vatIn } from "../../../daemon/domain/vat.ts";
+import { fc } from "../../runner/properties.ts";
 
 test("1.20 at 20 % is 1.00 net and 0.20 VAT; a page at 0.05 holds 0.0083", () => {
   assert.deepEqual(vatIn(money(12_000), 200), {

@@ -1,20 +1,19 @@
 // Lets each lesser role and each scope of API keys do random sequences of what it may. No permission, scope
 // or money that it lacked may be reached. QUOIN_SEED repeats a run.
 import assert from "node:assert/strict";
-import { randomInt } from "node:crypto";
 import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import type { FakeBox } from "../../fakes/api-box.ts";
+import { testSeed } from "../../runner/properties.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 import { type LesserCaller, lesserCallers } from "./lesser-roles/callers.ts";
 import { runSequence } from "./lesser-roles/sequence.ts";
 
-const firstSeed = Number(process.env["QUOIN_SEED"] ?? (isSweep ? randomInt(2 ** 30) : 1));
-const seeds = Array.from({ length: isSweep ? 3 : 1 }, (_, n) => firstSeed + n);
+const seeds = Array.from({ length: isSweep ? 3 : 1 }, (_, n) => testSeed + n);
 const rounds = isSweep ? 12 : 3;
 
-test(`no lesser role reaches a permission, a scope or money that it lacks (seed ${firstSeed})`, {
+test(`no lesser role reaches a permission, a scope or money that it lacks (seed ${testSeed})`, {
   timeout: isSweep ? 900_000 : 180_000,
 }, async (t) => {
   const changes: string[] = [];

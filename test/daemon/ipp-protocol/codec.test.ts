@@ -2,7 +2,6 @@
 // status.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   attribute,
   charsetAndLanguage,
@@ -22,6 +21,7 @@ import {
 } from "../../../daemon/ipp-protocol/codec.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, type Message, tags } from "../../../daemon/ipp-protocol/message.ts";
+import { fc } from "../../runner/properties.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 import { messages } from "../ipp/messages.ts";
 

@@ -1,7 +1,6 @@
 // Tests parsing the messages of old LPD clients, and some invalid ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   formatQueueState,
   parseControlFile,
@@ -9,6 +8,7 @@ import {
   parseLpdSubcommand,
 } from "../../../daemon/lpd/codec.ts";
 import { buildControlFile } from "../../../daemon/printing/printers/drivers/lpd-messages.ts";
+import { fc } from "../../runner/properties.ts";
 
 const control = (text: string, encoding: BufferEncoding = "utf8") => [
   ...parseControlFile(Buffer.from(text, encoding)),

@@ -2,7 +2,6 @@
 // granted to the box where the user is, can be recalled, and is freed when that box is removed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { type Account, availableCredit } from "../../../daemon/domain/account.ts";
 import { type BoxId, type JobId, userAccount } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
@@ -15,6 +14,7 @@ import {
 } from "../../../daemon/domain/offline-allowance.ts";
 import type { ReservationAnswer } from "../../../daemon/domain/reservation.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { fc } from "../../runner/properties.ts";
 import { JournalBuilder } from "./journal-builder.ts";
 import {
   amelie,

@@ -2,7 +2,6 @@
 // the values before and after where they matter.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import type { AuditRow } from "../../../daemon/domain/ledger.ts";
@@ -11,6 +10,7 @@ import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { findCommandEntry } from "../../../daemon/state/decide/command-list.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { fc } from "../../runner/properties.ts";
 import { by } from "./kept-fields-fixtures.ts";
 import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
@@ -91,7 +91,6 @@ test("every command with which an operator changes something leaves a ledger row
   const step = fc.record({ name: fc.constantFrom(...names), n: fc.nat(1_000) });
   for (const life of fc.sample(fc.array(step, { minLength: 300, maxLength: 300 }), {
     numRuns: 40,
-    seed: 39,
   })) {
     const world = createSampleWorld();
     for (const { name, n } of life) {

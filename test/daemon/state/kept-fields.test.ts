@@ -3,13 +3,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { boxOutOfUseMs } from "../../../daemon/domain/box.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { isTablePage } from "../../../daemon/state/table-records.ts";
 import { View } from "../../../daemon/state/transaction-view.ts";
+import { fc } from "../../runner/properties.ts";
 import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
 import { box } from "./world.ts";
@@ -73,7 +73,6 @@ test("fields that a newer box wrote survive every command of an older one", () =
     // Some commands need others just before them, which random lives seldom have.
     {
       numRuns: 100,
-      seed: 41,
       examples: rareLives.map((each) => [[1, 2, 3].flatMap((n) => each.map((kind) => ({ kind, n })))]),
     },
   );

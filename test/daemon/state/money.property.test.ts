@@ -2,7 +2,6 @@
 // outcome and charge must match an independent model of the accounts and prices.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { type Account, spendableCredit } from "../../../daemon/domain/account.ts";
 import { type DocumentFacts, type Page, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import {
@@ -20,6 +19,7 @@ import type { Capabilities } from "../../../daemon/domain/printer-capabilities.t
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command, Outcome } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { fc } from "../../runner/properties.ts";
 import * as book from "./money-model.ts";
 import type { PriceList, SampleOrder } from "./price-list.ts";
 import { amelie, byBox, createSchool, hall, jobOf, operator, printedEvidence } from "./school.ts";

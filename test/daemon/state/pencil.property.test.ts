@@ -3,7 +3,6 @@
 // granted credit.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { type Account, ownMoney } from "../../../daemon/domain/account.ts";
 import { plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import {
@@ -19,6 +18,7 @@ import { type QuotaOwner, quotaAccount, spanAt } from "../../../daemon/domain/qu
 import { isRefusal, type Refusal } from "../../../daemon/domain/refusal.ts";
 import { computeCurrentCredit } from "../../../daemon/state/current-credit.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { fc } from "../../runner/properties.ts";
 import { isSweep } from "../../runner/sweeps.ts";
 import {
   AccountModel,

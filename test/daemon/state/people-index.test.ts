@@ -2,7 +2,6 @@
 // and search.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { openAccount } from "../../../daemon/domain/account.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import { type UserId, userAccount } from "../../../daemon/domain/ids.ts";
@@ -10,6 +9,7 @@ import { money } from "../../../daemon/domain/money.ts";
 import { foldForSearch, splitSearchWords } from "../../../daemon/domain/search-text.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { PeopleIndex, type PeopleQuery, peopleColumns } from "../../../daemon/state/people-index.ts";
+import { fc } from "../../runner/properties.ts";
 
 interface SamplePerson {
   readonly n: number;

@@ -2,7 +2,6 @@
 // limits.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { storeLimits } from "../../../cluster/index.ts";
 import { judgeRight, type Rights } from "../../../daemon/domain/access-right.ts";
 import type { JobId, PrinterName } from "../../../daemon/domain/ids.ts";
@@ -15,6 +14,7 @@ import { keys } from "../../../daemon/state/keys.ts";
 import { answerQuery } from "../../../daemon/state/queries.ts";
 import { judgeStoredRight, readAllRights } from "../../../daemon/state/rights.ts";
 import { readTable } from "../../../daemon/state/tables.ts";
+import { fc } from "../../runner/properties.ts";
 import { acceptTestJob, amelie, asAmelie, createSchool, hall, operator as by } from "./school.ts";
 import { decideAside, executeStored, mustStore, readerOf, setFeatureLevel } from "./stored-world.ts";
 import { box, type World } from "./world.ts";

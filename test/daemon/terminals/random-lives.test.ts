@@ -2,7 +2,6 @@
 // answers late, wrongly or not at all. A failure prints the seed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import type { QueueName } from "../../../daemon/domain/ids.ts";
 import {
   countdownMs,
@@ -14,6 +13,7 @@ import {
   stopGiveUpMs,
   type TerminalKey,
 } from "../../../daemon/terminals/states-and-timeouts.ts";
+import { fc } from "../../runner/properties.ts";
 import { people, persons } from "./sample-users.ts";
 import { TerminalSimulation } from "./terminal-simulation.ts";
 

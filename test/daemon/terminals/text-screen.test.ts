@@ -2,7 +2,6 @@
 // and titles may be truncated.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { money } from "../../../daemon/domain/money.ts";
 import {
   cellWidth,
@@ -16,6 +15,7 @@ import type { Screen } from "../../../daemon/terminals/screen.ts";
 import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
 import { currentPage, drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
 import type { Viewer } from "../../../daemon/terminals/viewer.ts";
+import { fc } from "../../runner/properties.ts";
 import { buildRowView, problems, sampleHeader, screens } from "./every-screen.ts";
 
 const readers: readonly Viewer[] = (["fr", "en"] as const).map((language) => ({

@@ -1,7 +1,6 @@
 // Tests formatting money, dates and counts for the reader's locale.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { money, parseMoney, showMoney } from "../../../daemon/domain/money.ts";
 import {
   formatAmount,
@@ -15,6 +14,7 @@ import {
   readAmount,
 } from "../../../daemon/words/format.ts";
 import { formatRecent } from "../../../daemon/words/recent.ts";
+import { fc } from "../../runner/properties.ts";
 
 /** Replaces the no-break spaces that Intl uses with plain ones. */
 const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u202f]/g, " ");

@@ -1,7 +1,6 @@
 // Tests decoding keyboard-style card readers, on recorded and on generated reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   applyKeyReport,
   endTextOnSilence,
@@ -11,6 +10,7 @@ import {
   nothingTyped,
 } from "../../../devices/readers/keyboard-wedge/codec.ts";
 import { keyboards, report, rolloverReport, toKeyReports } from "../../fakes/keyboard.ts";
+import { fc } from "../../runner/properties.ts";
 
 /** Returns the texts decoded from the reports; an unfinished one is prefixed with "|". */
 function texts(reports: readonly Uint8Array[], layout: Layout = "us"): (string | undefined)[] {

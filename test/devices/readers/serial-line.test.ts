@@ -1,13 +1,13 @@
 // Tests decoding the lines of serial card readers.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   emptyLine,
   maxLineCharacters,
   silenceMs,
   splitReaderLines,
 } from "../../../devices/transport/text-lines.ts";
+import { fc } from "../../runner/properties.ts";
 
 /** Decodes a series of arrivals, each either text or [ms to wait, text]. */
 function lines(...arrivals: readonly (string | readonly [number, string])[]): (string | undefined)[] {

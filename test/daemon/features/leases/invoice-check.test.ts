@@ -1,10 +1,10 @@
 // Tests the comparison of invoices with readings: above all, that an honest invoice is never accused.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { checkInvoice } from "../../../../daemon/domain/invoice-check.ts";
 import { a3Rules, type Invoice, type LeaseTerms } from "../../../../daemon/domain/lease.ts";
 import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
+import { fc } from "../../../runner/properties.ts";
 import { dailyReadings, midnightOf, quarter, readingOn, terms } from "./lease-fixture.ts";
 
 const tooMany = { color: { clicks: 4_210 } };

@@ -1,7 +1,6 @@
 // Tests when a user is offered to stop a print that is in progress, and when the job is canceled.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   applyProgress,
   type DeliveryWatch,
@@ -9,6 +8,7 @@ import {
   defaultDeliveryLimits,
   startDeliveryWatch,
 } from "../../../../daemon/printing/jobs/stopped-print-policy.ts";
+import { fc } from "../../../runner/properties.ts";
 
 const minute = 60_000;
 const expected = { impressions: 3, copies: 1, duplex: false };

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
-import fc from "fast-check";
 import type { ConversionSpec } from "../../../../../daemon/domain/conversion-plan.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { pwgFile, type RasterPageToWrite, urfFile } from "../../../../fixtures/raster-bytes.ts";
+import { fc } from "../../../../runner/properties.ts";
 import { needs } from "../../../../setup/tools.ts";
 import {
   convertFixture,

@@ -1,8 +1,8 @@
 // Tests paginating plain text: it is laid out as on a screen, without extra pages.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { paginate } from "../../../../../daemon/printing/documents/convert/text-lines.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 const sheet = { columns: 10, lines: 3 };
 const pages = (text: string): string[][] => paginate(text, sheet, 100) ?? assert.fail("too many pages");

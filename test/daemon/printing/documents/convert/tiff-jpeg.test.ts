@@ -1,12 +1,12 @@
 // Tests extracting JPEG strips from scanners' TIFF files, both intact and corrupted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import jpeg from "jpeg-js";
 import { joinJpegStrips } from "../../../../../daemon/printing/documents/convert/tiff-jpeg.ts";
 import { readTiffPages } from "../../../../../daemon/printing/documents/convert/tiff-pages.ts";
 import { blocks, readBlocks } from "../../../../fixtures/blocks.ts";
 import { tiffKinds } from "../../../../fixtures/tiff-kinds.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 const scan = (): Buffer => (tiffKinds["JPEG in BigTIFF"] as { bytes: () => Buffer }).bytes();
 

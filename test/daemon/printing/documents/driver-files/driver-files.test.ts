@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
-import fc from "fast-check";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { DriverFileReader } from "../../../../../daemon/printing/documents/driver-files/file-reader.ts";
@@ -17,6 +16,7 @@ import { recognizeDocument } from "../../../../../daemon/printing/documents/form
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { NestedJobs } from "../../../../../daemon/printing/printers/drivers/nested-jobs.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { fc } from "../../../../runner/properties.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { quietLog } from "../inspect/inspection-fixture.ts";
 
@@ -177,7 +177,7 @@ test("an original keeps every byte of a harmless file, however it is cut into pi
     fc.asyncProperty(files, fc.integer({ min: 1, max: 400 }), async (file, chunkBytes) =>
       assert.equal(await original(file, {}, chunkBytes), file),
     ),
-    { seed: 36, numRuns: 300 },
+    { numRuns: 300 },
   );
 });
 

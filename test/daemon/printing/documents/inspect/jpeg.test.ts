@@ -1,13 +1,13 @@
 // Compares our JPEG colour detection with jpeg-js, which decodes every pixel, for every kind of coding.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import jpeg from "jpeg-js";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
 import { inspectJpeg } from "../../../../../daemon/printing/documents/inspect/jpeg.ts";
 import { jpegOf, noise, photo, picture } from "../../../../fixtures/images.ts";
 import { progressiveFullPhoto, progressivePhoto, restartPhoto } from "../../../../fixtures/recorded-jpegs.ts";
+import { fc } from "../../../../runner/properties.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 
 const isColor = (

@@ -5,11 +5,11 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
 import { type DocumentFacts, packFacts } from "../../../../../daemon/domain/document.ts";
 import { isRefusal, type Refusal } from "../../../../../daemon/domain/refusal.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { fixture } from "../../../../fixtures/make.ts";
+import { fc } from "../../../../runner/properties.ts";
 import { needs } from "../../../../setup/tools.ts";
 
 function decodePcl(document: string | Buffer, pieceBytes = 100_000): DocumentFacts | Refusal {

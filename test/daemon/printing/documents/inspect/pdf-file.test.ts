@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import fc from "fast-check";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { PdfFile } from "../../../../../daemon/printing/documents/inspect/pdf-file.ts";
 import { walkPages } from "../../../../../daemon/printing/documents/inspect/pdf-pages.ts";
@@ -28,6 +27,7 @@ import {
   wrongBranchCount,
 } from "../../../../fixtures/pdf-bytes.ts";
 import { pagesPdf } from "../../../../fixtures/pdf-documents.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 const sourceOf = (bytes: Uint8Array): ByteSource => ({
   length: bytes.length,

@@ -1,8 +1,8 @@
 // Tests parsing pdftoppm's untrusted output: the result must not depend on how the stream is chunked.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { createPpmReader } from "../../../../../daemon/printing/documents/inspect/ppm.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 const rule = { dpi: 50, colorPixels: 2, colorThreshold: 24 };
 const limits = { pictures: 10, pixels: 1_000 };

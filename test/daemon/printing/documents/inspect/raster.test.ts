@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import fc from "fast-check";
 import type { DocumentFacts } from "../../../../../daemon/domain/document.ts";
 import { isRefusal, type Refusal } from "../../../../../daemon/domain/refusal.ts";
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
@@ -12,6 +11,7 @@ import type { RasterDecoder } from "../../../../../daemon/printing/documents/ins
 import { createUrfDecoder } from "../../../../../daemon/printing/documents/inspect/urf.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { pwgFile, type RasterPageToWrite, urfFile } from "../../../../fixtures/raster-bytes.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 function decode(
   decoder: RasterDecoder,

@@ -2,7 +2,6 @@
 // document.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   createFrameReader,
   encodeFrameHeader,
@@ -12,6 +11,7 @@ import {
   frameKinds,
 } from "../../../../../daemon/printing/documents/inspect/frames.ts";
 import { parseInspectorResult } from "../../../../../daemon/printing/documents/inspect/result-validation.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 const facts = {
   pages: [{ color: true, size: "a4" }],

@@ -2,7 +2,6 @@
 // (the "evidence").
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { defined } from "../../../../../daemon/domain/defined.ts";
 import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 import {
@@ -24,6 +23,7 @@ import {
 } from "../../../../../daemon/printing/printers/drivers/ipp-evidence.ts";
 import { jobTokenOf, readJob } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
 import { truncateToBytes } from "../../../../../daemon/printing/printers/drivers/printer-text.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 const evidenceAfter = (...counts: (number | undefined)[]) =>
   buildIppEvidence(

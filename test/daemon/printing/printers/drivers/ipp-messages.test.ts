@@ -2,7 +2,6 @@
 // cause a crash or an out-of-range value.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import {
   attribute,
   boolean,
@@ -25,6 +24,7 @@ import {
   readFirstJob,
   readStatus,
 } from "../../../../../daemon/printing/printers/drivers/ipp-messages.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 const answer: Message = {
   version: [2, 0],

@@ -1,8 +1,8 @@
 // Tests that integers are BER-encoded as strict X.690 agents require.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import { berTags, encodeInteger, readStrictly } from "../../../../../daemon/printing/printers/snmp/ber.ts";
+import { fc } from "../../../../runner/properties.ts";
 
 test("a number takes the fewest octets that hold it and its sign, as bsnmpd demands", () => {
   assert.deepEqual(encodeInteger(0), [2, 1, 0]);
