@@ -54,13 +54,15 @@ test("a printer that stops taking bytes, never seen to count: after two minutes 
   );
 });
 
-test("a jam while its owner leaves: after two minutes it is canceled, one side is charged, and who waits is told why, then printed", {
+test("a jam after its owner has left: after two minutes it is canceled, one side is charged, and who waits is told why, then printed", {
   skip,
 }, async (t) => {
+  // The jam is reported only after she has left, because leaving a stopped print cancels it at once.
+  const quirks: Quirks = { tellsJam: "nowhere" };
   const clock = await createJumpingClock(t);
   const { box, printer } = await startHallInOwnProcess(t, {
     box: { env: clock.env },
-    printer: { pageMs: 20 },
+    printer: { pageMs: 20, quirks },
   });
   await addPerson(box, { login: "bruno", name: "Bruno", card: "B0B0" });
   printer.jam(1);
@@ -68,8 +70,9 @@ test("a jam while its owner leaves: after two minutes it is canceled, one side i
   await printJob(box.ready.ipp, buildCalibrationPdf("His"), "bruno", "His");
   await waitForPricedJobs(box, 2);
   await releaseWithCard(box);
-  assert.match(await waitForScreen(box, /The printer has stopped: the paper is jammed/), /leave and stop/);
+  await waitForScreen(box, /Pages printed: 1 of 3/);
   await pressKeys(box, "*");
+  quirks.tellsJam = "printer";
   await releaseWithCard(box, "B0B0");
   await waitForScreen(
     box,

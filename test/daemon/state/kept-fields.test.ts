@@ -9,7 +9,7 @@ import type { Command, CommandName } from "../../../daemon/state/commands.ts";
 import { decide } from "../../../daemon/state/decide/index.ts";
 import { isTablePage } from "../../../daemon/state/table-records.ts";
 import { View } from "../../../daemon/state/transaction-view.ts";
-import { fc } from "../../runner/properties.ts";
+import { fc, testSeed } from "../../runner/properties.ts";
 import { samples } from "./kept-fields-samples.ts";
 import { createSampleWorld } from "./sample-world.ts";
 import { box } from "./world.ts";
@@ -44,38 +44,38 @@ test("fields that a newer box wrote survive every command of an older one", () =
     minLength: 150,
     maxLength: 200,
   });
-  fc.assert(
-    fc.property(life, (commands) => {
-      const world = createSampleWorld();
-      for (const { kind, n } of commands) {
-        const command = { name: kind, ...samples[kind](world, n) } as Command;
-        for (const [key, { value }] of world.records) if (hasFields(key, value)) value["later"] = key;
-        const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, {
-          at: world.now,
-          box,
-          order: 0,
-        });
-        world.now += n % 6 > 0 ? 60_000 : boxOutOfUseMs;
-        if (isRefusal(decide(command, view, { at: world.now, box, order: 0 }))) continue;
-        accepted.add(kind);
-        for (const [key, value] of view.writes) {
-          if (!hasFields(key, value) || !hasFields(key, world.get(key))) continue;
-          // Erasing a user is the exception: it is meant to drop even the fields that this version does not
-          // know.
-          if (kind === "erase-user" && key.startsWith("/q/user/")) continue;
-          // A mail that is queued again is a new mail in place of the old one.
-          if (kind !== "claim-mail-orders" && key.startsWith("/q/mail-order/")) continue;
-          assert.equal(value["later"], key, `${kind} keeps what it does not know of ${key}`);
-        }
-        world.apply(view.writes);
+  const keepsFields = fc.property(life, (commands) => {
+    const world = createSampleWorld();
+    for (const { kind, n } of commands) {
+      const command = { name: kind, ...samples[kind](world, n) } as Command;
+      for (const [key, { value }] of world.records) if (hasFields(key, value)) value["later"] = key;
+      const view = new View((key) => world.records.get(key) ?? { value: undefined, revision: 0 }, {
+        at: world.now,
+        box,
+        order: 0,
+      });
+      world.now += n % 6 > 0 ? 60_000 : boxOutOfUseMs;
+      if (isRefusal(decide(command, view, { at: world.now, box, order: 0 }))) continue;
+      accepted.add(kind);
+      for (const [key, value] of view.writes) {
+        if (!hasFields(key, value) || !hasFields(key, world.get(key))) continue;
+        // Erasing a user is the exception: it is meant to drop even the fields that this version does not
+        // know.
+        if (kind === "erase-user" && key.startsWith("/q/user/")) continue;
+        // A mail that is queued again is a new mail in place of the old one.
+        if (kind !== "claim-mail-orders" && key.startsWith("/q/mail-order/")) continue;
+        assert.equal(value["later"], key, `${kind} keeps what it does not know of ${key}`);
       }
-    }),
-    // Some commands need others just before them, which random lives seldom have.
-    {
-      numRuns: 100,
-      examples: rareLives.map((each) => [[1, 2, 3].flatMap((n) => each.map((kind) => ({ kind, n })))]),
-    },
-  );
+      world.apply(view.writes);
+    }
+  });
+  // Some commands need others just before them, which random lives seldom have.
+  fc.assert(keepsFields, {
+    numRuns: 100,
+    examples: rareLives.map((each) => [[1, 2, 3].flatMap((n) => each.map((kind) => ({ kind, n })))]),
+  });
+  for (let round = 1; round <= 20 && accepted.size < kinds.length; round++)
+    fc.assert(keepsFields, { numRuns: 50, seed: testSeed + round });
   assert.deepEqual(
     kinds.filter((kind) => !accepted.has(kind)),
     [],
