@@ -5,6 +5,7 @@ import { addDays, addMonths, dateAt, firstDayOfSpan, type Period } from "../doma
 import type { MeterReading } from "../domain/meter-reading.ts";
 import { systemClock } from "../runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
+import { writeUblInvoice } from "./e-invoice.ts";
 import { schoolZone } from "./school.ts";
 
 /** The colour clicks that the staff room's invoice bills too many. */
@@ -42,6 +43,8 @@ export async function signLeases({ box }: { readonly box: DemoBox }): Promise<vo
   });
   await box.call("POST /leases/profs/invoices", {
     number: "F-60347",
+    rent: leases.profs.rent,
+    colorPerThousand: commonTerms.colorPerThousand,
     ...(await bill(box, "profs", last, excess)),
   });
   // The laboratory's board was changed in these months, so its readings cannot refute the invoice.
@@ -56,6 +59,13 @@ export async function signLeases({ box }: { readonly box: DemoBox }): Promise<vo
     `Copies couleur;${color.oldIndex};${color.newIndex}`,
   ];
   await writeFile(join(box.data, "..", "facture-hall.csv"), lines.join("\r\n"));
+  const electronic = writeUblInvoice("F-60350", last, [
+    { name: "Loyer trimestriel", quantity: 1, price: 189 },
+    { name: "Copies noir et blanc", quantity: black.newIndex - black.oldIndex, price: 0.00385 },
+    { name: "Copies couleur", quantity: color.newIndex - color.oldIndex - excess, price: 0.042 },
+    { name: "Frais de gestion", quantity: 1, price: 9 },
+  ]);
+  await writeFile(join(box.data, "..", "facture-hall.xml"), electronic);
 }
 
 async function bill(box: DemoBox, printer: string, period: Period, extraColor: number) {

@@ -2,8 +2,10 @@
 // the device can have made; only what is billed beyond the most is called an excess.
 import { addDays } from "./calendar.ts";
 import { defined } from "./defined.ts";
+import { type CheckedPrice, checkPrices } from "./invoice-prices.ts";
 import {
   type BilledCounter,
+  billsClicks,
   type ClickKind,
   clickKinds,
   countIncluded,
@@ -21,8 +23,11 @@ import {
 import { type Money, money, zero } from "./money.ts";
 import { hourMs } from "./time-units.ts";
 
-/** The worst comes first. `unproven`: the readings neither confirm nor refute the figure. */
-export const invoiceVerdicts = ["over", "unproven", "under", "agrees"] as const;
+/**
+ * The worst comes first. `above`: more is billed than the counter shows, which only A3 sides or some unread
+ * hours can explain. `unproven`: the readings neither confirm nor refute the figure.
+ */
+export const invoiceVerdicts = ["over", "above", "unproven", "under", "agrees"] as const;
 export type InvoiceVerdict = (typeof invoiceVerdicts)[number];
 
 /** Why a count is not exact, or why a difference proves nothing. Each has a sentence, `lease.doubt.NAME`. */
@@ -34,6 +39,7 @@ export const invoiceDoubts = [
   "no-color",
   "no-a3",
   "a3-once",
+  "a3-unstated",
   "sheets",
   "other-pages",
   "earlier-index",
@@ -58,11 +64,14 @@ export interface CheckedCounter {
   readonly included: number;
   /** The price of the excess, as far as it lies beyond the included clicks. */
   readonly amount: Money;
+  /** The same figures without what is allowed for A3 sides and unread hours, if that changes them. */
+  readonly onCounter?: Pick<CheckedCounter, "least" | "most" | "excess" | "amount">;
 }
 
 export interface InvoiceCheck<Reading> {
   readonly verdict: InvoiceVerdict;
   readonly counters: readonly CheckedCounter[];
+  readonly prices: readonly CheckedPrice[];
   readonly amount: Money;
   readonly doubts: readonly InvoiceDoubt[];
   readonly breaks: readonly MeterBreak<Reading>[];
@@ -102,6 +111,28 @@ export function checkInvoice<Reading extends MeterReading>(
   device: CheckedDevice,
   all: readonly Reading[],
 ): InvoiceCheck<Reading> {
+  const clicks = billsClicks(invoice)
+    ? checkClicks(invoice, device, all)
+    : { counters: [], doubts: [], breaks: [], readings: [] };
+  const prices = checkPrices(invoice, device.terms);
+  // A price that is lower or unknown says nothing against the clicks.
+  const judged = [
+    ...clicks.counters,
+    ...prices.filter(({ verdict }) => verdict === "over" || !billsClicks(invoice)),
+  ];
+  return {
+    ...clicks,
+    prices,
+    verdict: invoiceVerdicts.find((verdict) => judged.some((each) => each.verdict === verdict)) ?? "unproven",
+    amount: money(judged.reduce((sum, { amount }) => sum + amount, 0)),
+  };
+}
+
+function checkClicks<Reading extends MeterReading>(
+  invoice: Invoice,
+  device: CheckedDevice,
+  all: readonly Reading[],
+): Omit<InvoiceCheck<Reading>, "verdict" | "prices" | "amount"> {
   const end = addDays(invoice.to, 1);
   const findLastBefore = (day: string): Reading | undefined => {
     const limit = device.beginningOf(day) + midnightMs;
@@ -127,6 +158,13 @@ export function checkInvoice<Reading extends MeterReading>(
   const nearby = new Set([addDays(invoice.from, -1), addDays(end, 1)]);
   const widened = countClicks(all.filter((each) => enclosed.has(each) || nearby.has(each.day)));
   const evidence = { inner, outer, widened, first, doubts };
+  const stop = readings.at(-1);
+  const reachesBothDays =
+    (first || readings[0]?.day === invoice.from) &&
+    stop &&
+    stop.at > device.beginningOf(invoice.to) + midnightMs;
+  const read = !outer && reachesBothDays && breaks.length === 0 ? countClicks(readings) : undefined;
+  const asRead = read ? { ...evidence, inner: read, outer: read, first: readings[0] } : evidence;
   const isSplit = readings.every((reading) => readCounter(reading, "color") !== undefined);
   if (!isSplit && (device.mayPrintColor || invoice.color)) doubts.add("no-color");
   const atStart = [
@@ -137,18 +175,40 @@ export function checkInvoice<Reading extends MeterReading>(
   ];
   const byCounter: CheckedDevice = { ...device, terms: { ...device.terms, a3: "one" } };
   const counters = listBilled(invoice, isSplit).map(([kind, billed]) => {
-    const isByCounter = device.terms.a3 === "two" && billsOwnCounter(kind, billed, atStart);
-    return checkCounter(kind, billed, invoice, isByCounter ? byCounter : device, evidence);
+    const isByCounter =
+      ["two", "unstated"].includes(device.terms.a3) && billsOwnCounter(kind, billed, atStart);
+    const judged = isByCounter ? byCounter : device;
+    // Only the second clicks that both the lease and an A3 counter vouch for.
+    const literal = judged.terms.a3 === "two" ? { ...device, mayPrintA3: false } : byCounter;
+    const onCounter = checkCounter(kind, billed, invoice, literal, asRead);
+    const isSettled = outer && (onCounter.verdict === "agrees" || onCounter.verdict === "under");
+    const proven = checkCounter(
+      kind,
+      billed,
+      invoice,
+      judged,
+      isSettled ? { ...evidence, doubts: new Set() } : evidence,
+    );
+    return addCounterView(proven, onCounter);
   });
   return {
-    verdict:
-      invoiceVerdicts.find((verdict) => counters.some((each) => each.verdict === verdict)) ?? "unproven",
     counters,
-    amount: money(counters.reduce((sum, { amount }) => sum + amount, 0)),
     doubts: invoiceDoubts.filter((doubt) => doubts.has(doubt)),
     breaks,
     readings,
   };
+}
+
+/** Sets what the counter shows beside what is proven. A difference on the counter alone is `above`. */
+function addCounterView(
+  proven: CheckedCounter,
+  { least, most, excess, amount }: CheckedCounter,
+): CheckedCounter {
+  if (most === undefined || most === proven.most) return proven;
+  // Some unread hours easily explain a small difference.
+  const explained = proven.most === undefined ? proven.billed * (1 - provenShare) : 0;
+  const verdict = proven.verdict !== "over" && excess > explained ? "above" : proven.verdict;
+  return { ...proven, verdict, onCounter: { least, most, excess, amount } };
 }
 
 /**
@@ -231,10 +291,11 @@ function countMost(
   const second = countSecondClicks(counters, kind, device);
   if (second === undefined) doubts.add("no-a3");
   // Some makes keep both counts, and the dealer's setting need not reach the Printer MIB's counter.
-  const untold = first?.source === "standard" && device.mayPrintA3 ? sides : 0;
+  const isUnstated = device.terms.a3 === "unstated";
+  const untold = (isUnstated || first?.source === "standard") && device.mayPrintA3 ? sides : 0;
   const large = (kind === "total" ? undefined : counters[`${kind}Large`]) ?? untold;
-  const unsure = device.terms.a3 === "two-in-counter" ? large : 0;
-  if (unsure > 0) doubts.add("a3-once");
+  const unsure = isUnstated || device.terms.a3 === "two-in-counter" ? large : 0;
+  if (unsure > 0) doubts.add(isUnstated ? "a3-unstated" : "a3-once");
   return sides + (second ?? sides) + unsure;
 }
 
@@ -265,7 +326,13 @@ function checkCounter(
     doubts.add(isNear ? "reading-time" : "minimum");
     return { ...counted, verdict: "unproven" };
   }
-  const price = money(Math.min(...kinds.map((each) => device.terms[`${each}PerThousand`])));
+  // What a higher price adds is claimed with that price, and must not be claimed twice.
+  const prices = kinds.flatMap((each) => {
+    const agreed = device.terms[`${each}PerThousand`];
+    const asked = invoice[`${each}PerThousand`] ?? agreed;
+    return [agreed || asked, asked];
+  });
+  const price = money(Math.min(...prices));
   const payable = Math.min(excess, Math.max(0, billed - included));
   return { ...counted, verdict: "over", excess, amount: priceClicks(payable, price) };
 }

@@ -18,9 +18,9 @@ export type Clicks = Readonly<Record<ClickKind, number>>;
 
 /**
  * The clicks of one A3 side. With `two` the device counts the side once and the lessor adds the second click.
- * With `two-in-counter` the dealer has set the device to count it twice.
+ * With `two-in-counter` the dealer has set the device to count it twice. `unstated` allows for all three.
  */
-export const a3Rules = ["one", "two", "two-in-counter"] as const;
+export const a3Rules = ["one", "two", "two-in-counter", "unstated"] as const;
 
 export interface LeaseTerms {
   readonly lessor: string;
@@ -68,8 +68,15 @@ export interface Invoice extends Period {
   readonly number?: string;
   readonly black?: BilledCounter;
   readonly color?: BilledCounter;
+  readonly blackPerThousand?: Money;
+  readonly colorPerThousand?: Money;
+  readonly rent?: Money;
+  /** The days of the rent, which often follow those of the clicks. Both or neither. */
+  readonly rentFrom?: string;
+  readonly rentTo?: string;
 }
 
+export const maxRent = 1e12;
 /** Five years of monthly invoices. Older ones are dropped, so that the record does not grow. */
 export const maxKeptInvoices = 60;
 /** Lessors settle at least once a year. Twice that leaves room for a late settlement. */
@@ -77,8 +84,11 @@ export const maxInvoiceDays = 731;
 /** Time to get other offers before notice is due. */
 const reminderMonths = 3;
 
-/** A lease has one invoice for a period: entering it again corrects it. */
-export const invoiceIdOf = ({ from, to }: Period): string => `${from}_${to}`;
+export const billsClicks = ({ black, color }: Invoice): boolean => (black ?? color) !== undefined;
+
+/** Entering an invoice again for its period corrects it. The rent often has an invoice of its own, from a bank. */
+export const invoiceIdOf = (invoice: Invoice): string =>
+  `${invoice.from}_${invoice.to}${billsClicks(invoice) ? "" : "_rent"}`;
 
 export const priceClicks = (clicks: number, perThousand: Money): Money =>
   divideRounded(BigInt(Math.round(clicks)) * BigInt(perThousand), 1000n);

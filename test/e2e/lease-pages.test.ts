@@ -32,11 +32,14 @@ test("a lease is entered, and a dropped invoice is confirmed, checked and answer
   await press("lease.invoice.add");
   const buffer = Buffer.from([...invoiceHead, ...invoiceRows.map((row) => row.join(";"))].join("\n"));
   await page.locator("input[type=file]").setInputFiles({ name: "facture.csv", mimeType: "text/csv", buffer });
-  await page.getByText(/Ligne non reprise.*Location copieur/).waitFor();
+  await page.getByText(/Location copieur/).waitFor();
   assert.equal(await field("lease.invoice.newIndex").last().inputValue(), "38912");
+  assert.equal(await field("lease.rent").inputValue(), "450,00");
+  await field("lease.price.black").fill("0,0042");
   await assertAccessible();
   await press("lease.invoice.check");
   await page.getByText(/facturé 4\s210, comptage inconnu/).waitFor();
+  await page.getByText(/facturé 0,0042\s€, prévu 0,00385\s€/).waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), press("lease.invoice.pdf")]);
   assert.equal(download.suggestedFilename(), "hall-2025-01-01_2025-03-31.pdf");
 });

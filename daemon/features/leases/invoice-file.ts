@@ -5,18 +5,36 @@ import { addDays, dateAt } from "../../domain/calendar.ts";
 import { maxInvoiceDays } from "../../domain/lease.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
+import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
 import { readSheetInWorker, readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
 import type { LeaseOfDevice } from "../../state/queries/leases.ts";
 import { type Language, say } from "../../words/index.ts";
 import { readMeterReadings } from "../meters/index.ts";
-import { draftInvoice } from "./invoice-draft.ts";
-import { type InvoiceLine, scanInvoice, splitSheetRow, splitTextLine } from "./invoice-lines.ts";
-import { readPdfLines } from "./pdf-lines.ts";
+import { scanEInvoice } from "./e-invoice-lines.ts";
+import type { EInvoice, XmlProblem } from "./e-invoice.ts";
+import { addPrintedIndexes, draftInvoice } from "./invoice-draft.ts";
+import {
+  type InvoiceLine,
+  maxLineLength,
+  scanInvoice,
+  splitSheetRow,
+  splitTextLine,
+} from "./invoice-lines.ts";
+import { readAttachedInvoice, readPdfLines } from "./invoice-pdf.ts";
 import type { InvoiceDraft } from "./routes.ts";
 
 /** Twenty lines for each of 500 devices. */
 const maxLines = 10_000;
-const maxLineLength = 4_000;
+/** Several thousand lines of an electronic invoice, which the main thread takes in at once. */
+const maxParsedBytes = 2 * 1024 * 1024;
+
+interface InvoiceContent {
+  /** The rows of a sheet, or the printed text of a PDF. */
+  readonly lines: readonly InvoiceLine[];
+  readonly electronic?: EInvoice;
+  /** A sentence about a part of the file that was not read. */
+  readonly remark?: string;
+}
 
 const refuseFile = (detail: string): Refusal => refuse("bad-input", { field: "file", detail });
 
@@ -26,7 +44,7 @@ export async function readInvoiceFile(
   file: AsyncIterable<Uint8Array>,
   language: Language,
 ): Promise<InvoiceDraft | Refusal> {
-  const read = await readLines(core, file);
+  const read = await readContent(core, file, language);
   if (isRefusal(read)) return read;
   const today = dateAt(core.clock.now(), core.zone);
   const readings = await readMeterReadings(core, lease.printer, {
@@ -34,28 +52,82 @@ export async function readInvoiceFile(
     to: today,
   });
   const numbers = [...new Set([lease.machine, ...readings.map(({ serial = "" }) => serial)])].filter(Boolean);
-  const scanned = await finishInTurns(scanInvoice(read.lines, numbers));
-  const names = [lease.printer, device?.title ?? lease.printer];
-  const draft = draftInvoice(scanned, { numbers, names }, language);
-  const sheets = read.otherSheets.join(", ");
-  return sheets === ""
-    ? draft
-    : { ...draft, problems: [...draft.problems, say(language, "lease.read.sheets", { sheets })] };
+  const wanted = { numbers, names: [lease.printer, device?.title ?? lease.printer], currency: core.currency };
+  const printed = await finishInTurns(scanInvoice(read.lines, numbers));
+  if (!read.electronic) return addRemark(draftInvoice(printed, wanted, language), read.remark);
+  const scanned = await finishInTurns(scanEInvoice(read.electronic, numbers));
+  const { number, currencies, otherKind } = scanned;
+  const periods = printed.periods.length > 0 ? printed.periods : scanned.periods;
+  // Either part of a Factur-X invoice may be the only one that names the device.
+  const devices = printed.devices.size > 0 ? printed.devices : scanned.devices;
+  const fromPage = draftInvoice(
+    { ...printed, number, currencies, otherKind, periods, devices },
+    wanted,
+    language,
+  );
+  if (otherKind) return fromPage;
+  if (read.electronic.lines.length === 0)
+    return addRemark(
+      fromPage,
+      say(language, read.lines.length > 0 ? "lease.read.no-lines.printed" : "lease.read.no-lines"),
+    );
+  const completed = {
+    ...scanned,
+    periods: scanned.periods.length > 0 ? scanned.periods : periods,
+    devices: scanned.devices.size > 0 ? scanned.devices : devices,
+    days: new Set([...scanned.days, ...printed.days]),
+  };
+  return addPrintedIndexes(draftInvoice(completed, wanted, language), fromPage, language);
 }
 
-async function readLines(
-  { clock }: Core,
+const addRemark = (draft: InvoiceDraft, remark: string | undefined): InvoiceDraft =>
+  remark === undefined ? draft : { ...draft, problems: [remark, ...draft.problems] };
+
+async function readContent(
+  core: Core,
   file: AsyncIterable<Uint8Array>,
-): Promise<{ lines: InvoiceLine[]; otherSheets: readonly string[] } | Refusal> {
+  language: Language,
+): Promise<InvoiceContent | Refusal> {
   const bytes = await readUploadBytes(file);
   if (bytes === "too-large") return refuseFile("invoice-too-large");
-  if (Buffer.from(bytes.subarray(0, 1024)).includes("%PDF-")) {
-    const lines = await readPdfLines(bytes, clock);
-    if (typeof lines === "string") return refuseFile(`invoice-${lines}`);
-    if (lines.length > maxLines || lines.some(({ length }) => length > maxLineLength))
-      return refuseFile("invoice-too-large");
-    return { lines: await mapInTurns(lines, splitTextLine), otherSheets: [] };
-  }
+  const head = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes.subarray(0, 1024));
+  if (head.includes("%PDF-")) return readPdf(core, bytes, language);
+  if (!head.trimStart().startsWith("<")) return readSheet(core, bytes, language);
+  const electronic = await parseInThread(bytes);
+  return typeof electronic === "string" ? refuseFile(`invoice-${electronic}`) : { lines: [], electronic };
+}
+
+async function parseInThread(xml: Uint8Array): Promise<EInvoice | XmlProblem> {
+  // A copy, or the thread would get the whole buffer of the upload.
+  const input = { bytes: new Uint8Array(xml) };
+  const json = await makeFileInThread(new URL("./e-invoice-thread.ts", import.meta.url), input);
+  return json.length > maxParsedBytes ? "xml-too-large" : JSON.parse(new TextDecoder().decode(json));
+}
+
+async function readPdf(
+  { clock }: Core,
+  bytes: Uint8Array,
+  language: Language,
+): Promise<InvoiceContent | Refusal> {
+  const text = await readPdfLines(bytes, clock);
+  if (text === "damaged" || text === "no-poppler") return refuseFile(`invoice-${text}`);
+  const isUsable =
+    typeof text !== "string" &&
+    text.length <= maxLines &&
+    text.every(({ length }) => length <= maxLineLength);
+  const lines = isUsable ? await mapInTurns(text, splitTextLine) : [];
+  const attached = await readAttachedInvoice(bytes, clock);
+  const electronic = typeof attached === "object" ? await parseInThread(attached) : attached;
+  if (typeof electronic === "object") return { lines, electronic };
+  if (!isUsable) return refuseFile(text === "no-text" ? "invoice-no-text" : "invoice-too-large");
+  return electronic === undefined ? { lines } : { lines, remark: say(language, "lease.read.attachment") };
+}
+
+async function readSheet(
+  { clock }: Core,
+  bytes: Uint8Array,
+  language: Language,
+): Promise<InvoiceContent | Refusal> {
   let otherSheets: readonly string[] = [];
   const rows = await readSheetInWorker(Readable.from([bytes]), clock, {
     onSheets: (names) => (otherSheets = names.slice(1)),
@@ -63,7 +135,7 @@ async function readLines(
   if (typeof rows === "string") return refuseFile(rows === "no-list" ? "invoice-format" : `list-${rows}`);
   if (rows.length > maxLines) return refuseFile("invoice-too-large");
   const lines = await mapInTurns(rows, ({ cells }) => splitSheetRow(cells));
-  return lines.some(({ text }) => text.length > maxLineLength)
-    ? refuseFile("invoice-too-large")
-    : { lines, otherSheets };
+  if (lines.some(({ text }) => text.length > maxLineLength)) return refuseFile("invoice-too-large");
+  const sheets = otherSheets.join(", ");
+  return sheets === "" ? { lines } : { lines, remark: say(language, "lease.read.sheets", { sheets }) };
 }

@@ -1,10 +1,13 @@
-// Finds the lines of an invoice that bill clicks, in a spreadsheet or in the laid-out text of a PDF. A figure
+// Finds the lines of an invoice that bill clicks or rent, in a spreadsheet or in the laid-out text of a PDF. A figure
 // is taken from under its column's head, after its label, or from two indexes that are followed by their
 // difference. Pure.
+import { defined } from "../../domain/defined.ts";
 import { type ClickKind, clickKinds } from "../../domain/lease.ts";
 import type { LongWork } from "../../domain/long-work.ts";
+import type { Money } from "../../domain/money.ts";
 import { isTotalLabel, normalizeHeader } from "../../runtime/sheets/cells.ts";
 import { readClicks } from "../../words/clicks.ts";
+import { findCurrencies, type ReadPrice, readCellAmount, readCellPrice, toRent } from "./invoice-amounts.ts";
 import {
   type ColumnRole,
   figureRoles,
@@ -16,10 +19,12 @@ import {
   findSerials,
   isBareKind,
   namesAllPages,
+  namesCreditNote,
   namesOtherDays,
   namesOtherFigures,
   namesOtherGoods,
   namesPart,
+  namesRent,
 } from "./invoice-terms.ts";
 import type { TypedCounter } from "./routes.ts";
 
@@ -43,15 +48,17 @@ interface Column extends Cell {
 /** A cell with the meaning that its column or its label gives it. */
 type Field = Pick<Column, "text" | "role" | "kind">;
 
-/** A line that seems to bill pages. Without `counter`, it was not understood. */
+/** A line that seems to bill something. Without `counter` or `rent`, it was not understood. */
 export interface BilledLine {
   readonly text: string;
   /** The numbers or names of the device under which the line stands. */
   readonly device: readonly string[];
   readonly counter?: TypedCounter & { readonly kind: ClickKind };
+  readonly price?: ReadPrice;
+  readonly rent?: Money;
   /** The first and last day, as the line writes them. */
-  readonly days: readonly string[] | undefined;
-  readonly number: string | undefined;
+  readonly days?: readonly string[] | undefined;
+  readonly number?: string | undefined;
 }
 
 export interface ScannedInvoice {
@@ -62,12 +69,17 @@ export interface ScannedInvoice {
   readonly days: Set<string>;
   /** Every device that is named. */
   readonly devices: Set<string>;
-  /** Heads that name a kind of clicks, and whose columns are not read. */
+  /** Heads that name a kind of clicks or a price, and whose columns are not read. */
   readonly ignored: Set<string>;
+  /** The codes and signs of the currencies that are named. */
+  readonly currencies: Set<string>;
   number?: string | undefined;
+  /** Set for a document whose quantities are not those of a period. */
+  otherKind?: "credit-note" | "advance" | undefined;
 }
 
-const maxCount = 2 ** 32;
+export const maxCount = 2 ** 32;
+export const maxLineLength = 4_000;
 
 function toLine(all: readonly Cell[]): InvoiceLine {
   const cells = all
@@ -100,6 +112,7 @@ export function* scanInvoice(
     days: new Set(),
     devices: new Set(),
     ignored: new Set(),
+    currencies: new Set(),
   };
   const known = new Set(numbers.map(normalizeHeader));
   let columns: readonly Column[] = [];
@@ -109,6 +122,7 @@ export function* scanInvoice(
   for (const line of lines) {
     yield;
     const { text } = line;
+    for (const name of findCurrencies(text)) scanned.currencies.add(name);
     const heads = readHeads(line);
     if (heads) {
       // Heads that wrap lie on several lines.
@@ -117,10 +131,14 @@ export function* scanInvoice(
         ...inheritKinds(heads, above),
       ];
       above = columns;
-      for (const head of heads) if (head.kind && !head.role) scanned.ignored.add(head.text);
+      for (const head of heads)
+        if (!head.role && (head.kind || /^(?:prix|p\.?u\b|loyer|unit price|price|rent)/i.test(head.text)))
+          scanned.ignored.add(head.text);
       continue;
     }
     above = [];
+    if (columns.length === 0 && line.cells.some((cell) => namesCreditNote(cell.text)))
+      scanned.otherKind = "credit-note";
     const fields = line.cells.map((cell) => toField(cell, columns));
     const named = findDeviceNames(line, fields, known);
     // A device may have its serial number on one line and the lessor's number on the next.
@@ -136,17 +154,17 @@ export function* scanInvoice(
     for (const day of findDays(text)) scanned.days.add(day);
     scanned.number ??= findInvoiceNumber(text);
     const days = findOwnDays(line, fields);
-    const counters = isTotalLabel(line.cells[0]?.text ?? "") ? [] : readCounters(line, fields);
+    const items = isTotalLabel(line.cells[0]?.text ?? "") ? [] : readItems(line, fields);
     const number = fields.find(({ role }) => role === "number")?.text;
-    for (const counter of counters)
+    for (const item of items)
       scanned.billed.push({
         text: line.cells.map((cell) => cell.text).join(" · "),
         device,
         days,
         number,
-        ...(counter && { counter }),
+        ...item,
       });
-    if (counters.some(Boolean)) hasCounters = true;
+    if (items.some(({ counter }) => counter)) hasCounters = true;
     else if (days && !namesOtherDays(text)) scanned.periods.push({ device, days });
   }
   return scanned;
@@ -161,7 +179,8 @@ function findOnlyKind(text: string): ClickKind | undefined {
 }
 
 function readHeads({ cells, text }: InvoiceLine): Column[] | undefined {
-  if (cells.length < 2 || /\d\d|(?:^| )\d/.test(text)) return undefined;
+  if (cells.length < 2 || /\d\d|(?:^| )\d/.test(text.replace(/(?:\/|pour|per|les) ?1[ ,]?000\b/gi, "")))
+    return undefined;
   const columns = cells.map((cell) => ({
     ...cell,
     role: findRole(cell.text),
@@ -170,7 +189,9 @@ function readHeads({ cells, text }: InvoiceLine): Column[] | undefined {
   const figures = columns.filter(isFigure);
   // "Colour pages | none" is a line whose figure is unreadable.
   const isLabel = figures.length === 1 && figures[0] === columns[0] && figures[0]?.kind !== undefined;
-  return (figures.length > 0 && !isLabel) || columns.some(({ role }) => role === "serial")
+  const hasAmounts =
+    columns.some(({ role }) => role === "amount") && /^(?:d[ée]signation|description|libell[ée])/i.test(text);
+  return (figures.length > 0 && !isLabel) || hasAmounts || columns.some(({ role }) => role === "serial")
     ? columns
     : undefined;
 }
@@ -212,9 +233,12 @@ function findDeviceNames(
       ? [[`${role} ${at}`, name] as const]
       : [],
   );
-  const bare = text.split(/[ ,;:()]/).filter((word) => word.length > 4 && known.has(normalizeHeader(word)));
+  const bare = findKnownNumbers(text, known);
   return [...inColumns, ...findSerials(text), ...bare.map((name) => ["known", name] as const)];
 }
+
+export const findKnownNumbers = (text: string, known: ReadonlySet<string>): string[] =>
+  text.split(/[ ,;:()]/).filter((word) => word.length > 4 && known.has(normalizeHeader(word)));
 
 function findOwnDays({ text }: InvoiceLine, fields: readonly Field[]): string[] | undefined {
   const days = ["from", "to"].flatMap((end) => findDays(fields.find(({ role }) => role === end)?.text ?? ""));
@@ -227,6 +251,40 @@ function findOwnDays({ text }: InvoiceLine, fields: readonly Field[]): string[] 
       ? all
       : undefined)
   );
+}
+
+/** Returns what a line bills, with an empty item for something that is not understood. */
+function readItems(line: InvoiceLine, fields: readonly Field[]): Partial<BilledLine>[] {
+  const counters = readCounters(line, fields);
+  const items = counters.map((counter) =>
+    counter ? { counter, ...defined({ price: readPrice(counter, fields) }) } : {},
+  );
+  const readRent = (text: string) => defined({ rent: toRent(readCellAmount(text)) });
+  const rents = fields
+    .filter(({ role, text }) => role === "rent" && /\d/.test(text))
+    .map(({ text }) => readRent(text));
+  // The days in a row of counters are those of the counters.
+  if (counters.some(Boolean)) return [...items, ...rents.map((rent) => ({ ...rent, days: undefined }))];
+  if (rents.length > 0) return [...items, ...rents];
+  const amounts = fields.filter(({ role, text }) => role === "amount" && /\d/.test(text));
+  const isRent = namesRent(line.text);
+  if (isRent && amounts.length === 1) return amounts.map(({ text }) => readRent(text));
+  const isSum = /^(?:tva|vat|tax|net [àa] payer|montant|amount due|sous-total|subtotal|total)\b/i.test(
+    line.text,
+  );
+  const isCharge = isRent
+    ? /\d[.,]\d\d\b|\p{Sc}/u.test(line.text)
+    : !isSum && amounts.some(({ text }) => readCellAmount(text));
+  return items.length === 0 && isCharge ? [{}] : items;
+}
+
+function readPrice(
+  { kind, oldIndex = 0, newIndex = 0 }: NonNullable<BilledLine["counter"]>,
+  fields: readonly Field[],
+): ReadPrice | undefined {
+  const hasColumnsByKind = fields.some((field) => isFigure(field) && field.kind);
+  const own = fields.filter((field) => field.kind === kind || !(hasColumnsByKind || field.kind));
+  return readCellPrice(own, [newIndex - oldIndex, ...own.flatMap(({ text }) => readCount(text) ?? [])]);
 }
 
 /** Returns the counters of a line, with undefined for one that seems to be there and is not understood. */
@@ -269,6 +327,15 @@ const findLabelledFigures = (text: string): Field[] =>
   [...text.matchAll(/([^\d:]{3,40}): ?(\d+(?:[ .,']\d{3})*)(?![\d/.,-]| ?(?:\p{Sc}|EUR))/gu)]
     .map(([, label = "", figure = ""]) => ({ text: figure, role: findRole(label), kind: undefined }))
     .filter(isFigure);
+
+/** Reads the figures of a description, where a colon may be missing and a day may follow the label. */
+export function readLabelledFigures(text: string): TypedCounter | undefined {
+  const withoutDays = findDays(text)
+    .reduce((rest, day) => rest.replace(day, "@"), text)
+    .replace(/(?:\b(?:au|du|le|on|to|from) )?@/gi, "");
+  const parts = withoutDays.replace(/(index|relevé|reading) +(?=\d)/gi, "$1: ").split(/ · |[,;.](?: |$)/);
+  return readFigures(parts.flatMap(findLabelledFigures).filter(({ role }) => role !== "clicks"));
+}
 
 function readCount(text: string): number | undefined {
   const count =

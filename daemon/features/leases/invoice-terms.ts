@@ -38,6 +38,9 @@ const partWords = anyOf(
   "sup supp suppl supplementaires? depassements? forfait incluse?s? engagement regularisation avoir overage excess billable covered included allowance credits?",
 );
 const rentWords = anyOf("loyers? location abonnement redevance rent rental base");
+const feeWords = anyOf(
+  "assurances? frais depot caution penalites? interets? remise avoir regularisation revision indexation ttc tva insurance fees? deposit interest discount credit adjustment vat tax",
+);
 const otherWords = anyOf(
   "toners? cartouches? encre papier agrafes scans? numerisations? cartridges? ink paper staples a3 large",
 );
@@ -53,10 +56,42 @@ export function findKinds(text: string): ClickKind[] {
 }
 
 export const figureRoles = ["oldIndex", "newIndex", "clicks"] as const;
-export type ColumnRole = (typeof figureRoles)[number] | "from" | "to" | "serial" | "device" | "number";
+export type ColumnRole =
+  | (typeof figureRoles)[number]
+  | "from"
+  | "to"
+  | "serial"
+  | "device"
+  | "number"
+  | MoneyRole;
+type MoneyRole = "price" | "thousandPrice" | "amount" | "rent";
+
+/** Columns that include VAT have no role. */
+function findMoneyRole(head: string): MoneyRole | undefined {
+  const words = toWords(head).replace(
+    /\b(?:ex|excl|excluding|before|hors) (?:vat|tva|tax|taxes?)\b|\bh t\b/,
+    "ht",
+  );
+  if (
+    feeWords.test(words) ||
+    otherWords.test(words) ||
+    dayWords.test(words) ||
+    /\bt t c\b|\bgross\b/.test(words)
+  )
+    return undefined;
+  if (/\b(?:loyer|rent|rental)\b/.test(words))
+    return oldWords.test(words.replace(" du ", " ")) ? undefined : "rent";
+  if (/\b(?:montant|amount|total (?:ht|price|cost)|(?:prix|cout|line|net) total)\b/.test(words))
+    return "amount";
+  if (!/\b(?:prix|p ?u|puht|tarif|price|rate|cout (?:unitaire|copie|page)|unit cost|cost per)\b/.test(words))
+    return undefined;
+  return /\b(?:mille|thousand|1 ?000)\b/.test(words) ? "thousandPrice" : "price";
+}
 
 /** Says what a column holds, from its head. */
 export function findRole(head: string): ColumnRole | undefined {
+  const moneyRole = findMoneyRole(head);
+  if (moneyRole) return moneyRole;
   const words = toWords(head);
   if (/\p{Sc}/u.test(head) || [moneyWords, partWords, otherWords].some((each) => each.test(words)))
     return undefined;
@@ -83,6 +118,22 @@ export function namesAllPages(label: string): boolean {
     [pageWords, meterWords, bareKind].some((each) => each.test(words))
   );
 }
+
+export const namesPages = (label: string): boolean =>
+  [pageWords, meterWords].some((each) => each.test(toWords(label)));
+
+/** Whether a label names the rent, unlike "insurance of the rental" or "rental: colour pages". */
+export function namesRent(label: string): boolean {
+  const words = toWords(label).replace(/\b(?:ex|excl|before|hors) (?:vat|tva|tax)\b/, "");
+  const isAboutPages = namesPages(label) && !/^(?:loyer|rent)\b.*\binclu/.test(words);
+  return /\b(?:loyers?|location|rent|rental)\b/.test(words) && !feeWords.test(words) && !isAboutPages;
+}
+
+/** Whether a cell is the title of a credit note. */
+export const namesCreditNote = (text: string): boolean =>
+  /^(?:(?:facture d )?avoir|note de credit|credit (?:note|memo))(?:$| (?:no?|numero|number)\b| [a-z]{0,3} ?\d)/.test(
+    toWords(text),
+  );
 
 /** Whether a label is only a kind, such as "Colour", and leaves it to other cells to say of what. */
 export const isBareKind = (label: string): boolean => bareKind.test(toWords(label));

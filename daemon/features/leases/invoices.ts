@@ -1,8 +1,8 @@
-// Checks a lease's invoices against the meter readings, and puts the result into words. The result is never
+// Checks a lease's invoices against the meter readings. The result is never
 // stored: a reading that arrives late, or a corrected lease, changes it.
 import type { Core } from "../../core.ts";
 import { addDays, dateAt } from "../../domain/calendar.ts";
-import { type CheckedCounter, checkInvoice, type InvoiceCheck } from "../../domain/invoice-check.ts";
+import { checkInvoice, type InvoiceCheck } from "../../domain/invoice-check.ts";
 import {
   type BilledCounter,
   type ClickKind,
@@ -17,17 +17,14 @@ import { beginningOf } from "../../runtime/days.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
 import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
 import type { LeaseOfDevice } from "../../state/queries/leases.ts";
-import { formatIsoDay } from "../../words/clicks.ts";
-import { formatCents } from "../../words/costs.ts";
-import { type Language, say } from "../../words/index.ts";
+import type { Language } from "../../words/index.ts";
 import { readMeterReadings } from "../meters/index.ts";
+import { describeCheck } from "./check-sentences.ts";
 import type { ReplyRequest } from "./reply-pdf.ts";
 import type { InvoiceCheckView, TypedInvoice } from "./routes.ts";
 
 /** How far from a period its first and last reading are looked for: a device may be off for a whole summer. */
 const marginDays = 92;
-/** The PDF lists every reading, so the sentences need not name every break. */
-const maxNamedBreaks = 5;
 
 /** Works out the clicks of counters that were given by their indexes. */
 export function completeInvoice(typed: TypedInvoice): Invoice | Refusal {
@@ -65,7 +62,12 @@ export const buildCheckView = async (
   invoice: Invoice,
   language: Language,
 ): Promise<InvoiceCheckView> =>
-  describeCheck(invoice, await runCheck(core, found, invoice), language, core.currency);
+  describeCheck(invoice, await runCheck(core, found, invoice), {
+    terms: found.lease,
+    language,
+    currency: core.currency,
+    zone: core.zone,
+  });
 
 export async function listCheckViews(
   core: Core,
@@ -94,7 +96,7 @@ export async function renderReply(
     letterhead: core.accounting.query({ name: "letterhead" }) ?? { name: core.config.box.name },
     title: device?.title ?? lease.printer,
     terms: lease,
-    check: describeCheck(invoice, check, language, currency),
+    check: describeCheck(invoice, check, { terms: lease, language, currency, zone }),
     readings: check.readings,
     today: dateAt(core.clock.now(), zone),
     language,
@@ -106,51 +108,4 @@ export async function renderReply(
     type: "application/pdf",
     body: await makeFileInThread(new URL("./reply-thread.ts", import.meta.url), request),
   };
-}
-
-function describeCheck(
-  invoice: Invoice,
-  { verdict, amount, counters, doubts, breaks }: InvoiceCheck<ChainedReading>,
-  language: Language,
-  currency: string,
-): InvoiceCheckView {
-  const differences = counters
-    .filter(({ excess }) => excess > 0)
-    .flatMap(({ kind, excess, amount, billed, included }) => [
-      say(language, "lease.excess", {
-        kind: say(language, `lease.kind.${kind}`),
-        n: excess,
-        amount: formatCents(language, amount, currency),
-      }),
-      ...(billed - excess < included ? [say(language, "lease.excess.included", { included })] : []),
-    ]);
-  const interruptions = breaks
-    .slice(0, maxNamedBreaks)
-    .map(({ cause, after }) =>
-      say(language, `lease.break.${cause}`, { day: formatIsoDay(language, after.day) }),
-    );
-  return {
-    id: invoiceIdOf(invoice),
-    invoice,
-    verdict,
-    amount,
-    counters: counters.map((counter) => ({ ...counter, sentence: describeCounter(counter, language) })),
-    doubts: [...doubts],
-    notes: [
-      ...differences,
-      ...interruptions,
-      ...doubts.map((doubt) => say(language, `lease.doubt.${doubt}`)),
-    ],
-  };
-}
-
-function describeCounter({ kind, billed, least, most }: CheckedCounter, language: Language): string {
-  const facts = { kind: say(language, `lease.kind.${kind}`), billed, least };
-  if (most === undefined)
-    return least === 0
-      ? say(language, "lease.counted.unknown", facts)
-      : say(language, "lease.counted.least", facts);
-  return most === least
-    ? say(language, "lease.counted", facts)
-    : say(language, "lease.counted.range", { ...facts, most });
 }

@@ -33,7 +33,7 @@ const paragraph = (text: string): Content => ({ text, margin: [0, 4, 0, 0] });
 
 export function renderReplyPdf(request: ReplyRequest): Promise<Uint8Array> {
   const { letterhead, check, language } = request;
-  const title = say(language, "lease.reply.title");
+  const title = say(language, check.counters.length > 0 ? "lease.reply.title" : "lease.reply.title.rent");
   return renderPdf({
     pageSize: "A4",
     pageMargins: [48, 48, 48, 48],
@@ -51,11 +51,11 @@ export function renderReplyPdf(request: ReplyRequest): Promise<Uint8Array> {
       { text: formatIsoDay(language, request.today), alignment: "right" },
       { text: title, fontSize: 18, bold: true, margin: [0, 12, 0, 12] },
       { table: { widths: [150, "*"], body: listFacts(request) }, layout: "noBorders" },
-      heading(say(language, `lease.verdict.${check.verdict}`)),
-      ...check.counters.map(({ sentence, verdict }) => ({
+      heading(check.title),
+      ...[...check.counters, ...check.prices].map(({ sentence, verdict }) => ({
         text: sentence,
         fontSize: 13,
-        bold: verdict === "over",
+        bold: verdict === "over" || verdict === "above",
         margin: [0, 0, 0, 4],
       })),
       ...check.notes.map(paragraph),
@@ -85,7 +85,9 @@ function listFacts({
       ],
       [
         say(language, `lease.price.${kind}`),
-        formatClickPrice(language, terms[`${kind}PerThousand`], currency),
+        terms[`${kind}PerThousand`] > 0
+          ? formatClickPrice(language, terms[`${kind}PerThousand`], currency)
+          : "",
       ],
     ];
   });
@@ -98,17 +100,30 @@ function listFacts({
     [say(language, "lease.reply.serial"), [...serials].join(", ")],
     [say(language, "lease.machine"), terms.machine],
     ...counters,
-    [say(language, "lease.a3"), say(language, `lease.a3.${terms.a3}`)],
+    [
+      say(language, "lease.a3"),
+      terms.a3 === "unstated" || counters.length === 0 ? "" : say(language, `lease.a3.${terms.a3}`),
+    ],
   ].filter(([, value]) => value !== "");
 }
 
-function describeRequest({ check: { verdict, amount }, language, currency }: ReplyRequest): string {
-  if (verdict !== "over") return say(language, `lease.reply.${verdict}`);
-  const request =
-    amount > 0
-      ? say(language, "lease.reply.credit", { amount: formatCents(language, amount, currency) })
-      : say(language, "lease.reply.correct");
-  return `${request} ${say(language, "lease.reply.other-days")}`;
+function describeRequest({ check, language, currency }: ReplyRequest): string {
+  const { verdict, amount, counters, prices } = check;
+  if (verdict !== "over" && verdict !== "above")
+    return say(language, counters.length > 0 ? `lease.reply.${verdict}` : `lease.reply.rent.${verdict}`);
+  const format = (sum: number) => ({ amount: formatCents(language, sum, currency) });
+  const above = counters.filter((each) => each.verdict === "above");
+  const questioned = above.reduce((sum, { onCounter }) => sum + (onCounter?.amount ?? 0), 0);
+  return [
+    amount > 0 && say(language, "lease.reply.credit", format(amount)),
+    amount === 0 && verdict === "over" && say(language, "lease.reply.correct"),
+    counters.some((each) => each.verdict === "over") && say(language, "lease.reply.other-days"),
+    prices.some((each) => each.verdict === "over") && say(language, "lease.reply.revision"),
+    above.length > 0 && say(language, "lease.reply.above"),
+    questioned > 0 && say(language, "lease.reply.above.credit", format(questioned)),
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 function layOutProof(request: ReplyRequest): Content[] {

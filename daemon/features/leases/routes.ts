@@ -1,7 +1,7 @@
 // Routes for leases and their invoices.
 import { z } from "zod";
 import { invoiceDoubts, invoiceVerdicts } from "../../domain/invoice-check.ts";
-import { a3Rules, clickKinds, leasePeriods, leaseStages } from "../../domain/lease.ts";
+import { a3Rules, clickKinds, leasePeriods, leaseStages, maxRent } from "../../domain/lease.ts";
 import { money } from "../../domain/money.ts";
 import { defineRoutes, note } from "../../http/route.ts";
 import { done, maxTextLength, moneyOut, version } from "../../http/schemas/shapes.ts";
@@ -44,7 +44,7 @@ const termsChange = z.strictObject({
   noticeMonths: z.int().min(0).max(24).exactOptional(),
   /** Ends the reminder on the home page, until `ends` changes. */
   endSettled: z.boolean().exactOptional(),
-  rent: price(1e12).meta(beforeVat).exactOptional(),
+  rent: price(maxRent).meta(beforeVat).exactOptional(),
   rentPeriod: z.enum(leasePeriods).exactOptional(),
   blackIncluded: clicks.exactOptional(),
   colorIncluded: clicks.exactOptional(),
@@ -153,12 +153,24 @@ const invoice = z.strictObject({
   to: day,
   black: typedCounter.exactOptional(),
   color: typedCounter.exactOptional(),
+  blackPerThousand: perThousand.exactOptional(),
+  colorPerThousand: perThousand.exactOptional(),
+  rent: price(maxRent).meta(beforeVat).exactOptional(),
+  /** The days of the rent, if the invoice gives them. */
+  rentFrom: day.exactOptional(),
+  rentTo: day.exactOptional(),
 });
 export type TypedInvoice = z.output<typeof invoice>;
 
+const invoiceOut = invoice.extend({
+  blackPerThousand: moneyOut.exactOptional(),
+  colorPerThousand: moneyOut.exactOptional(),
+  rent: moneyOut.exactOptional(),
+});
+
 const draft = z
   .object({
-    invoice: invoice.extend({ from: z.iso.date().exactOptional(), to: z.iso.date().exactOptional() }),
+    invoice: invoiceOut.extend({ from: z.iso.date().exactOptional(), to: z.iso.date().exactOptional() }),
     /** The file's lines from which the figures come. */
     sources: z.array(z.string()),
     /** A sentence for each thing that was not understood or not taken. */
@@ -171,8 +183,10 @@ const verdict = z.enum(invoiceVerdicts);
 const check = z
   .object({
     id: z.string(),
-    invoice,
+    invoice: invoiceOut,
     verdict,
+    /** The verdict in words. */
+    title: z.string(),
     /** What was provably billed too much, before VAT. */
     amount: moneyOut,
     counters: z.array(
@@ -186,12 +200,32 @@ const check = z
         excess: z.int(),
         included: z.int(),
         amount: moneyOut,
+        /** The same without what is allowed for A3 sides and unread hours, if that changes them. */
+        onCounter: z
+          .object({ least: z.int(), most: z.int().exactOptional(), excess: z.int(), amount: moneyOut })
+          .exactOptional(),
+        sentence: z.string(),
+      }),
+    ),
+    /** The rent and the prices of 1,000 clicks, where the invoice gives them. */
+    prices: z.array(
+      z.object({
+        kind: z.enum([...clickKinds, "rent"]),
+        billed: moneyOut,
+        /** 0 if the lease does not say. */
+        agreed: moneyOut,
+        days: z.object(period).exactOptional(),
+        verdict,
+        doubt: z.enum(["no-term", "rent-days", "outside"]).exactOptional(),
+        amount: moneyOut,
         sentence: z.string(),
       }),
     ),
     doubts: z.array(z.enum(invoiceDoubts)),
     /** The difference and the doubts as sentences. */
     notes: z.array(z.string()),
+    /** What the operator can do next. The PDF leaves it out. */
+    advice: z.array(z.string()),
   })
   .meta({ id: "InvoiceCheck" });
 export type InvoiceCheckView = z.output<typeof check>;
@@ -259,8 +293,8 @@ export const routes = defineRoutes({
   },
   "POST /api/v1/leases/{printer}/invoices/preview": {
     summary: {
-      en: "Read the figures of an invoice in PDF, CSV or XLSX. Changes nothing",
-      fr: "Lire les chiffres d'une facture en PDF, CSV ou XLSX. Ne change rien",
+      en: "Read the figures of an invoice in PDF, Factur-X, CII, UBL, CSV or XLSX. Changes nothing",
+      fr: "Lire les chiffres d'une facture en PDF, Factur-X, CII, UBL, CSV ou XLSX. Ne change rien",
     },
     ...changing,
     params,

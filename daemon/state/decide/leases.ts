@@ -1,6 +1,8 @@
 // Saves and removes leases, and the figures of their invoices.
 import { daysBetween } from "../../domain/calendar.ts";
 import {
+  billsClicks,
+  clickKinds,
   type Invoice,
   invoiceIdOf,
   type Lease,
@@ -60,8 +62,7 @@ const newLease = {
   colorIncluded: 0,
   blackPerThousand: zero,
   colorPerThousand: zero,
-  // Of the three rules, this one cannot lead to a false accusation.
-  a3: "two",
+  a3: "unstated",
   ream: zero,
   vat: 0,
   invoices: [],
@@ -102,16 +103,25 @@ function setInvoice(command: Command<"set-lease-invoice">, view: View): { done: 
   const { device, invoice } = command;
   const lease = view.get(keys.lease(device));
   if (!lease) return notFound("lease", device);
-  if (invoice.to < invoice.from) return refuse("bad-input", { field: "invoice", detail: "period" });
-  if (daysBetween(invoice.from, invoice.to) >= maxInvoiceDays)
-    return refuse("bad-input", { field: "invoice", detail: "invoice-too-long" });
-  if (!invoice.black && !invoice.color)
-    return refuse("bad-input", { field: "invoice", detail: "invoice-empty" });
+  const detail = findInvoiceMistake(invoice);
+  if (detail) return refuse("bad-input", { field: "invoice", detail });
   const others = lease.invoices.filter((each) => invoiceIdOf(each) !== invoiceIdOf(invoice));
   const invoices = [invoice, ...others.slice(0, maxKeptInvoices - 1)].sort((a, b) => daysBetween(a.to, b.to));
   view.put(keys.lease(device), { ...lease, invoices });
   appendAuditRow(view, command, "invoice checked", device, `${invoice.from} – ${invoice.to}`);
   return done;
+}
+
+function findInvoiceMistake(invoice: Invoice): string | undefined {
+  const { rent, rentFrom, rentTo } = invoice;
+  if ((rentFrom || rentTo) && (!rentFrom || !rentTo || rent === undefined)) return "invoice-rent-days";
+  for (const { from, to } of [invoice, { from: rentFrom ?? invoice.from, to: rentTo ?? invoice.to }]) {
+    if (to < from) return "period";
+    if (daysBetween(from, to) >= maxInvoiceDays) return "invoice-too-long";
+  }
+  if (clickKinds.some((kind) => invoice[`${kind}PerThousand`] !== undefined && !invoice[kind]))
+    return "invoice-price-alone";
+  return billsClicks(invoice) || rent !== undefined ? undefined : "invoice-empty";
 }
 
 function removeInvoice(command: Command<"remove-lease-invoice">, view: View): { done: true } | Refusal {

@@ -1,13 +1,14 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Button, Fieldset, Group, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import { useForm } from "@mantine/form";
+import { type UseFormReturnType, useForm } from "@mantine/form";
 import type { InvoiceDraft, TypedCounter } from "../../../daemon/features/leases/routes.ts";
-import { readClicks } from "../../../daemon/words/clicks.ts";
+import { formatClickPrice, readClickPrice, readClicks } from "../../../daemon/words/clicks.ts";
+import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { type Language, useWords } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
 const figureNames = ["oldIndex", "newIndex", "clicks"] as const;
@@ -22,12 +23,56 @@ const mapFigures = <Value,>(convert: (name: FigureName) => Value): Record<Figure
 const toTexts = (counter: TypedCounter = {}) => mapFigures((name) => String(counter[name] ?? ""));
 const toCounter = (texts: Record<FigureName, string>) =>
   omitUndefined(mapFigures((name) => readClicks(texts[name])));
-const toValues = ({ number = "", from = "", to = "", black, color }: InvoiceDraft["invoice"]) => ({
-  number,
+
+const prices = {
+  blackPerThousand: {
+    label: "lease.price.black",
+    read: readClickPrice,
+    format: formatClickPrice,
+    example: 38_500,
+  },
+  colorPerThousand: {
+    label: "lease.price.color",
+    read: readClickPrice,
+    format: formatClickPrice,
+    example: 385_000,
+  },
+  rent: { label: "lease.rent", read: readAmount, format: formatAmount, example: 4_500_000 },
+} as const;
+type PriceName = keyof typeof prices;
+
+const mapPrices = <Value,>(convert: (name: PriceName) => Value): Record<PriceName, Value> => ({
+  blackPerThousand: convert("blackPerThousand"),
+  colorPerThousand: convert("colorPerThousand"),
+  rent: convert("rent"),
+});
+
+function toValues(language: Language, invoice: InvoiceDraft["invoice"]) {
+  const { number = "", from = "", to = "", rentFrom = "", rentTo = "", black, color } = invoice;
+  return {
+    number,
+    from,
+    to,
+    rentFrom,
+    rentTo,
+    black: toTexts(black),
+    color: toTexts(color),
+    ...mapPrices((name) => (invoice[name] === undefined ? "" : prices[name].format(language, invoice[name]))),
+  };
+}
+type Values = ReturnType<typeof toValues>;
+
+const toInvoice = ({ number, from, to, rentFrom, rentTo, black, color, ...texts }: Values) => ({
   from,
   to,
-  black: toTexts(black),
-  color: toTexts(color),
+  black: toCounter(black),
+  color: toCounter(color),
+  ...omitUndefined({
+    number: number.trim() || undefined,
+    rentFrom: rentFrom || undefined,
+    rentTo: rentTo || undefined,
+    ...mapPrices((name) => prices[name].read(texts[name])),
+  }),
 });
 
 export function InvoiceForm({
@@ -37,29 +82,29 @@ export function InvoiceForm({
   readonly printer: string;
   readonly done: (id: string) => void;
 }) {
-  const { say, count } = useWords();
+  const { say, count, language } = useWords();
   const rules = mapFigures(
     () => (text: string) =>
       text.trim() === "" || readClicks(text) !== undefined ? null : say("lease.wrong", { example: 4_210 }),
   );
-  const form = useForm({ initialValues: toValues({}), validate: { black: rules, color: rules } });
+  const priceRules = mapPrices((name) => (text: string) => {
+    const { read, format, example } = prices[name];
+    return text.trim() === "" || read(text) !== undefined
+      ? null
+      : say("lease.wrong", { example: format(language, example) });
+  });
+  const form = useForm({
+    initialValues: toValues(language, {}),
+    validate: { black: rules, color: rules, ...priceRules },
+  });
   const read = useAction(
     (file: Blob) =>
       uploadList(`/api/v1/leases/${printer}/invoices/preview`, file, {}) as Promise<InvoiceDraft>,
-    ({ invoice }) => Object.keys(invoice).length > 0 && form.setValues(toValues(invoice)),
+    ({ invoice }) => Object.keys(invoice).length > 0 && form.setValues(toValues(language, invoice)),
   );
   const check = useAction(
-    ({ number, from, to, black, color }: typeof form.values) =>
-      callApi("POST /api/v1/leases/{printer}/invoices", {
-        params: { printer },
-        body: {
-          from,
-          to,
-          black: toCounter(black),
-          color: toCounter(color),
-          ...(number.trim() === "" ? {} : { number }),
-        },
-      }),
+    (values: Values) =>
+      callApi("POST /api/v1/leases/{printer}/invoices", { params: { printer }, body: toInvoice(values) }),
     ({ id }) => done(id),
   );
   return (
@@ -67,7 +112,7 @@ export function InvoiceForm({
       <Stack>
         <ListUpload
           bring={read.mutate}
-          accept=".pdf,.csv,.txt,.tsv,.xlsx"
+          accept=".pdf,.xml,.csv,.txt,.tsv,.xlsx"
           drop={say(read.isPending ? "lease.invoice.reading" : "lease.invoice.drop")}
         />
         <ProblemNotice error={read.error} />
@@ -100,6 +145,7 @@ export function InvoiceForm({
             </Fieldset>
           );
         })}
+        <PriceFields form={form} />
         <ProblemNotice error={check.error} />
         <Group>
           <Button type="submit" loading={check.isPending}>
@@ -108,6 +154,41 @@ export function InvoiceForm({
         </Group>
       </Stack>
     </form>
+  );
+}
+
+function PriceFields({ form }: { readonly form: UseFormReturnType<Values> }) {
+  const { say, currency } = useWords();
+  const inputs = mapPrices((name) => (
+    <TextInput
+      label={say(prices[name].label)}
+      inputMode="decimal"
+      autoComplete="off"
+      rightSection={currency}
+      rightSectionWidth={52}
+      {...form.getInputProps(name)}
+    />
+  ));
+  return (
+    <Fieldset legend={<b>{say("lease.invoice.prices")}</b>} variant="unstyled">
+      <Stack gap="xs">
+        <SimpleGrid cols={2}>
+          {inputs.blackPerThousand}
+          {inputs.colorPerThousand}
+        </SimpleGrid>
+        {inputs.rent}
+        <SimpleGrid cols={2}>
+          {(["rentFrom", "rentTo"] as const).map((name) => (
+            <TextInput
+              key={name}
+              type="date"
+              label={say(`lease.invoice.${name}`)}
+              {...form.getInputProps(name)}
+            />
+          ))}
+        </SimpleGrid>
+      </Stack>
+    </Fieldset>
   );
 }
 

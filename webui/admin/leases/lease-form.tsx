@@ -57,7 +57,7 @@ const blankTerms: Terms = {
   endSettled: false,
   rentPeriod: "quarter",
   includedPeriod: "quarter",
-  a3: "two",
+  a3: "unstated",
 };
 
 const toDraft = (language: Language, terms: Terms = blankTerms): Draft => ({
@@ -208,7 +208,7 @@ function TermFields({ form }: { readonly form: UseFormReturnType<Draft> }) {
       <NativeSelect
         label={say("lease.a3")}
         description={say("lease.a3.hint")}
-        data={(["one", "two", "two-in-counter"] as const).map((value) => ({
+        data={(["unstated", "one", "two", "two-in-counter"] as const).map((value) => ({
           value,
           label: say(`lease.a3.${value}`),
         }))}

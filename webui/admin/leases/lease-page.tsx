@@ -119,11 +119,17 @@ function RemoveLease({ lease: { printer, title, terms }, checks }: Props) {
   );
 }
 
-const verdictTones = { over: "needs", unproven: "unknown", under: "ready", agrees: "ready" } as const;
+const verdictTones = {
+  over: "needs",
+  above: "needs",
+  unproven: "unknown",
+  under: "ready",
+  agrees: "ready",
+} as const;
 
 function CheckedInvoice({ printer, check }: { readonly printer: string; readonly check: InvoiceCheckView }) {
   const { say, language } = useWords();
-  const { id, invoice, verdict, counters, notes } = check;
+  const { id, invoice, verdict, title, counters, prices, notes, advice } = check;
   const download = useAction(
     () => fetchFile(`/api/v1/leases/${printer}/invoices/${id}/file`),
     ({ name, content }) => downloadBlob(name, content),
@@ -135,11 +141,15 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
           <Text fz={13} c="dimmed">
             {[invoice.number, describeDays(language, invoice)].filter(Boolean).join(" · ")}
           </Text>
-          <StatusBadge tone={verdictTones[verdict]}>{say(`lease.verdict.${verdict}`)}</StatusBadge>
+          <StatusBadge tone={verdictTones[verdict]}>{title}</StatusBadge>
         </Group>
-        {counters.map(({ kind, sentence, excess }) => (
-          <Text key={kind} fw={excess > 0 ? 600 : 400} className="figures">
-            {sentence}
+        {[...counters, ...prices].map((each) => (
+          <Text
+            key={each.sentence}
+            fw={verdictTones[each.verdict] === "needs" ? 600 : 400}
+            className="figures"
+          >
+            {each.sentence}
           </Text>
         ))}
         {notes.length > 0 && (
@@ -147,6 +157,7 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
             {notes.join(" ")}
           </Text>
         )}
+        {advice.length > 0 && <Text fz={13}>{advice.join(" ")}</Text>}
         <Group gap="xs" mt={4}>
           <Button variant="default" loading={download.isPending} onClick={() => download.mutate()}>
             {say("lease.invoice.pdf")}

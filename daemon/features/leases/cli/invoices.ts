@@ -1,9 +1,11 @@
 // `quoin lease read`, `check`, `invoices` and `remove-invoice`.
+import { parseAmountArgument } from "../../../cli/amounts.ts";
 import { type Cli, type Context, type RunCommand, UsageError } from "../../../cli/context.ts";
 import { readFileArgument } from "../../../cli/list-files.ts";
 import { defined } from "../../../domain/defined.ts";
 import { clickKinds } from "../../../domain/lease.ts";
-import { readClicks } from "../../../words/clicks.ts";
+import { formatClickPrice, readClickPrice, readClicks } from "../../../words/clicks.ts";
+import { formatAmount } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { InvoiceCheckView, InvoiceDraft, TypedCounter } from "../routes.ts";
 import { parseDayOption, parseOption, textOption, withPrinter } from "./options.ts";
@@ -31,7 +33,7 @@ export const addInvoiceCommands = (lease: Cli, run: RunCommand, language: Langua
         const value = await context.client.call("GET /api/v1/leases/{printer}/invoices", {
           params: { printer },
         });
-        const lines = value.invoices.flatMap((check) => describeCheck(context.language, check));
+        const lines = value.invoices.flatMap(describeCheck);
         return { value, lines: lines.length > 0 ? lines : [say(context.language, "lease.invoices.none")] };
       }),
     )
@@ -60,6 +62,11 @@ const addCheckCommand = (lease: Cli, run: RunCommand, language: Language): Cli =
           to: textOption(language, "lease.invoice.to"),
           black: textOption(language, "cli.option.lease-black"),
           color: textOption(language, "cli.option.lease-color"),
+          "black-price": textOption(language, "lease.price.black"),
+          "color-price": textOption(language, "lease.price.color"),
+          rent: textOption(language, "lease.rent"),
+          "rent-from": textOption(language, "lease.invoice.rentFrom"),
+          "rent-to": textOption(language, "lease.invoice.rentTo"),
           out: textOption(language, "cli.option.lease-out"),
         }),
     run(async (context, { printer, file, out, ...args }) => {
@@ -69,17 +76,22 @@ const addCheckCommand = (lease: Cli, run: RunCommand, language: Language): Cli =
         to: parseDayOption(context, args.to),
         black: parseOption(context, args.black, readTypedCounter, "4210, 34702..38912"),
         color: parseOption(context, args.color, readTypedCounter, "4210, 34702..38912"),
+        blackPerThousand: parseOption(context, args["black-price"], readClickPrice, "0.00385"),
+        colorPerThousand: parseOption(context, args["color-price"], readClickPrice, "0.0385"),
+        rent: args.rent === undefined ? undefined : parseAmountArgument(context, args.rent),
+        rentFrom: parseDayOption(context, args["rent-from"]),
+        rentTo: parseDayOption(context, args["rent-to"]),
       });
       const read = file === undefined ? undefined : await readDraft(context, printer, file);
       const lines = read ? describeDraft(context.language, read) : [];
       const { from, to, ...figures } = { ...read?.invoice, ...typed };
-      if (!from || !to || !(figures.black ?? figures.color))
-        throw new UsageError([...lines, say(context.language, "cli.usage.lease-check")].join("\n"));
+      if (!from || !to || (figures.black ?? figures.color ?? figures.rent) === undefined)
+        throw new UsageError([...lines, say(context.language, "cli.usage.lease-check")].join(" "));
       const check = await context.client.call("POST /api/v1/leases/{printer}/invoices", {
         params: { printer },
         body: { from, to, ...figures },
       });
-      lines.push(...describeCheck(context.language, check));
+      lines.push(...describeCheck(check));
       if (out !== undefined) {
         await context.client.save(
           "GET /api/v1/leases/{printer}/invoices/{invoice}/file",
@@ -107,21 +119,33 @@ const readDraft = async (context: Context, printer: string, file: string): Promi
   });
 
 function describeDraft(language: Language, { invoice, problems }: InvoiceDraft): string[] {
-  const { number, from, to } = invoice;
+  const { number, from, to, rent, rentFrom, rentTo } = invoice;
   const counters = clickKinds.map((kind) => {
     const { clicks, oldIndex = 0, newIndex } = invoice[kind] ?? {};
     const figure =
       newIndex === undefined ? clicks : `${clicks ?? newIndex - oldIndex} (${oldIndex}..${newIndex})`;
-    return figure === undefined ? undefined : `${say(language, `lease.kind.${kind}`)} ${figure}`;
+    const price = invoice[`${kind}PerThousand`];
+    const times = price === undefined ? "" : ` × ${formatClickPrice(language, price)}`;
+    return figure === undefined ? undefined : `${say(language, `lease.kind.${kind}`)} ${figure}${times}`;
   });
-  const figures = [number, from && `${from} – ${to}`, ...counters].filter(Boolean).join(" · ");
+  const rentDays = rentFrom ? ` (${rentFrom} – ${rentTo})` : "";
+  const billedRent =
+    rent !== undefined && `${say(language, "lease.billed.rent")} ${formatAmount(language, rent)}${rentDays}`;
+  const figures = [number, from && `${from} – ${to}`, ...counters, billedRent].filter(Boolean).join(" · ");
   return [...(figures === "" ? [] : [say(language, "cli.lease.read", { figures })]), ...problems];
 }
 
-const describeCheck = (
-  language: Language,
-  { id, invoice, verdict, counters, notes }: InvoiceCheckView,
-): string[] => [
-  [id, invoice.number, say(language, `lease.verdict.${verdict}`)].filter(Boolean).join(" · "),
-  ...[...counters.map(({ sentence }) => sentence), ...notes].map((line) => `  ${line}`),
+const describeCheck = ({
+  id,
+  invoice,
+  title,
+  counters,
+  prices,
+  notes,
+  advice,
+}: InvoiceCheckView): string[] => [
+  [id, invoice.number, title].filter(Boolean).join(" · "),
+  ...[...[...counters, ...prices].map(({ sentence }) => sentence), ...notes, ...advice].map(
+    (line) => `  ${line}`,
+  ),
 ];

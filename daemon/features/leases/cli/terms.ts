@@ -76,7 +76,7 @@ const addSetCommand = (lease: Cli, run: RunCommand, language: Language): Cli =>
         lessor,
         reference,
         machine,
-        a3: parseOption(context, args.a3, readA3Rule, "1, 2, 2-in-counter"),
+        a3: parseOption(context, args.a3, readA3Rule, "1, 2, 2-in-counter, unstated"),
         starts: parseDayOption(context, args.starts),
         ends: parseDayOption(context, args.ends),
         noticeMonths: parseOption(context, args.notice, readClicks, "3"),

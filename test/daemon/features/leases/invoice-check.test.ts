@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkInvoice } from "../../../../daemon/domain/invoice-check.ts";
+import { checkPrices } from "../../../../daemon/domain/invoice-prices.ts";
 import { a3Rules, type Invoice, type LeaseTerms } from "../../../../daemon/domain/lease.ts";
 import type { MeterReading } from "../../../../daemon/domain/meter-reading.ts";
 import { fc } from "../../../runner/properties.ts";
+import { money, zero } from "../../../../daemon/domain/money.ts";
 import { dailyReadings, midnightOf, quarter, readingOn, terms } from "./lease-fixture.ts";
 
 const tooMany = { color: { clicks: 4_210 } };
@@ -95,10 +97,10 @@ test("A3 counts as the lease says, and a device with one counter is compared by 
   ];
   assert.deepEqual(
     a3Rules.map((a3) => check(tooMany, withA3, { a3 }).verdict),
-    ["over", "agrees", "unproven"],
+    ["over", "agrees", "above", "above"],
   );
   assert.partialDeepStrictEqual(check(tooMany, dailyReadings, { a3: "two" }), {
-    verdict: "unproven",
+    verdict: "above",
     doubts: ["no-a3"],
   });
   const standard = dailyReadings.map((each) => ({ ...each, source: "standard" }));
@@ -166,7 +168,7 @@ test("no gap, late reading, reset, new board or missing counter gets an honest i
           readings,
           { a3 },
         ).verdict;
-      assert.match(judge(0), /agrees|unproven/);
+      assert.match(judge(0), /agrees|unproven|above/);
       if (judge(50_000) === "over") caught++;
     }),
     { numRuns: 500 },
@@ -190,7 +192,7 @@ test("under the default A3 terms, an index that is the device's own counter hold
     color: each.color - 34_000,
     total: each.total - 34_000,
   }));
-  assert.equal(judge(702, young).verdict, "unproven");
+  assert.equal(judge(702, young).verdict, "above");
   const offAtNight = dailyReadings.map((each) => ({ ...each, at: each.at + 8 * 3_600_000 }));
   assert.partialDeepStrictEqual(judge(34_702, offAtNight), { verdict: "over", counted: [3_827, 3_913] });
 });
@@ -203,4 +205,52 @@ test("a black printer that counts sheets is not held against an invoice of sides
     verdict: "unproven",
     doubts: ["sheets"],
   });
+});
+
+test("a lease that says nothing of A3 is compared with the counter, and no excess is claimed that A3 explains", () => {
+  const judge = (clicks: number, readings: readonly MeterReading[] = dailyReadings) =>
+    check({ color: { clicks } }, readings, { a3: "unstated" });
+  assert.deepEqual(
+    [3_800, 3_870, 4_000, 4_210, 9_000].map((clicks) => judge(clicks).verdict),
+    ["under", "agrees", "above", "above", "over"],
+  );
+  assert.deepEqual([judge(3_870).doubts, judge(4_210).amount], [[], 0]);
+  const withA3 = dailyReadings.map((each, n) => ({ ...each, colorLarge: n }));
+  assert.deepEqual([judge(3_870, withA3).verdict, judge(4_210, withA3).excess], ["agrees", 250]);
+  const atNoon = [0, 90].map(readingOn).map((each) => ({ ...each, at: each.at + 12 * 3_600_000 }));
+  assert.deepEqual(
+    [3_900, 4_210].map((clicks) => judge(clicks, atNoon).verdict),
+    ["unproven", "above"],
+  );
+});
+
+test("a wrong price and wrong clicks together cost what was billed less what was due", () => {
+  const at = (price: number, own: Partial<LeaseTerms> = {}) =>
+    check({ ...tooMany, colorPerThousand: money(price) }, dailyReadings, own).amount;
+  assert.equal(at(420_000), 4_210 * 420 - 3_870 * 385);
+  assert.equal(at(420_000, { colorIncluded: 4_000 }), 210 * 420);
+  assert.equal(at(300_000), 340 * 300);
+  assert.equal(at(420_000, { colorPerThousand: zero }), 340 * 420);
+});
+
+test("the rent is held against its own days, and is not accused while those are unclear", () => {
+  const days = (rentFrom: string, rentTo: string) => ({ rentFrom, rentTo });
+  for (const [euros, invoice, own, verdict, excess] of [
+    [450, {}, {}, "agrees", 0],
+    [480, { to: "2025-03-27" }, {}, "over", 30],
+    [400, {}, {}, "under", 0],
+    [900, {}, {}, "unproven", 0],
+    [1_350, {}, { rentPeriod: "month" }, "agrees", 0],
+    [480, {}, { rentPeriod: "month" }, "unproven", 0],
+    [450, {}, { rent: zero }, "unproven", 0],
+    [450, days("2025-04-01", "2025-04-30"), {}, "over", 300],
+    [85, days("2025-03-15", "2025-03-31"), {}, "agrees", 0],
+    [450, days("2029-01-01", "2029-03-31"), {}, "unproven", 0],
+  ] as const) {
+    const [rent] = checkPrices(
+      { ...quarter, ...tooMany, ...invoice, rent: money(euros * 10_000) },
+      { ...terms, ...own },
+    );
+    assert.deepEqual([euros, rent?.verdict, rent?.amount], [euros, verdict, excess * 10_000]);
+  }
 });

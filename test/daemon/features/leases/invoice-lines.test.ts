@@ -18,7 +18,7 @@ async function read(...texts: string[]) {
   );
   const { invoice, problems } = draftInvoice(
     await finishInTurns(scanInvoice(lines, numbers)),
-    { numbers, names: ["hall"] },
+    { numbers, names: ["hall"], currency: "EUR" },
     "en",
   );
   return { invoice, problems: problems.join("\n") };
@@ -132,4 +132,39 @@ test("scans, supplies and a part of the pages are not taken where the colour has
   }
   const { invoice } = await read("Désignation;Type;Qté", "Copies;Couleur;4210");
   assert.deepEqual(invoice, { color: { clicks: 4_210 } });
+});
+
+test("a price is taken only before VAT, in the lease's currency, and if it gives the line's amount", async () => {
+  for (const [heads, cells, price, problem] of [
+    ["P.U. H.T.;Montant HT", "0,0385 €;162,09 €", 385_000, /^No period/],
+    ["Prix / 1000", "38,50", 385_000, /^No period/],
+    ["Prix;Montant", "38,50;162,09", 385_000, /^No period/],
+    ["Prix", "38,50", undefined, /doesn't confirm/],
+    ["Prix;Montant", "0,04;162,09", undefined, /doesn't confirm/],
+    ["Prix TTC", "0,0462", undefined, /Prix TTC/],
+    ["Prix CHF", "0,0385", undefined, /uses CHF/],
+  ] as const) {
+    const { invoice, problems } = await read(`Désignation;Qté;${heads}`, `Copies couleur;4210;${cells}`);
+    assert.deepEqual([heads, invoice.color, invoice.colorPerThousand], [heads, { clicks: 4_210 }, price]);
+    assert.match(problems, problem);
+  }
+});
+
+test("the rent is read from its line or its column, fees are named, and a credit note gives nothing", async () => {
+  const lines = [
+    "Désignation;Montant HT",
+    "Loyer trimestriel;1 450,00",
+    "Assurance location;12,00",
+    "Total HT;1 462,00",
+  ];
+  const { invoice, problems } = await read(...lines);
+  assert.deepEqual(invoice, { rent: 14_500_000 });
+  assert.match(problems, /not taken: “Assurance location · 12,00”$/);
+  assert.deepEqual((await read("AVOIR N° A-17", ...lines)).invoice, {});
+  const fleet = await read(
+    "Matricule;Copies couleur;Prix couleur;Loyer HT",
+    "E174M510456;9;0,05;90",
+    "W512K700123;4210;0,0385;450",
+  );
+  assert.deepEqual(fleet.invoice, { color: { clicks: 4_210 }, colorPerThousand: 385_000, rent: 4_500_000 });
 });

@@ -12,6 +12,8 @@ import { needs } from "../../../setup/tools.ts";
 import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { must } from "../../http/safeguards-fixture.ts";
+import { hall, operator } from "../../state/school.ts";
+import { colorLine, rentLine, writeCii, writeUbl } from "./e-invoice-fixture.ts";
 import {
   dailyReadings,
   invoiceFigures,
@@ -85,7 +87,14 @@ test("an invoice is read from CSV, XLSX and PDF, and other files are refused wit
     await writeXlsxFile(rows).toBuffer(),
     pdf,
   ])
-    assert.deepEqual((await read(bytes)).json.invoice, invoiceFigures);
+    assert.deepEqual((await read(bytes)).json.invoice, {
+      ...invoiceFigures,
+      blackPerThousand: 38_500,
+      colorPerThousand: 385_000,
+      rent: 4_500_000,
+      rentFrom: "2025-04-01",
+      rentTo: "2025-06-30",
+    });
   for (const [bytes, reason] of [
     [pdf.subarray(0, 300), /damaged/],
     [await renderPdf({ content: [" "] }), /without text/],
@@ -96,6 +105,55 @@ test("an invoice is read from CSV, XLSX and PDF, and other files are refused wit
     assert.match(stdout + stderr, reason);
   }
   assert.deepEqual(await must(it.socket, "GET /leases/hall/invoices"), { invoices: [] });
+});
+
+test("a lease with only its dates says billed 4,210, counted 3,870, and invents no price", async () => {
+  await using it = await startLeasedHall([0, 90].map(readingOn));
+  await must(it.socket, "DELETE /leases/hall");
+  // A printer that has not told its paper sizes may print A3.
+  it.box.world.must({ name: "set-printer", by: operator, printer: hall, uri: "folder:/srv/copier" });
+  await quoin(it, "lease set hall --starts 2024-01-01 --ends 2028-12-31");
+  const { stdout } = await quoin(it, `lease check hall ${days} --color 4210 --rent 450`);
+  assert.match(
+    stdout,
+    /Billed more than counted.*billed 4,210, counted 3,870\n.*€450.00, not checked.*340 clicks more than the counter\.\n.*how A3 counts/s,
+  );
+});
+
+test("a Factur-X invoice's clicks, price and rent are claimed in one letter", {
+  skip: needs("pdftotext"),
+}, async () => {
+  await using it = await startLeasedHall([0, 90].map(readingOn));
+  const check = async (bytes: Uint8Array | string, options = "") => {
+    await writeFile(`${it.data}/invoice`, bytes);
+    const { stdout, stderr } = await quoin(it, `lease check hall ${it.data}/invoice${options}`);
+    return stdout + stderr;
+  };
+  const attach = (xml: string) =>
+    renderPdf({
+      content: [...invoiceHead, "Copies couleur, ancien index : 34 702 nouvel index : 38 912"],
+      files: {
+        xml: { name: "factur-x.xml", src: `data:text/xml;base64,${Buffer.from(xml).toString("base64")}` },
+      },
+    });
+  const reply = `${it.data}/reply.pdf`;
+  const said = await check(
+    await attach(writeCii([rentLine, { ...colorLine, price: 42, base: 1_000 }])),
+    ` --out ${reply}`,
+  );
+  assert.match(said, /Colour 4210 \(34702\.\.38912\) × 0\.042/);
+  const letter = execFileSync("pdftotext", [reply, "-"]).toString();
+  for (const text of [said, letter])
+    assert.match(text, /counted 3,870.*billed €0\.042, agreed €0\.0385.*billed €480\.00, agreed €450\.00/s);
+  assert.match(letter, /credit note for €57\.83/);
+  assert.match(await check(await attach(writeCii([]))), /only totals.*counted 3,870/s);
+  assert.match(await check(await attach(writeCii([], { type: 381 }))), /This is a credit note.*Give --from/);
+  assert.match(
+    await check(writeUbl([{ ...rentLine, price: 150, days: [quarter.from, quarter.to] }])),
+    /Matches the lease/,
+  );
+  const { invoices } = await must(it.socket, "GET /leases/hall/invoices");
+  assert.equal(invoices.length, 2, "the rent's own invoice stands beside that of the clicks");
 });
 
 test("the cost of a page stands beside its price and the charges of the same days", async () => {
@@ -151,6 +209,8 @@ test("wrong terms and figures are refused, and the kept invoices do not grow", a
     ["set attic --starts 2024-01-01 --ends 2025-01-01", /attic/],
     [`check hall ${days} --color 38912..34702`, /new index is below/],
     ["check hall --from 2020-01-01 --to 2025-01-01 --color 1", /two years/],
+    [`check hall ${days} --rent 450 --rent-to 2025-06-30`, /both of its days/],
+    [`check hall ${days} --black 1 --color-price 0,04`, /go with each price/],
     [`check hall ${days}`, /--black or --color/],
   ] as const)
     assert.match((await quoin(it, `lease ${words}`)).stderr, reason);
