@@ -15,6 +15,7 @@ import {
 } from "./lease.ts";
 import {
   countClicks,
+  ippMeterSource,
   listMeterSteps,
   type MeterBreak,
   type MeterCounters,
@@ -24,8 +25,8 @@ import { type Money, money, zero } from "./money.ts";
 import { hourMs } from "./time-units.ts";
 
 /**
- * The worst comes first. `above`: more is billed than the counter shows, which only A3 sides or some unread
- * hours can explain. `unproven`: the readings neither confirm nor refute the figure.
+ * The worst comes first. `above`: more is billed than the counter shows, which only A3 sides or unread
+ * pages can explain. `unproven`: the readings neither confirm nor refute the figure.
  */
 export const invoiceVerdicts = ["over", "above", "unproven", "under", "agrees"] as const;
 export type InvoiceVerdict = (typeof invoiceVerdicts)[number];
@@ -41,6 +42,7 @@ export const invoiceDoubts = [
   "a3-once",
   "a3-unstated",
   "sheets",
+  "prints-only",
   "other-pages",
   "earlier-index",
   "reading-time",
@@ -152,6 +154,7 @@ function checkClicks<Reading extends MeterReading>(
   if (!first) doubts.add("no-start");
   if (!last) doubts.add("no-end");
   if (breaks.length > 0) doubts.add("break");
+  if (readings.some(({ source }) => source === ippMeterSource)) doubts.add("prints-only");
   const inner = countAroundBreaks(within, breaks);
   const outer = doubts.size === 0 ? countClicks(readings) : undefined;
   if (outer && outer.total !== inner?.total) doubts.add("gap");
@@ -164,7 +167,9 @@ function checkClicks<Reading extends MeterReading>(
     stop &&
     stop.at > device.beginningOf(invoice.to) + midnightMs;
   const read = !outer && reachesBothDays && breaks.length === 0 ? countClicks(readings) : undefined;
-  const asRead = read ? { ...evidence, inner: read, outer: read, first: readings[0] } : evidence;
+  const asRead = read
+    ? { ...evidence, inner: first && last ? inner : read, outer: read, first: readings[0] }
+    : evidence;
   const isSplit = readings.every((reading) => readCounter(reading, "color") !== undefined);
   if (!isSplit && (device.mayPrintColor || invoice.color)) doubts.add("no-color");
   const atStart = [

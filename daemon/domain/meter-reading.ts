@@ -14,9 +14,12 @@ export type DetailCounter = (typeof detailCounters)[number];
 /** Prints, copies and faxes together. A counter that the device does not tell is absent, never 0. */
 export type MeterCounters = { readonly total: number } & { readonly [Name in DetailCounter]?: number };
 
+/** The `source` of counters that were read over IPP. They may leave out copies and faxes. */
+export const ippMeterSource = "ipp";
+
 /** What a device tells about itself. */
 export interface MeterValues extends MeterCounters {
-  /** Whose counters these are: a make such as `kyocera`, or `standard` for the Printer MIB's. */
+  /** Whose counters these are: a make such as `kyocera`, `ipp`, or `standard` for the Printer MIB's. */
   readonly source: string;
   /** Set if the device says that `total` counts sheets. Some say so and count sides. */
   readonly unit?: "sheets";

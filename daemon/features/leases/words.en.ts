@@ -172,6 +172,7 @@ export const leases = {
   "lease.doubt.no-a3": "The lease adds a click for A3, but the readings have no A3 counter.",
   "lease.doubt.a3-once": "The counter that was read may count A3 once. Both cases are allowed for.",
   "lease.doubt.a3-unstated": "A3 sides may be billed twice and counted once.",
+  "lease.doubt.prints-only": "The counter that was read may leave out copies.",
   "lease.doubt.sheets": "The device may count sheets, which have up to two clicks.",
   "lease.doubt.other-pages": "Some pages are only in the total. They may be black or colour.",
   "lease.doubt.earlier-index":

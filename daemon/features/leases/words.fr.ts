@@ -176,6 +176,7 @@ export const leases: Translation<typeof english> = {
   "lease.doubt.no-a3": "Le contrat ajoute un clic par A3, mais les relevés n'ont pas de compteur A3.",
   "lease.doubt.a3-once": "Le compteur relevé compte peut-être l'A3 une seule fois. Les deux cas sont admis.",
   "lease.doubt.a3-unstated": "Des faces A3 sont peut-être facturées double et comptées une seule fois.",
+  "lease.doubt.prints-only": "Le compteur relevé ne comprend peut-être pas les photocopies.",
   "lease.doubt.sheets": "L'appareil compte peut-être des feuilles, qui valent jusqu'à deux clics.",
   "lease.doubt.other-pages":
     "Certaines pages ne figurent qu'au total. Elles peuvent être en noir ou en couleur.",

@@ -2,6 +2,7 @@
 import type { StartupCore } from "../../core.ts";
 import { runEvery } from "../../runtime/periodic-tasks.ts";
 import type { PrintersService } from "../printers/index.ts";
+import { withIppFallback } from "./ipp-fallback.ts";
 import { MeterRounds } from "./meter-rounds.ts";
 import { createMeterReader } from "./snmp-meter.ts";
 
@@ -12,7 +13,8 @@ export { checkMeterName, listDevices, readMeterPeriods, readMeterReadings } from
 const roundEveryMs = 5_000;
 
 export function start(core: StartupCore, { printers }: Pick<PrintersService, "printers">): void {
-  const rounds = new MeterRounds({ ...core, printers, read: createMeterReader(core) });
+  const read = withIppFallback(createMeterReader(core), core, printers);
+  const rounds = new MeterRounds({ ...core, printers, read });
   const task = runEvery(roundEveryMs, "meter readings", () => rounds.run(), core);
   core.shutdown.add("meter readings", () => {
     rounds.close();

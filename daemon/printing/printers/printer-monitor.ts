@@ -3,6 +3,7 @@
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, PrinterName, ReservationId } from "../../domain/ids.ts";
+import type { MeterValues } from "../../domain/meter-reading.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import type { CountingProfile } from "../../domain/page-count-evidence.ts";
 import type { PaperLevel } from "../../domain/paper-level.ts";
@@ -81,6 +82,8 @@ export class PrinterMonitor {
   readonly #listeners = new Set<() => void>();
   /** When each printer's capabilities were last fetched since the box started (monotonic ms). */
   readonly #probedAt = new Map<PrinterName, number>();
+  /** The printers whose last status had counters. */
+  readonly #metered = new Set<PrinterName>();
   readonly #closing = new AbortController();
 
   constructor(deps: PrinterMonitorDeps) {
@@ -250,6 +253,18 @@ export class PrinterMonitor {
     else if (progress.state !== "waiting") this.#setCondition({ name, state: "processing", reasons: [] });
   }
 
+  /** Fetches the counters of a printer that is known to tell them over IPP. Undefined if it does not answer. */
+  async readMeter(name: PrinterName, signal: AbortSignal): Promise<MeterValues | undefined> {
+    if (!this.#metered.has(name) || this.condition(name).state === "unreachable") return undefined;
+    try {
+      const { meter, supplies = [] } = await this.deviceFor(name).status(signal);
+      return meter && { ...meter, supplies };
+    } catch (error) {
+      if (isFault(error)) return undefined;
+      throw error;
+    }
+  }
+
   /** Polls one printer now. */
   async pollNow(name: PrinterName): Promise<void> {
     // A job may end after the box has stopped and closed its store.
@@ -290,8 +305,10 @@ export class PrinterMonitor {
   }
 
   async #fetchStatus(name: PrinterName, signal: AbortSignal): Promise<void> {
-    const { lifeCount, mediaReady, loaded, ...status } = await this.deviceFor(name).status(signal);
+    const { lifeCount, meter, mediaReady, loaded, ...status } = await this.deviceFor(name).status(signal);
     this.#setCondition({ name, ...status });
+    if (meter) this.#metered.add(name);
+    else this.#metered.delete(name);
     const known = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
     // If the loaded paper has changed, refresh the capabilities at the next poll.
     if (mediaReady && known?.mediaReady && mediaReady.join() !== known.mediaReady.join())

@@ -10,6 +10,7 @@ import type { Capabilities } from "../../../domain/printer-capabilities.ts";
 import type { Supply } from "../../../domain/printer-supply.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { PrinterTrouble } from "../../../runtime/faults.ts";
+import type { IppMeter } from "./ipp-meter.ts";
 
 export interface PrinterStatus {
   readonly state: "idle" | "processing" | "stopped";
@@ -25,6 +26,8 @@ export interface PrinterStatus {
   readonly loaded?: readonly LoadedTray[];
   /** The printer's lifetime page counter; absent if it reports none, or is printing for this box. */
   readonly lifeCount?: LifeCount;
+  /** The counters for the daily reading, if the printer tells them over IPP. */
+  readonly meter?: IppMeter;
   /** Set if the status is incomplete because the printer's SNMP agent rejected the credentials. */
   readonly snmp?: PrinterTrouble;
 }

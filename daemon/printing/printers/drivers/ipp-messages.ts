@@ -34,6 +34,7 @@ import {
   readUrfCopies,
 } from "./ipp-formats.ts";
 import { orderAttributes, pricedAttributes } from "./ipp-job-attributes.ts";
+import { meterAttributes, readIppMeter } from "./ipp-meter.ts";
 import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyAttributes } from "./ipp-supplies.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
@@ -141,7 +142,7 @@ export const buildFormatRequest = (requester: Requester, format: string): Messag
   buildRequest(operations.getPrinterAttributes, requester, {
     operation: [mime("document-format", format), ...requestedAttributes(...formatAttributes)],
   });
-/** Builds the Get-Printer-Attributes request for a printer's state, loaded paper and supplies. */
+/** Builds the Get-Printer-Attributes request for a printer's state, loaded paper, supplies and counters. */
 export const buildStatusRequest = (requester: Requester): Message =>
   buildRequest(operations.getPrinterAttributes, requester, {
     operation: requestedAttributes(
@@ -150,6 +151,8 @@ export const buildStatusRequest = (requester: Requester): Message =>
       "media-ready",
       "media-col-ready",
       ...supplyAttributes,
+      ...meterAttributes,
+      "cups-version",
     ),
   });
 
@@ -351,10 +354,11 @@ export function readStatus(response: Message): PrinterStatus | undefined {
   const { mediaReady } = readLoadedMedia(from);
   const loaded = readLoadedTrays(from);
   const reasons = readKeywords(from, "printer-state-reasons", maxReasons);
+  const meter = isPrintServer(textOf(from, "cups-version")) ? undefined : readIppMeter(from);
   const paper = {
     ...readPaperLevels(response),
     ...defined({ mediaReady }),
     ...(loaded.length > 0 ? { loaded } : {}),
   };
-  return state && { state, reasons, supplies: readSupplies(response), ...paper };
+  return state && { state, reasons, supplies: readSupplies(response), ...paper, ...defined({ meter }) };
 }

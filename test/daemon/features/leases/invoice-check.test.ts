@@ -254,3 +254,13 @@ test("the rent is held against its own days, and is not accused while those are 
     assert.deepEqual([euros, rent?.verdict, rent?.amount], [euros, verdict, excess * 10_000]);
   }
 });
+
+test("a counter from IPP may lack the copies, so it confirms an invoice and never refutes one", () => {
+  const readings = dailyReadings.map((each) => ({ ...each, source: "ipp" }));
+  assert.equal(check({ color: { clicks: 3_870 } }, readings).verdict, "agrees");
+  assert.partialDeepStrictEqual(check(tooMany, readings), {
+    verdict: "above",
+    amount: 0,
+    doubts: ["prints-only"],
+  });
+});

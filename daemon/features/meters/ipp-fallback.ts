@@ -1,0 +1,25 @@
+// Reads over IPP the printers whose counters SNMP does not give.
+import type { Core } from "../../core.ts";
+import { addDays, dateAt } from "../../domain/calendar.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import { ippMeterSource } from "../../domain/meter-reading.ts";
+import type { PrintersService } from "../printers/index.ts";
+import type { ReadMeter } from "./snmp-meter.ts";
+
+/** A change of counters breaks the series, so an agent that is silent for some days is waited for. */
+const snmpPatienceDays = 7;
+
+export function withIppFallback(
+  readSnmp: ReadMeter,
+  { accounting, clock, zone }: Pick<Core, "accounting" | "clock" | "zone">,
+  printers: Pick<PrintersService["printers"], "readMeter">,
+): ReadMeter {
+  return async (device, signal) => {
+    const values = await readSnmp(device, signal);
+    if (values) return values;
+    const since = addDays(dateAt(clock.now(), zone), -snmpPatienceDays);
+    const recent = accounting.query({ name: "meter", printer: device.name })?.recent ?? [];
+    const hadSnmp = recent.some(({ day, source }) => day >= since && source !== ippMeterSource);
+    return hadSnmp ? undefined : printers.readMeter(device.name as PrinterName, signal);
+  };
+}
