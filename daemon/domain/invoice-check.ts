@@ -186,6 +186,8 @@ function checkClicks<Reading extends MeterReading>(
     // Only the second clicks that both the lease and an A3 counter vouch for.
     const literal = judged.terms.a3 === "two" ? { ...device, mayPrintA3: false } : byCounter;
     const onCounter = checkCounter(kind, billed, invoice, literal, asRead);
+    // Without an upper bound, nothing else would raise the doubts about A3.
+    if (read && onCounter.excess > 0) countMost(read, kind, judged, asRead);
     const isSettled = outer && (onCounter.verdict === "agrees" || onCounter.verdict === "under");
     const proven = checkCounter(
       kind,

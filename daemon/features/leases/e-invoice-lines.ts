@@ -104,7 +104,9 @@ function describeLine({
   adjustments,
 }: EInvoiceLine): string {
   const base = readDecimal(baseQuantity) > 1 ? ` / ${readDecimal(baseQuantity)}` : "";
-  const product = price === "" ? quantity : `${quantity} × ${price}${base}`;
+  // "1.000" looks like a thousand.
+  const count = String(readDecimal(quantity) || quantity);
+  const product = price === "" ? count : `${count} × ${price}${base}`;
   return [name || `#${id}`, product, ...adjustments, amount, ...details].filter(Boolean).join(" · ");
 }
 

@@ -7,6 +7,7 @@ import { inferDateOrder, normalizeHeader, parseDateCell } from "../../runtime/sh
 import { type Language, say } from "../../words/index.ts";
 import { namesCurrency } from "./invoice-amounts.ts";
 import type { BilledLine, ScannedInvoice } from "./invoice-lines.ts";
+import { findKinds, namesPages } from "./invoice-terms.ts";
 import type { InvoiceDraft, TypedCounter } from "./routes.ts";
 
 interface WantedDevice {
@@ -52,8 +53,15 @@ export function draftInvoice(
   const taken = rent ? [...counters, rent] : counters;
   if (counters.length === 0)
     problems.push(say(language, rent ? "lease.read.rent-only" : "lease.read.nothing"));
-  const period = pickPeriod(scanned, counters.length > 0 ? counters : taken, remarks);
-  const rentDays = rent?.days && (counters.length > 0 ? pickPeriod(scanned, [rent], remarks) : period);
+  // The operator will type the clicks that were not understood, and their days are not the rent's.
+  const pageLines =
+    counters.length > 0
+      ? counters
+      : own.filter(
+          (line) => line.rent === undefined && (namesPages(line.text) || findKinds(line.text).length > 0),
+        );
+  const period = pickPeriod(scanned, pageLines.length > 0 ? pageLines : taken, remarks);
+  const rentDays = rent?.days && (pageLines.length > 0 ? pickPeriod(scanned, [rent], remarks) : period);
   const columns = quote([...scanned.ignored].join(", "));
   if (columns !== "") problems.push(say(language, "import.ignored", { columns }));
   const left = [...new Set(own.filter((line) => !taken.includes(line)).map(({ text }) => text))];
@@ -85,7 +93,7 @@ export function addPrintedIndexes(
   );
   if (kinds.length === 0) return draft;
   const { from, to, ...figures } = draft.invoice;
-  // The period of a draft without clicks is that of its rent.
+  // The period of a draft without clicks may be that of its rent.
   const hasPeriod = from !== undefined && clickKinds.some((kind) => figures[kind]);
   const period = hasPeriod ? { from, to } : { from: printed.invoice.from, to: printed.invoice.to };
   const outdated = (["nothing", "rent-only", "no-period"] as const).map((name) =>

@@ -70,6 +70,7 @@ test("a line that may not be all the clicks, or the rent, is named", async () =>
     const line = { ...colorLine, ...change };
     await assertRead(priced, new RegExp(`^Line not taken: “${line.name}`), [colorLine, line]);
   }
+  await assertRead({ ...head, ...rent }, /not taken/, [rentLine, { ...colorLine, note: "Dépassement" }]);
   await assertRead(priced, /Several lines have a rent/, [colorLine, rentLine, rentLine]);
   await assertRead(clicks, /doesn't confirm its price/, [{ ...colorLine, price: 0.04, amount: 162.09 }]);
 });
