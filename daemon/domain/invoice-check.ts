@@ -117,10 +117,12 @@ export function checkInvoice<Reading extends MeterReading>(
     ? checkClicks(invoice, device, all)
     : { counters: [], doubts: [], breaks: [], readings: [] };
   const prices = checkPrices(invoice, device.terms);
-  // A price that is lower or unknown says nothing against the clicks.
+  // A price that is lower, or that the lease lacks, says nothing against the clicks.
   const judged = [
     ...clicks.counters,
-    ...prices.filter(({ verdict }) => verdict === "over" || !billsClicks(invoice)),
+    ...prices.filter(
+      ({ verdict, doubt }) => (verdict !== "under" && doubt !== "no-term") || !billsClicks(invoice),
+    ),
   ];
   return {
     ...clicks,

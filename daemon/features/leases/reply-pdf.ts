@@ -109,8 +109,9 @@ function listFacts({
 
 function describeRequest({ check, language, currency }: ReplyRequest): string {
   const { verdict, amount, counters, prices } = check;
+  const isAboutClicks = counters.some((each) => each.verdict === verdict);
   if (verdict !== "over" && verdict !== "above")
-    return say(language, counters.length > 0 ? `lease.reply.${verdict}` : `lease.reply.rent.${verdict}`);
+    return say(language, isAboutClicks ? `lease.reply.${verdict}` : `lease.reply.rent.${verdict}`);
   const format = (sum: number) => ({ amount: formatCents(language, sum, currency) });
   const above = counters.filter((each) => each.verdict === "above");
   const questioned = above.reduce((sum, { onCounter }) => sum + (onCounter?.amount ?? 0), 0);

@@ -153,8 +153,8 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
           </Text>
         ))}
         {notes.length > 0 && (
-          <Text fz={13} c="dimmed">
-            {notes.join(" ")}
+          <Text fz={13} c="dimmed" style={{ whiteSpace: "pre-line" }}>
+            {notes.join("\n")}
           </Text>
         )}
         {advice.length > 0 && <Text fz={13}>{advice.join(" ")}</Text>}

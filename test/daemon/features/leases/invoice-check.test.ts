@@ -234,6 +234,7 @@ test("a wrong price and wrong clicks together cost what was billed less what was
 });
 
 test("the rent is held against its own days, and is not accused while those are unclear", () => {
+  assert.equal(check({ color: { clicks: 3_870 }, rent: money(2 * terms.rent) }).verdict, "unproven");
   const days = (rentFrom: string, rentTo: string) => ({ rentFrom, rentTo });
   for (const [euros, invoice, own, verdict, excess] of [
     [450, {}, {}, "agrees", 0],
