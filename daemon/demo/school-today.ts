@@ -14,6 +14,7 @@ import { sendScan } from "./scanner.ts";
 import { listPupils, schoolZone } from "./school.ts";
 import { examPaperTitle } from "./watermarks.ts";
 import { scanLetter } from "./searchable-scans.ts";
+import { sendStuckDocuments } from "./stuck-documents.ts";
 import { spoiledPrints } from "./whole-history.ts";
 import { wholeSchoolMembers } from "./whole-school.ts";
 
@@ -38,6 +39,7 @@ const steps: Readonly<Record<string, (today: Today) => Promise<unknown>>> = {
   "The approval of a print": requestApproval,
   "The exam paper": async ({ box, signIn }) =>
     upload(box, await signIn("c.martin"), examPaperTitle, 2, false),
+  "The stuck documents": async ({ box, signIn }) => sendStuckDocuments(box, await signIn("o.faure")),
   "The guests": ({ box }) =>
     box.call("POST /guests", {
       name: "Jury du baccalauréat",

@@ -18,6 +18,10 @@ export const restNumberOf = (id: JobId): number => Number(partSuffix.exec(id)?.[
 /** Returns the id that the rest of this part gets. */
 export const restIdOf = (id: JobId): JobId => `${firstPartOf(id)}-rest${restNumberOf(id) + 1}` as JobId;
 
+/** Returns the part whose stop left this rest. */
+export const previousPartOf = (id: JobId): JobId =>
+  restNumberOf(id) > 1 ? (`${firstPartOf(id)}-rest${restNumberOf(id) - 1}` as JobId) : firstPartOf(id);
+
 /** Returns the id under which the pages are booked that came out after this part was settled. */
 export const latePagesIdOf = (id: JobId): JobId => `${id}-late` as JobId;
 

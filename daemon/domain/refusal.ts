@@ -98,6 +98,8 @@ export type RefusalCode =
   | "rest-begins-again" // the job has no page at which it could begin
   | "rest-not-found" // the job left no rest, or that has ended
   | "rest-not-ready" // the printer has not yet answered the cancellation
+  | "printer-not-stopped" // jobs are rerouted only from a printer that is stopped or offline
+  | "printer-not-available" // the printer cannot take the jobs of a stopped one
   | "job-not-printing" // the job is not printing, so it cannot be stopped
   | "job-prints-elsewhere" // the job is printing at a box that does not answer
   | "job-not-possible" // the job's state forbids this, or the `reservation` made under this command id failed

@@ -170,6 +170,8 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
     more: { nothing: ["reservation"], shared: ["number"], uncharged: ["uncharged"], printing: ["printing"] },
   }),
   "rest-begins-again": entry("rest-begins-again", "client-error-not-possible", 409),
+  "printer-not-available": entry("printer-not-available", "client-error-not-possible", 409),
+  "printer-not-stopped": entry("printer-not-stopped", "client-error-not-possible", 409),
   "rest-not-found": entry("rest-not-found", "client-error-not-possible", 409),
   "rest-not-ready": entry("rest-not-ready", "client-error-not-possible", 409),
   "rest-page-needed": entry("rest-page-needed", "client-error-not-possible", 409),

@@ -9,6 +9,7 @@ import { jobHandlers } from "./handlers/jobs.ts";
 import { myCloudHandlers } from "./handlers/my-clouds.ts";
 import { myHistoryHandlers } from "./handlers/my-history.ts";
 import { myJobHandlers } from "./handlers/my-jobs.ts";
+import { reroutingHandlers } from "./handlers/rerouting.ts";
 import { restHandlers } from "./handlers/rests.ts";
 import type { routes } from "./routes.ts";
 import type { JobsContext } from "./service.ts";
@@ -22,5 +23,6 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
   ...myCloudHandlers,
   ...myHistoryHandlers,
   ...myJobHandlers,
+  ...reroutingHandlers,
   ...restHandlers,
 };

@@ -20,15 +20,17 @@ export async function listJobs(context: JobsContext, query: JobsQuery, language:
   const owner = query.user === undefined ? undefined : withUser(context, query.user, (user) => user);
   if (isRefusal(owner)) return owner;
   const { held, unclaimed, ended, review, state, printer, from = 0, to = Number.MAX_SAFE_INTEGER } = query;
+  const { waitsFor } = query;
+  if (waitsFor && (ended || review || state)) return { jobs: [], total: 0 };
   const whose = owner ? { user: owner.id } : {};
   if (ended || review || state) return listEndedJobs(context, query, { ...whose, review: review ?? false });
   const found = context.accounting
     .query({
       name: "jobs",
-      ...defined({ held, unclaimed }),
+      ...defined({ held, unclaimed, waitsFor }),
       ...whose,
     })
-    .filter((job) => unclaimed || !(isHeld(job) && isUnowned(job)))
+    .filter((job) => unclaimed || waitsFor || !(isHeld(job) && isUnowned(job)))
     .filter(({ createdAt, printer: at }) => createdAt >= from && createdAt < to && (printer ?? at) === at);
   const page = await finishInTurns(paginateRows(found, query, liveColumns(context)));
   if (isRefusal(page)) return page;

@@ -191,7 +191,7 @@ function endedBy(
   return { by: actor.name, ...byNameOf(core, { by: actor.name, at: row.at }) };
 }
 
-function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"> {
+export function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"> {
   const owner =
     job.sender.user === undefined ? undefined : core.accounting.query({ name: "user", id: job.sender.user });
   const { document } = job;

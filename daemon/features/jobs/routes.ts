@@ -7,6 +7,7 @@ import { jobRoutes } from "./routes/jobs.ts";
 import { myCloudRoutes } from "./routes/my-clouds.ts";
 import { myHistoryRoutes } from "./routes/my-history.ts";
 import { myJobRoutes } from "./routes/my-jobs.ts";
+import { reroutingRoutes } from "./routes/rerouting.ts";
 import { restRoutes } from "./routes/rests.ts";
 
 export const routes = {
@@ -18,5 +19,6 @@ export const routes = {
   ...myCloudRoutes,
   ...myHistoryRoutes,
   ...myJobRoutes,
+  ...reroutingRoutes,
   ...restRoutes,
 };

@@ -4,6 +4,7 @@ import { clouds } from "./words/clouds.en.ts";
 import { documents } from "./words/documents.en.ts";
 import { encryption } from "./words/encryption.en.ts";
 import { mailAnswer } from "./words/mail-answer.en.ts";
+import { rerouting } from "./words/rerouting.en.ts";
 import { rests } from "./words/rests.en.ts";
 import { toPrint } from "./words/to-print.en.ts";
 
@@ -13,6 +14,7 @@ export const words = {
   ...documents,
   ...encryption,
   ...mailAnswer,
+  ...rerouting,
   ...rests,
   ...toPrint,
 } as const;

@@ -4,7 +4,17 @@ import { clouds } from "./words/clouds.fr.ts";
 import { documents } from "./words/documents.fr.ts";
 import { encryption } from "./words/encryption.fr.ts";
 import { mailAnswer } from "./words/mail-answer.fr.ts";
+import { rerouting } from "./words/rerouting.fr.ts";
 import { rests } from "./words/rests.fr.ts";
 import { toPrint } from "./words/to-print.fr.ts";
 
-export const words = { ...acts, ...clouds, ...documents, ...encryption, ...mailAnswer, ...rests, ...toPrint };
+export const words = {
+  ...acts,
+  ...clouds,
+  ...documents,
+  ...encryption,
+  ...mailAnswer,
+  ...rerouting,
+  ...rests,
+  ...toPrint,
+};

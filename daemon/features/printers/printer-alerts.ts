@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { type AlertFacts, derivePrinterAlerts, isSameAlert } from "../../domain/alert.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName } from "../../domain/ids.ts";
-import { isHeld } from "../../domain/job.ts";
+import { findAwaitedPrinter } from "../../domain/job-rerouting.ts";
 import { deviceOf, type Printer } from "../../domain/printing.ts";
 import { dayMs } from "../../domain/time-units.ts";
 import type { CurrentAlertView } from "./routes/printers.ts";
@@ -33,19 +33,12 @@ export function listCurrentAlerts({ accounting, printers }: Context, name: Print
     .sort((a, b) => Number(a.cause === "supply") - Number(b.cause === "supply"));
 }
 
-/**
- * Counts the documents that wait for each printer: those that were released to it, and those that are held in
- * a queue with no other printer.
- */
+/** Counts the documents that wait for each printer. */
 export function countWaitingJobs({ accounting }: Core): ReadonlyMap<PrinterName, number> {
-  const onlyPrinters = new Map(
-    accounting
-      .query({ name: "queues" })
-      .map(({ name, printers }) => [name, printers.length === 1 ? printers[0] : undefined]),
-  );
+  const queues = new Map(accounting.query({ name: "queues" }).map((queue) => [queue.name, queue]));
   const counts = new Map<PrinterName, number>();
   for (const job of accounting.query({ name: "jobs" })) {
-    const printer = isHeld(job) ? onlyPrinters.get(job.queue) : job.printer;
+    const printer = findAwaitedPrinter(job, queues.get(job.queue));
     if (printer !== undefined) counts.set(printer, (counts.get(printer) ?? 0) + 1);
   }
   return counts;
@@ -84,7 +77,7 @@ export async function readPrinterHistory(context: Context, printer: Printer, lim
     })),
     total: year.count,
     recentJams: jams.count,
-    waiting: countWaitingJobs(context).get(printer.name) ?? 0,
+    waiting: context.accounting.query({ name: "jobs", waitsFor: printer.name }).length,
     ...defined({ counter: context.printers.counted(deviceOf(printer))?.last }),
   };
 }

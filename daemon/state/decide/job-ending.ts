@@ -192,12 +192,14 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     // otherwise not know where the job was printed.
     const queue = view.get(keys.queue(job.queue));
     const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
+    // The same holds if an operator released a job that was first sent to another printer.
+    const wasSentAgain = by.kind === "operator" && job.attempt > 1 && job.order === undefined;
     // Always report lost options for an automatic release, since the user saw no warning beforehand.
     const loss = by.kind === "box" && lost ? { lost: lost.join(" ") } : undefined;
     const paidBy = toPaidByFacts(view, attribution?.purse, printed.counted?.offered);
     const late = isLatePages(id) ? { late: 1 } : undefined;
     const facts = loss || paidBy || late ? { facts: { ...loss, ...paidBy, ...late } } : {};
-    const notify = wasChosen || loss || late ? notifyUserAlways : notifyUser;
+    const notify = wasChosen || wasSentAgain || loss || late ? notifyUserAlways : notifyUser;
     // A print that cost no money has no refund, but its owner must still learn that it stopped.
     const refunded = printed.refunded ?? (paidBy && impressions < expected ? money(0) : undefined);
     if (refunded === undefined)

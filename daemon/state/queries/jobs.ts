@@ -6,6 +6,7 @@ import type { Ticket } from "../../domain/document.ts";
 import type { JobId, PrinterName, QueueName, ReservationId, UserId } from "../../domain/ids.ts";
 import { isHeld, type Job, mayRetryInspection } from "../../domain/job.ts";
 import type { JobField } from "../../domain/job-field.ts";
+import { findAwaitedPrinter } from "../../domain/job-rerouting.ts";
 import type { Overrun } from "../../domain/overrun.ts";
 import type { Quote } from "../../domain/price.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
@@ -44,6 +45,8 @@ export interface JobQueries {
       job: JobId;
       printer?: PrinterName;
       ticket?: Ticket;
+      /** Prices the job as if it had been moved to this queue. */
+      queue?: QueueName;
     };
     answer: Quote | Refusal;
   };
@@ -65,6 +68,7 @@ export interface JobFilter {
   readonly user?: UserId;
   readonly queue?: QueueName;
   readonly held?: boolean;
+  readonly waitsFor?: PrinterName;
   /** Jobs without an owner. */
   readonly unclaimed?: boolean;
   /**
@@ -141,7 +145,13 @@ function listJobs(state: StateReader, filter: JobFilter): Job[] {
     if (filter.open && !job.unsent && !job.holdUntil && !job.approvals && !mayRetryInspection(job)) continue;
     found.push(job);
   }
-  return found.sort((a, b) => (a.id < b.id ? -1 : 1));
+  const { waitsFor } = filter;
+  return (waitsFor ? keepWaitingFor(state, found, waitsFor) : found).sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+function keepWaitingFor(state: StateReader, jobs: readonly Job[], printer: PrinterName): Job[] {
+  const queues = new Map([...state.scan("/q/queue/")].map((queue) => [queue.name, queue]));
+  return jobs.filter((job) => findAwaitedPrinter(job, queues.get(job.queue)) === printer);
 }
 
 /**
@@ -149,8 +159,9 @@ function listJobs(state: StateReader, filter: JobFilter): Job[] {
  * it.
  */
 function quoteJob(state: StateReader, query: Query<"quote">): Quote | Refusal {
-  const job = state.jobs.job(query.job);
-  if (!job) return { refused: "job-not-found" };
+  const stored = state.jobs.job(query.job);
+  if (!stored) return { refused: "job-not-found" };
+  const job = query.queue ? { ...stored, queue: query.queue } : stored;
   const ticket = query.ticket ?? job.ticket;
   const printers =
     query.printer === undefined ? (state.get(keys.queue(job.queue))?.printers ?? []) : [query.printer];

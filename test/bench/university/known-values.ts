@@ -25,6 +25,7 @@ const valuesByField: Readonly<Record<string, unknown>> = {
   about: busiest,
   printer: printerOf(0),
   printers: [printerOf(0)],
+  waitsFor: printerOf(0),
   terminal: terminalOf(0),
   till: tillOf(0),
   queue,

@@ -301,6 +301,8 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/jobs/{job}/keep": "mlotsJ",
   "POST /api/v1/jobs/{job}/stop": "mlotsJ",
   "POST /api/v1/jobs/{job}/rest": "mlotsJ",
+  "GET /api/v1/printers/{printer}/rerouting": "mlots",
+  "POST /api/v1/printers/{printer}/rerouting": "mlotsJ!",
   "POST /api/v1/jobs/{job}/assignment": "mlotsJ",
   "PUT /api/v1/jobs/{job}/refund": "mloctsM",
   "PUT /api/v1/jobs/{job}/payer": "mloctsM",

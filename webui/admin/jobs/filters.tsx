@@ -64,9 +64,15 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
 }
 
 /** Fields for the three filters: state, day and printer. */
-export function Filters<S extends State>({ filters }: { readonly filters: FilterChoices<S> }) {
+export function Filters<S extends State>({
+  filters,
+  isOnePrinter = false,
+}: {
+  readonly filters: FilterChoices<S>;
+  readonly isOnePrinter?: boolean;
+}) {
   const { say, printerName } = useWords();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const { data: printers = [] } = useQuery({ ...printersQuery, enabled: !isOnePrinter });
   const { states, state, printer, day, set } = filters;
   const isKnown = printer === undefined || printers.some(({ name }) => name === printer);
   return (
@@ -88,24 +94,26 @@ export function Filters<S extends State>({ filters }: { readonly filters: Filter
         value={day ?? ""}
         onChange={(event) => set("day", event.currentTarget.value || undefined)}
       />
-      <Select
-        w={200}
-        aria-label={say("timeline.printer")}
-        placeholder={say("timeline.printer.all")}
-        clearable
-        clearButtonProps={{ "aria-label": say("timeline.printer.all") }}
-        searchable
-        limit={50}
-        value={printer ?? null}
-        onChange={(value) => set("printer", value ?? undefined)}
-        data={[
-          ...printers.map(({ name }) => name),
-          ...(isKnown || printer === undefined ? [] : [printer]),
-        ].map((name) => ({
-          value: name,
-          label: printerName(name),
-        }))}
-      />
+      {!isOnePrinter && (
+        <Select
+          w={200}
+          aria-label={say("timeline.printer")}
+          placeholder={say("timeline.printer.all")}
+          clearable
+          clearButtonProps={{ "aria-label": say("timeline.printer.all") }}
+          searchable
+          limit={50}
+          value={printer ?? null}
+          onChange={(value) => set("printer", value ?? undefined)}
+          data={[
+            ...printers.map(({ name }) => name),
+            ...(isKnown || printer === undefined ? [] : [printer]),
+          ].map((name) => ({
+            value: name,
+            label: printerName(name),
+          }))}
+        />
+      )}
     </Group>
   );
 }

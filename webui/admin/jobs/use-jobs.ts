@@ -11,6 +11,7 @@ import type { ReportFilterQuery } from "./report-filters.tsx";
 const maxJobs = 1000;
 const debounceMs = 150;
 const listQueries = {
+  live: {},
   waiting: { held: true },
   printing: { held: false },
   unclaimed: { unclaimed: true },
@@ -21,7 +22,7 @@ const listQueries = {
 /** Queries one list of jobs. `filters` narrows the job history. */
 export function useJobs(
   list: keyof typeof listQueries,
-  filters: FilterChoices<JobEnd>["query"] & ReportFilterQuery = {},
+  filters: FilterChoices<JobEnd>["query"] & ReportFilterQuery & { readonly waitsFor?: string } = {},
 ) {
   const { filter } = useTableView();
   const [typed] = useDebouncedValue(filter.trim().slice(0, 64), debounceMs);

@@ -3,6 +3,7 @@ import { Anchor } from "@mantine/core";
 import type { ReadingView, TonerView } from "../../../daemon/features/meters/routes.ts";
 import { supplyName } from "../../../daemon/words/supplies.ts";
 import { useWords } from "../../shared/words.tsx";
+import { mailUrl } from "../parts/urls.ts";
 
 interface Props {
   readonly toners: readonly TonerView[];
@@ -18,11 +19,7 @@ export function TonerOrder({ toners, reading: { printer, model, serial } }: Prop
     .filter(Boolean)
     .join("\r\n");
   return (
-    <Anchor
-      href={`mailto:?subject=${encodeURIComponent(subject)}&body=${encodeURIComponent(body)}`}
-      fz={13}
-      fw={500}
-    >
+    <Anchor href={mailUrl(subject, body)} fz={13} fw={500}>
       {say("toner.order")}
     </Anchor>
   );

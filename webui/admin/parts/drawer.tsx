@@ -19,16 +19,16 @@ export interface AsideControls {
 
 /**
  * Reads from the URL which item is open in the drawer, or whether a new one is being added. Also returns
- * functions that change this.
+ * functions that change this. `keepsTab` is for a list in a tab of a record's page.
  */
-export function useAside(): AsideControls {
+export function useAside({ keepsTab = false } = {}): AsideControls {
   const [search, setSearch] = useSearchParams();
   const buildParams = (open: string | undefined, adding: boolean): URLSearchParams => {
     const params = new URLSearchParams(search);
     params.delete("open");
     params.delete("add");
     params.delete("field");
-    params.delete("tab");
+    if (!keepsTab) params.delete("tab");
     if (open !== undefined) params.set("open", open);
     if (adding) params.set("add", "1");
     return params;

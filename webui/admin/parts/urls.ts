@@ -15,6 +15,12 @@ export const queueUrl = (name: string): string => `/admin/queues?open=${encodeUR
 export const terminalUrl = (name: string): string => `/admin/terminals?open=${encodeURIComponent(name)}`;
 /** Returns the URL that opens a copier's drawer over the copier list. */
 export const copierAt = (name: string): string => `/admin/copiers?open=${encodeURIComponent(name)}`;
+/** Returns the URL that opens a prepared message in the reader's mail program (RFC 6068). */
+export const mailUrl = (subject: string, body: string): string =>
+  `mailto:?${new URLSearchParams({ subject, body: body.replaceAll(/\r?\n/g, "\r\n") })}`.replaceAll(
+    "+",
+    "%20",
+  );
 export const leaseUrl = (device: string): string => `/admin/leases/${device}`;
 export const settingGroupUrl = (group: SettingGroupName): string => `/admin/settings/advanced?group=${group}`;
 /** Returns the URL that opens a setting for editing, with the focus in its field. */

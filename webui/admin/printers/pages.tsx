@@ -1,11 +1,10 @@
 // Console pages for printers, queues and prices.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
+import type { ConsolePage } from "../parts/console-page.ts";
 import { printerUrl, queueUrl } from "../parts/urls.ts";
 
 const PricesPage = lazySection(() => import("./prices.tsx").then((file) => file.PricesPage));
 const PrintersPage = lazySection(() => import("./printers.tsx").then((file) => file.PrintersPage));
-const PrinterPage = lazySection(() => import("./printer-page.tsx").then((file) => file.PrinterPage));
 const QueuesPage = lazySection(() => import("./queues.tsx").then((file) => file.QueuesPage));
 
 export const printerPages: readonly ConsolePage[] = [
@@ -33,10 +32,6 @@ export const printerPages: readonly ConsolePage[] = [
     ],
     Page: PrintersPage,
   },
-];
-
-export const printerRecords: readonly RecordPage[] = [
-  { at: "/admin/printers/:name", permissions: ["printers.see"], help: "printers", Page: PrinterPage },
 ];
 
 export const queuePages: readonly ConsolePage[] = [

@@ -40,21 +40,38 @@ export function usePrinterActions(printer: PrinterView) {
   const needsCalibration =
     mayCalibrate &&
     (printer.evidence ? printer.singleCopies : !printer.countsNothing && !uri.startsWith("folder:"));
+  // At a jam the head needs its room for the repair and the waiting documents.
+  const isStopped = printer.state === "stopped";
+  const showsCalibration = needsCalibration && !isStopped;
   const buttons = (
     <>
-      {needsCalibration && (
+      {showsCalibration && (
         <Button variant="default" loading={calibrate.isPending} onClick={() => press(calibrate)}>
           {say("admin.printer.calibrate")}
         </Button>
       )}
-      <Button variant="default" loading={refresh.isPending} onClick={() => press(refresh)}>
-        {say("admin.printer.again")}
-      </Button>
-      <Button variant="default" loading={testPage.isPending} onClick={() => press(testPage)}>
-        {say("test-page")}
-      </Button>
+      {!isStopped && (
+        <Button variant="default" loading={refresh.isPending} onClick={() => press(refresh)}>
+          {say("admin.printer.again")}
+        </Button>
+      )}
+      {!isStopped && (
+        <Button variant="default" loading={testPage.isPending} onClick={() => press(testPage)}>
+          {say("test-page")}
+        </Button>
+      )}
       <MoreMenu>
-        {mayCalibrate && !needsCalibration && (
+        {isStopped && (
+          <Menu.Item disabled={refresh.isPending} onClick={() => press(refresh)}>
+            {say("admin.printer.again")}
+          </Menu.Item>
+        )}
+        {isStopped && (
+          <Menu.Item disabled={testPage.isPending} onClick={() => press(testPage)}>
+            {say("test-page")}
+          </Menu.Item>
+        )}
+        {mayCalibrate && !showsCalibration && (
           <Menu.Item disabled={calibrate.isPending} onClick={() => press(calibrate)}>
             {say("admin.printer.calibrate")}
           </Menu.Item>

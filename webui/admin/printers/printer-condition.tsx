@@ -6,7 +6,6 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { PrinterView, RecordedAlertView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
-import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { LeaseCard } from "../leases/lease-card.tsx";
@@ -21,15 +20,13 @@ import { PrinterCounters } from "./printer-counters.tsx";
 import { PrinterDrawing } from "./printer-drawing.tsx";
 import classes from "./printer-page.module.css";
 import { describeAlert, describeStopReasons, toneOfAlert } from "./printer-state.tsx";
+import { printerHistoryQuery } from "./queries.ts";
 import { PaperLevels, Supplies } from "./supplies.tsx";
 
 export function PrinterCondition({ printer }: { readonly printer: PrinterView }) {
   const words = useWords();
   const { say, count } = words;
-  const { data: history, error } = useQuery({
-    queryKey: ["printers", printer.name, "history"],
-    queryFn: () => callApi("GET /api/v1/printers/{printer}/history", { params: { printer: printer.name } }),
-  });
+  const { data: history, error } = useQuery(printerHistoryQuery(printer.name));
   const { data: toners = [] } = useQuery(tonerQuery(printer.name));
   const reading = useQuery(readingsQuery({ printer: printer.name, limit: 1 })).data?.readings[0];
   const { counter, waiting = 0, recentJams = 0 } = history ?? {};

@@ -1,4 +1,4 @@
-// Queries about queues and prices.
+// Queries about queues, prices and a printer's history.
 import { queryOptions } from "@tanstack/react-query";
 import { callApi } from "../../shared/api.ts";
 
@@ -7,6 +7,11 @@ export const queuesQuery = queryOptions({
   queryFn: () => callApi("GET /api/v1/queues"),
   select: ({ queues }) => queues,
 });
+export const printerHistoryQuery = (printer: string) =>
+  queryOptions({
+    queryKey: ["printers", printer, "history"],
+    queryFn: () => callApi("GET /api/v1/printers/{printer}/history", { params: { printer } }),
+  });
 export const pricesQuery = queryOptions({
   queryKey: ["prices"],
   queryFn: () => callApi("GET /api/v1/prices"),

@@ -18,14 +18,18 @@ interface Props {
   readonly terminal?: TerminalView;
   /** A plugged-in device to assign to the terminal on saving. */
   readonly device?: PluggedInView;
+  /** The printer that a new terminal begins with. */
+  readonly printer?: string;
   readonly done: (name: string) => void;
   /** Reloads the form with the data now stored on the box. */
   readonly anew?: () => void;
 }
 
-export function TerminalForm({ terminal, device, done, anew }: Props) {
+export function TerminalForm({ terminal, device, printer, done, anew }: Props) {
   const { say, printerName } = useWords();
-  const form = useForm({ initialValues: { name: terminal?.name ?? "", printers: terminal?.printers ?? [] } });
+  const form = useForm({
+    initialValues: { name: terminal?.name ?? "", printers: terminal?.printers ?? (printer ? [printer] : []) },
+  });
   const { name, printers } = form.values;
   const [version] = useState(terminal?.version ?? 0);
   const { mutate, error, isPending } = useAction(

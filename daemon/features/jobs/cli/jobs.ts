@@ -22,11 +22,13 @@ import {
   rethrowAsUnknownOutcome,
   withReleaseOptions,
 } from "./release.ts";
+import { withRerouteCommand } from "./rerouting.ts";
 import { withContinueCommand } from "./rests.ts";
 
 export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("job", say(language, "cli.help.job"), (job) =>
-    withRechargeCommand(withContinueCommand(job, run, language), run, language)
+    [withContinueCommand, withRerouteCommand, withRechargeCommand]
+      .reduce<Cli>((cli, add) => add(cli, run, language), job)
       .command(
         "list",
         say(language, "cli.help.job.list"),

@@ -206,6 +206,8 @@ export const jobRoutes = defineRoutes({
       review: queryBoolean.exactOptional(),
       user: typedLogin.exactOptional(),
       printer: printerName.exactOptional(),
+      /** Only live jobs that wait for this printer, released or held. */
+      waitsFor: printerName.exactOptional(),
       /** Only jobs that ended in this state. */
       state: z.enum(jobEnds).exactOptional(),
       /** Only ended jobs that printed at least one page or, if `false`, none. */

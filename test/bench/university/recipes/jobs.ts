@@ -66,6 +66,17 @@ const stuckJob: Recipe = async (campus) => {
 
 const stuckJobToFinish: Recipe = async (campus, trial) => ({ ...(await stuckJob(campus, trial)), body: {} });
 
+const reroutingPlan: Recipe = async (campus, trial) => ({
+  ...(await stuckJob(campus, trial)),
+  params: { printer },
+  ...("to" in trial.choice ? { query: { to: printerOf(1) } } : {}),
+});
+
+const rerouting: Recipe = async (campus, trial) => {
+  const stuck = await stuckJob(campus, trial);
+  return { ...stuck, params: { printer }, body: { to: printerOf(1), jobs: [stuck.params?.["job"]] } };
+};
+
 /** Replaces the last rule by one that sends jobs of two copies to the administrator for approval. */
 const addApprovalRule = ({ owner, size }: Campus) => {
   const rule = {
@@ -155,6 +166,8 @@ export const jobRecipes: Recipes = {
   "POST /me/jobs/{job}/stop": stuckJob,
   "POST /jobs/{job}/rest": stuckJobToFinish,
   "POST /me/jobs/{job}/rest": stuckJobToFinish,
+  "GET /printers/{printer}/rerouting": reroutingPlan,
+  "POST /printers/{printer}/rerouting": rerouting,
   "POST /jobs/{job}/queue": async (campus, trial) => ({
     ...(await newJob(campus, trial)),
     body: { queue: `${queue}-${campus.size.printersOfQueue}` },

@@ -1,25 +1,37 @@
-// The page of one printer: its state and history, its settings, and its prices, queues, rights and rules.
+// The page of one printer: its state, jobs, readings, terminal, settings, prices, queues, rights and rules.
 import { Button, Skeleton } from "@mantine/core";
+import { IconTool } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { Link, useParams } from "wouter";
+import { useState } from "react";
+import { useParams } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { callApi } from "../../shared/api.ts";
+import { lazySection } from "../../shared/lazy-section.tsx";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PrinterRules } from "../limits/printer-rules.tsx";
 import { RightsTable } from "../limits/rights.tsx";
 import { PrinterReadings } from "../meters/readings.tsx";
+import { Aside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
-import { usePrinterActions } from "./printer-actions.tsx";
-import { PrinterCondition } from "./printer-condition.tsx";
-import { PrinterCost } from "./printer-cost.tsx";
-import { PrinterGroups } from "./printer-groups.tsx";
-import { PrinterQueues } from "./printer-queues.tsx";
-import { PrinterSettings } from "./printer-settings.tsx";
-import { describePrinter, formatSince } from "./printer-state.tsx";
+import { usePrinterActions } from "../printers/printer-actions.tsx";
+import { PrinterCondition } from "../printers/printer-condition.tsx";
+import { PrinterCost } from "../printers/printer-cost.tsx";
+import { PrinterGroups } from "../printers/printer-groups.tsx";
+import { PrinterQueues } from "../printers/printer-queues.tsx";
+import { PrinterSettings } from "../printers/printer-settings.tsx";
+import { describePrinter, formatSince } from "../printers/printer-state.tsx";
+import { printerHistoryQuery } from "../printers/queries.ts";
+import { RepairRequest } from "./repair-request.tsx";
+import { Rerouting } from "./rerouting.tsx";
+
+const PrinterJobs = lazySection(() => import("./printer-jobs.tsx").then((file) => file.PrinterJobs));
+const PrinterTerminals = lazySection(() =>
+  import("./printer-terminals.tsx").then((file) => file.PrinterTerminals),
+);
 
 export function PrinterPage() {
   const { name = "" } = useParams<{ name: string }>();
@@ -43,6 +55,9 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
   const { buttons, outcome } = usePrinterActions(printer);
   const { name, title = name, makeModel, comment, alerts: [alert] = [] } = printer;
   const { tone, label } = describePrinter(words, printer);
+  const waiting = useQuery(printerHistoryQuery(name)).data?.waiting ?? 0;
+  const isStopped = alert !== undefined && alert.cause !== "supply";
+  const [isRepairOpen, setRepairOpen] = useState(false);
   const mayPrice = may("prices.change");
   const rights = (
     <>
@@ -62,23 +77,41 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
         }
         subtitle={[makeModel, comment].filter(Boolean).join(" · ")}
       >
-        {may("jobs.see") && (
-          <Button
-            component={Link}
-            href={`/admin/jobs/ended?${new URLSearchParams({ printer: name })}`}
-            variant="subtle"
-          >
-            {say("printer.jobs")}
-          </Button>
-        )}
+        <Button
+          variant="default"
+          leftSection={<IconTool size={16} aria-hidden />}
+          onClick={() => setRepairOpen(true)}
+        >
+          {say("repair.ask")}
+        </Button>
+        {may("jobs.change") && <Rerouting printer={name} hasStuckJobs={isStopped && waiting > 0} />}
         {may("printers.change") && buttons}
       </RecordHead>
       {outcome}
+      <Aside title={say("repair.ask")} opened={isRepairOpen} close={() => setRepairOpen(false)}>
+        <RepairRequest printer={printer} />
+      </Aside>
       <RecordTabs
         name={title}
         tabs={[
           { key: "state", label: say("printer.tab.state"), panel: <PrinterCondition printer={printer} /> },
+          may("jobs.see") && {
+            key: "waiting",
+            label: say("printer.tab.waiting"),
+            count: waiting,
+            panel: <PrinterJobs printer={name} which="waiting" />,
+          },
+          may("jobs.see") && {
+            key: "jobs",
+            label: say("printer.tab.ended"),
+            panel: <PrinterJobs printer={name} which="ended" />,
+          },
           { key: "readings", label: say("meter.tab"), panel: <PrinterReadings printer={name} /> },
+          may("queues.change") && {
+            key: "terminal",
+            label: say("printer.tab.terminal"),
+            panel: <PrinterTerminals printer={name} />,
+          },
           {
             key: "settings",
             label: say("printer.tab.settings"),

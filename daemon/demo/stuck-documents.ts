@@ -1,0 +1,20 @@
+// Sends documents to the staff room's jammed printer, so that the viewer can reroute them from its page.
+import type { DemoBox, DemoSession } from "./box.ts";
+import { buildDemoPdf } from "./documents.ts";
+
+const queue = "profs-direct";
+const titles = ["Exercices de géométrie", "Plan de classe", "Sortie au musée"];
+
+export async function sendStuckDocuments(box: DemoBox, teacher: DemoSession): Promise<void> {
+  await box.call(`PUT /queues/${queue}`, {
+    title: "Salle des professeurs, sans carte",
+    mode: "direct",
+    printers: ["profs"],
+  });
+  for (const heading of titles)
+    await box.call(
+      `POST /me/documents?${new URLSearchParams({ queue, title: `${heading}.pdf` })}`,
+      buildDemoPdf([{ heading, lines: [] }]),
+      teacher,
+    );
+}

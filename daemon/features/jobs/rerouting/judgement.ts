@@ -1,0 +1,107 @@
+// Judges whether one job that waits for a stopped printer may be printed at another, without changing anything.
+import type { PrinterName, QueueName, RowId } from "../../../domain/ids.ts";
+import { isHeld, hasStrength, type Job } from "../../../domain/job.ts";
+import { previousPartOf } from "../../../domain/job-parts.ts";
+import { findChangedTerms, findJobObstacle, type ReroutingObstacle } from "../../../domain/job-rerouting.ts";
+import { listPriceOf } from "../../../domain/offered-pages.ts";
+import type { Quote } from "../../../domain/price.ts";
+import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import { listOmittedOptions } from "../../../domain/ticket-adaptation.ts";
+import { mayAutoPrint } from "../../../printing/jobs/auto-print-policy.ts";
+import { chooseQueue } from "../job-changes.ts";
+import { isToBeDeleted } from "../job-stop.ts";
+import type { JobsContext } from "../service.ts";
+
+export interface Route {
+  readonly from: PrinterName;
+  readonly to: PrinterName;
+}
+
+/** The print that the owner asked for, and the most that its unprinted pages may cost. */
+export interface Consent {
+  readonly quote: Quote;
+  readonly maxPrice: number;
+}
+
+export interface Allowed {
+  readonly consent: Consent;
+  /** The queue from which the job prints at the other printer, and its quote there. */
+  readonly queue: QueueName;
+  readonly quote: Quote;
+}
+
+export type Judgement = Allowed | ReroutingObstacle | Refusal;
+
+export const isAllowed = (judgement: Judgement): judgement is Allowed =>
+  typeof judgement !== "string" && !isRefusal(judgement);
+
+/** `known` is the consent of a job that has just been taken back from its printer. */
+export function judgeJob(context: JobsContext, job: Job, route: Route, known?: Consent): Judgement {
+  const { accounting } = context;
+  if (isToBeDeleted(context, job)) return "gone";
+  const own = accounting.query({ name: "queue", queue: job.queue });
+  const consent = findJobObstacle(job, own) ?? known ?? findConsent(context, job, route.from);
+  if (typeof consent === "string" || isRefusal(consent)) return consent;
+  const isInQueue = own?.printers.includes(route.to);
+  // A tracked job would begin to cost money in another queue.
+  if (!own || (!isInQueue && own.mode === "tracked")) return "no-queue";
+  const queue = isInQueue ? job.queue : chooseQueue(context, job, route.to);
+  if (isRefusal(queue)) return "no-queue";
+  const quote = accounting.query({ name: "quote", job: job.id, printer: route.to, queue });
+  if (isRefusal(quote)) return quote;
+  const changed = findChangedTerms(consent.quote, quote);
+  if (changed || losesOptions(context, job, route)) return changed ?? "different";
+  // A job that is still at its printer holds its offered pages, so only list prices can be compared.
+  if (isHeld(job) ? quote.total > consent.maxPrice : listPriceOf(quote) > listPriceOf(consent.quote))
+    return "dearer";
+  const { asks, approvers } = quote.ruled ?? {};
+  const isAnswered = asks === undefined || (job.agreed && asks === consent.quote.ruled?.asks);
+  return isAnswered && (!approvers || job.approvals) ? { consent, queue, quote } : "needs-answer";
+}
+
+function findConsent(
+  context: JobsContext,
+  job: Job,
+  printer: PrinterName,
+): Consent | ReroutingObstacle | Refusal {
+  const { accounting, books, printers } = context;
+  const reservation = job.reservation && accounting.query({ name: "reservation", id: job.reservation });
+  if (reservation) {
+    if (reservation.ticket.confidential) return "confidential";
+    if (printers.condition(printer).state === "unreachable") return "may-print-twice";
+    // Stopping a print that leaves no rest would lose its missing pages.
+    if (!reservation.resumable) return "still-printing";
+    return { quote: reservation.quote, maxPrice: reservation.quote.total };
+  }
+  if (!job.rest && !wouldPrintByItself(context, job)) return "not-asked";
+  const quote = accounting.query({ name: "quote", job: job.id, printer });
+  if (isRefusal(quote)) return quote;
+  if (!job.rest) return { quote, maxPrice: quote.total };
+  const stopped = books.endedJob(previousPartOf(job.id));
+  if (!stopped || stopped.user !== job.sender.user) return "not-asked";
+  if (stopped.purse !== quote.purse) return "different";
+  // A row has a `price` if no account was charged, and so nothing was refunded.
+  return { quote, maxPrice: stopped.price === undefined ? (stopped.refunded ?? 0) : quote.total };
+}
+
+/** Whether a held job would have printed without a card at a working printer, and no person has stopped it. */
+function wouldPrintByItself({ accounting, books, clock, zone }: JobsContext, job: Job): boolean {
+  const lastStop = books.entry(`stop.${job.resolved.at(-1)}` as RowId)?.row;
+  const untried: Job = lastStop?.by.kind === "box" ? { ...job, unsent: true } : job;
+  return hasStrength(job.sender.strength, "bound") && mayAutoPrint({ accounting, clock, zone }, untried);
+}
+
+/** Whether the other printer would leave out something that the first one does, such as colour or staples. */
+function losesOptions({ accounting }: JobsContext, { ticket, document }: Job, { from, to }: Route): boolean {
+  const facts = document?.facts;
+  if (!facts) return false;
+  const omittedAt = (printer: PrinterName) =>
+    listOmittedOptions(
+      ticket,
+      facts,
+      accounting.query({ name: "printer", printer })?.capabilities,
+      document.format,
+    );
+  const before = omittedAt(from);
+  return omittedAt(to).some((option) => !before.includes(option));
+}

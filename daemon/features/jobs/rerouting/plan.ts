@@ -1,0 +1,117 @@
+// Proposes a working printer for the jobs that wait for a stopped one, and says which of them could go there.
+import { defined } from "../../../domain/defined.ts";
+import type { PrinterName } from "../../../domain/ids.ts";
+import type { Job } from "../../../domain/job.ts";
+import { isPrinterStalled } from "../../../domain/pool.ts";
+import type { Printer } from "../../../domain/printing.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { mayChangePrinter } from "../../../domain/role-permissions.ts";
+import { mapInTurns } from "../../../runtime/event-loop.ts";
+import { type Language, say } from "../../../words/index.ts";
+import { refusalSentence } from "../../../words/refusal-sentence.ts";
+import { listCurrentAlerts } from "../../printers/index.ts";
+import { buildCommonJobFields } from "../job-view.ts";
+import { maxReroutedJobs, type ReroutedJobView, type ReroutingPlanView } from "../routes/rerouting.ts";
+import type { JobsContext } from "../service.ts";
+import { isAllowed, type Judgement, judgeJob } from "./judgement.ts";
+
+/** Every job is priced at each printer that is compared. */
+const maxComparedPrinters = 8;
+
+const isStopped = (context: JobsContext, name: PrinterName): boolean =>
+  listCurrentAlerts(context, name).some(({ cause }) => cause !== "supply");
+
+/** Whether a printer works, and the operator may release jobs there. */
+const isTarget = (context: JobsContext, printer: Printer, source: Printer): boolean =>
+  printer.uri !== source.uri &&
+  !printer.uri.startsWith("counted:") &&
+  mayChangePrinter(context.scope?.reach ?? "everywhere", printer) &&
+  !isPrinterStalled(context.printers.condition(printer.name)) &&
+  !isStopped(context, printer.name);
+
+/** Returns the stopped printer. Refuses if it works, or if `to` cannot take its jobs. */
+export function checkRoute(context: JobsContext, from: PrinterName, to?: PrinterName): Printer | Refusal {
+  const find = (name: PrinterName): Printer | Refusal =>
+    context.accounting.query({ name: "printer", printer: name }) ??
+    refuse("no-such-thing", { kind: "printer", name });
+  const source = find(from);
+  const target = to && find(to);
+  if (isRefusal(source)) return source;
+  if (isRefusal(target)) return target;
+  if (!isStopped(context, from)) return refuse("printer-not-stopped");
+  return target && !isTarget(context, target, source) ? refuse("printer-not-available") : source;
+}
+
+export async function planRerouting(
+  context: JobsContext,
+  from: PrinterName,
+  chosen: PrinterName | undefined,
+  language: Language,
+): Promise<ReroutingPlanView | Refusal> {
+  const { accounting } = context;
+  const source = checkRoute(context, from, chosen);
+  if (isRefusal(source)) return source;
+  const waiting = accounting.query({ name: "jobs", waitsFor: from });
+  const targets = accounting
+    .query({ name: "printers" })
+    .filter((printer) => isTarget(context, printer, source))
+    .sort((a, b) => scoreLikeness(b, source) - scoreLikeness(a, source));
+  const nearby = targets.filter(({ site }) => site === targets[0]?.site).slice(0, maxComparedPrinters);
+  const to = chosen ?? (await pickBestTarget(context, waiting.slice(-maxReroutedJobs), from, nearby));
+  const judged = to
+    ? await mapInTurns(waiting, (job) => ({ job, judgement: judgeJob(context, job, { from, to }) }))
+    : [];
+  // Jobs that stay must not keep the others off the page.
+  judged.sort((a, b) => Number(isAllowed(b.judgement)) - Number(isAllowed(a.judgement)));
+  return {
+    ...defined({ to }),
+    targets: targets.map(({ name }) => name),
+    total: waiting.length,
+    jobs: judged
+      .slice(0, maxReroutedJobs)
+      .map(({ job, judgement }) => toReroutedJobView(context, job, judgement, language)),
+  };
+}
+
+/** The site counts most, then a shared group of printers, then the prices, then colour. */
+const scoreLikeness = (printer: Printer, source: Printer): number =>
+  (printer.site === source.site ? 8 : 0) +
+  (printer.groups?.some((group) => source.groups?.includes(group)) ? 4 : 0) +
+  (printer.price === source.price ? 2 : 0) +
+  (printer.capabilities?.color === source.capabilities?.color ? 1 : 0);
+
+/** Picks the printer that takes the most jobs. Among equals, one that is low on no supply comes first. */
+async function pickBestTarget(
+  context: JobsContext,
+  jobs: readonly Job[],
+  from: PrinterName,
+  printers: readonly Printer[],
+): Promise<PrinterName | undefined> {
+  const scores = [];
+  for (const { name: to } of printers) {
+    const judgements = await mapInTurns(jobs, (job) => judgeJob(context, job, { from, to }));
+    const alerts = listCurrentAlerts(context, to).length;
+    scores.push({ to, taken: judgements.filter(isAllowed).length, alerts });
+  }
+  return scores.sort((a, b) => b.taken - a.taken || a.alerts - b.alerts)[0]?.to;
+}
+
+export function toReroutedJobView(
+  context: JobsContext,
+  job: Job,
+  judgement: Judgement,
+  language: Language,
+): ReroutedJobView {
+  const { id, number, title, userName, named } = buildCommonJobFields(context, job);
+  const view = { id, number, title, userName: userName ?? named, createdAt: job.createdAt };
+  if (isAllowed(judgement))
+    return { ...view, price: Math.min(judgement.quote.total, judgement.consent.maxPrice) };
+  const kept =
+    typeof judgement === "string"
+      ? { code: judgement, sentence: say(language, `reroute.kept.${judgement}`) }
+      : {
+          code: judgement.refused,
+          sentence: refusalSentence(language, judgement, context.currency, context.zone),
+        };
+  return { ...view, kept };
+}

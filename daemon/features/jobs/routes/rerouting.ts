@@ -1,0 +1,72 @@
+// API routes that send the jobs of a stopped printer to a working one.
+import { z } from "zod";
+import { defineRoutes } from "../../../http/route.ts";
+import { jobId, moneyOut, printerName, time } from "../../../http/schemas/shapes.ts";
+
+/** Jobs are released one by one to keep their order, while the caller waits. */
+export const maxReroutedJobs = 50;
+
+const params = z.object({ printer: printerName });
+
+const reroutedJob = z.object({
+  id: z.string(),
+  number: z.int(),
+  title: z.string(),
+  userName: z.string(),
+  createdAt: time,
+  /** The most that the job costs at the other printer. */
+  price: moneyOut.exactOptional(),
+  /** Why the job is not sent. */
+  kept: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
+});
+export type ReroutedJobView = z.output<typeof reroutedJob>;
+
+const plan = z.object({
+  /** The printer for which the jobs were judged. Absent if no other printer works. */
+  to: z.string().exactOptional(),
+  targets: z.array(z.string()),
+  /** The first of the `total` jobs that wait, beginning with those that can be sent. */
+  jobs: z.array(reroutedJob),
+  total: z.int(),
+});
+export type ReroutingPlanView = z.output<typeof plan>;
+
+const result = z.object({
+  jobs: z.array(reroutedJob),
+  /** The ids of the request that name no job which waits for this printer. */
+  gone: z.array(z.string()),
+});
+export type ReroutingResultView = z.output<typeof result>;
+
+export const reroutingRoutes = defineRoutes({
+  "GET /api/v1/printers/{printer}/rerouting": {
+    summary: {
+      en: "Which jobs of a stopped printer could be sent to the printer `to`, or else to the most suitable one",
+      fr: "Les impressions d'une imprimante arrêtée qui peuvent être envoyées à l'imprimante `to`, ou à la plus adaptée",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "runs-again",
+    params,
+    query: z.strictObject({ to: printerName.exactOptional() }),
+    answer: plan,
+  },
+  "POST /api/v1/printers/{printer}/rerouting": {
+    summary: {
+      en: "Send jobs that wait for a stopped printer to another one. Each is judged and priced again",
+      fr: "Envoyer à une autre imprimante les impressions d'une imprimante arrêtée. Droits et prix sont revus pour chacune",
+    },
+    subject: "jobs",
+    who: "operator",
+    permission: "jobs.change",
+    freshProof: "never",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ to: printerName, jobs: z.array(jobId).min(1).max(maxReroutedJobs) }),
+    answer: result,
+  },
+});

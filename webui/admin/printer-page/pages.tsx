@@ -1,0 +1,9 @@
+// The page of one printer. It has its own folder because it shows jobs and terminals, which build on printers.
+import { lazySection } from "../../shared/lazy-section.tsx";
+import type { RecordPage } from "../parts/console-page.ts";
+
+const PrinterPage = lazySection(() => import("./printer-page.tsx").then((file) => file.PrinterPage));
+
+export const printerRecords: readonly RecordPage[] = [
+  { at: "/admin/printers/:name", permissions: ["printers.see"], help: "printers", Page: PrinterPage },
+];

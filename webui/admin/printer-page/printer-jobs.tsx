@@ -1,0 +1,59 @@
+// The jobs that wait for a printer, or those that ended there.
+import { Stack } from "@mantine/core";
+import { useMemo } from "react";
+import { DataTable } from "../../shared/table.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Filters, jobEnds, useFilters } from "../jobs/filters.tsx";
+import { buildJobColumns } from "../jobs/job-columns.tsx";
+import { JobAside } from "../jobs/job-drawer.tsx";
+import { useJobs } from "../jobs/use-jobs.ts";
+import { useAside } from "../parts/drawer.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+
+const columnKeys = {
+  waiting: ["title", "number", "user", "state", "pages", "since"],
+  ended: ["title", "number", "user", "state", "pages", "charged", "ended"],
+} as const;
+
+interface Props {
+  readonly printer: string;
+  readonly which: keyof typeof columnKeys;
+}
+
+export function PrinterJobs({ printer, which }: Props) {
+  const words = useWords();
+  const { say } = words;
+  const { open, close, addressOf } = useAside({ keepsTab: true });
+  const filters = useFilters(jobEnds);
+  const isEnded = which === "ended";
+  const { data, error, refetch } = useJobs(
+    isEnded ? "ended" : "live",
+    isEnded ? { ...filters.query, printer } : { waitsFor: printer },
+  );
+  const columns = useMemo(
+    () => buildJobColumns(words, addressOf, columnKeys[which]),
+    [words, addressOf, which],
+  );
+  if (error && !data) return <LoadError error={error} again={() => void refetch()} />;
+  return (
+    <>
+      {isEnded && (
+        <Stack mb="sm">
+          <Filters filters={filters} isOnePrinter />
+        </Stack>
+      )}
+      <DataTable
+        name={say(`printer.tab.${which}`)}
+        columns={columns}
+        rows={data?.jobs.filter(({ deleting }) => !deleting)}
+        total={data?.total}
+        keyOf={({ id }) => id}
+        empty={{
+          title: say(`admin.${which}.none`),
+          hint: say(isEnded ? "admin.ended.none.hint" : "printer.waiting.none.hint"),
+        }}
+      />
+      <JobAside number={open} close={close} />
+    </>
+  );
+}

@@ -1,0 +1,70 @@
+// The terminals at which people release their documents for a printer, with their devices and screens.
+import { Anchor, Button, SimpleGrid, Skeleton, Stack } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
+import { EmptyState } from "../../shared/empty.tsx";
+import { LongSelect } from "../../shared/long-select.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
+import { LoadError } from "../parts/load-error.tsx";
+import { terminalsQuery } from "../parts/queries.ts";
+import { Section } from "../parts/section.tsx";
+import { terminalUrl } from "../parts/urls.ts";
+import { TerminalScreens } from "../terminals/screens.tsx";
+import { TerminalDevices } from "../terminals/terminal-devices.tsx";
+import { TerminalForm } from "../terminals/terminal-form.tsx";
+
+export function PrinterTerminals({ printer }: { readonly printer: string }) {
+  const { say } = useWords();
+  const aside = useAside({ keepsTab: true });
+  const { data, error, refetch } = useQuery(terminalsQuery);
+  if (!data) return error ? <LoadError error={error} again={() => void refetch()} /> : <Skeleton h={240} />;
+  const terminals = data
+    .filter(({ printers }) => printers.includes(printer))
+    .sort((a, b) => a.printers.indexOf(printer) - b.printers.indexOf(printer));
+  const terminal = terminals.find(({ name }) => name === aside.open) ?? terminals[0];
+  if (!terminal)
+    return (
+      <>
+        <EmptyState title={say("printer.terminal.none")}>
+          <Button variant="default" mt="xs" onClick={aside.add}>
+            {say("admin.terminals.add")}
+          </Button>
+        </EmptyState>
+        <Aside title={say("admin.terminals.add")} opened={aside.adding} close={aside.close}>
+          <TerminalForm printer={printer} done={aside.close} />
+        </Aside>
+      </>
+    );
+  const { name, printers } = terminal;
+  return (
+    <Stack>
+      {terminals.length > 1 && (
+        <Stack maw={320}>
+          <LongSelect
+            label={say("printer.tab.terminal")}
+            data={terminals.map((each) => ({ value: each.name, label: each.name }))}
+            value={name}
+            change={aside.show}
+          />
+        </Stack>
+      )}
+      <Section
+        key={name}
+        isBare
+        title={say("printer.terminal.named", { name })}
+        beside={printers.length > 1 && say("printer.terminal.shared", { n: printers.length - 1 })}
+        aside={
+          <Anchor component={Link} href={terminalUrl(name)} fz={13} fw={500}>
+            {say("printer.terminal.edit")}
+          </Anchor>
+        }
+      >
+        <SimpleGrid cols={{ base: 1, md: 2 }} spacing={48} verticalSpacing={0} mt={-16}>
+          <TerminalDevices terminal={terminal} />
+          <TerminalScreens terminal={name} />
+        </SimpleGrid>
+      </Section>
+    </Stack>
+  );
+}

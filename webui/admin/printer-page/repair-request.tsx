@@ -1,0 +1,92 @@
+// The message that asks for a printer's repair, with what a technician needs already written.
+import { Button, Group, Skeleton, Stack, Text, Textarea } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { formatDay } from "../../../daemon/words/format.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { readingsQuery } from "../meters/queries.ts";
+import { mailUrl } from "../parts/urls.ts";
+import { describeAlert, describeStopReasons } from "../printers/printer-state.tsx";
+import { printerHistoryQuery } from "../printers/queries.ts";
+
+export function RepairRequest({ printer }: { readonly printer: PrinterView }) {
+  const words = useWords();
+  const { say, count } = words;
+  const { name, title = name, site, comment, makeModel } = printer;
+  const readings = useQuery(readingsQuery({ printer: name, limit: 1 }));
+  const history = useQuery(printerHistoryQuery(name));
+  const [typed, setTyped] = useState<string>();
+  if (readings.isPending || history.isPending) return <Skeleton h={320} />;
+  const reading = readings.data?.readings[0];
+  const { counter, recentJams = 0 } = history.data ?? {};
+  const unknown = say("repair.unknown");
+  const line = (label: string, value: string): string => say("repair.line", { label, value });
+  const prepared = [
+    say("repair.opening"),
+    "",
+    line(say("repair.model"), makeModel ?? reading?.model ?? unknown),
+    line(say("meter.serial"), reading?.serial ?? unknown),
+    line(say("repair.place"), [site, title, comment].filter(Boolean).join(", ")),
+    line(say("repair.fault"), describeFaults(words, printer)),
+    ...(recentJams > 0 ? [say("printer.history.jams", { n: recentJams })] : []),
+    "",
+    ...(reading
+      ? listCounters(words, reading)
+      : [
+          line(
+            say(`printer.counter.${counter?.unit ?? "impressions"}`),
+            counter ? count(counter.count) : unknown,
+          ),
+        ]),
+  ].join("\n");
+  const message = typed ?? prepared;
+  return (
+    <Stack>
+      <ProblemNotice error={readings.error ?? history.error} />
+      <Textarea
+        label={say("repair.message")}
+        rows={16}
+        value={message}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+      />
+      <Text fz={13} c="dimmed">
+        {say("repair.hint")}
+      </Text>
+      <Group>
+        <Button component="a" href={mailUrl(say("repair.subject", { printer: title }), message)}>
+          {say("repair.open")}
+        </Button>
+      </Group>
+    </Stack>
+  );
+}
+
+/** Includes the printer's own keywords, which a technician can look up. */
+const describeFaults = (words: Words, { alerts = [] }: PrinterView): string =>
+  alerts
+    .map((alert) => {
+      const details = [
+        describeStopReasons(words, alert),
+        ...alert.reasons,
+        alert.since && words.date(alert.since),
+      ].filter(Boolean);
+      return describeAlert(words, alert) + (details.length > 0 ? ` (${details.join(", ")})` : "");
+    })
+    .join(", ");
+
+function listCounters({ say, count, language }: Words, reading: ReadingView): string[] {
+  const counters = [
+    [say(`printer.counter.${reading.unit ?? "impressions"}`), reading.total],
+    [say("meter.black"), reading.black],
+    [say("meter.color"), reading.color],
+  ] as const;
+  return [
+    say("repair.counters", { day: formatDay(language, Date.parse(reading.day), "UTC") }),
+    ...counters.flatMap(([label, value]) =>
+      value === undefined ? [] : [say("repair.line", { label, value: count(value) })],
+    ),
+  ];
+}
