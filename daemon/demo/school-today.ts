@@ -39,7 +39,7 @@ const steps: Readonly<Record<string, (today: Today) => Promise<unknown>>> = {
   "The approval of a print": requestApproval,
   "The exam paper": async ({ box, signIn }) =>
     upload(box, await signIn("c.martin"), examPaperTitle, 2, false),
-  "The stuck documents": async ({ box, signIn }) => sendStuckDocuments(box, await signIn("o.faure")),
+  "The stuck documents": async ({ box, signIn }) => sendStuckDocuments(box, await signIn("m.aubree")),
   "The guests": ({ box }) =>
     box.call("POST /guests", {
       name: "Jury du baccalauréat",

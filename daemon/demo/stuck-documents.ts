@@ -3,9 +3,9 @@ import type { DemoBox, DemoSession } from "./box.ts";
 import { buildDemoPdf } from "./documents.ts";
 
 const queue = "profs-direct";
-const titles = ["Exercices de géométrie", "Plan de classe", "Sortie au musée"];
+const titles = ["Menus de la cantine", "Planning des salles", "Sortie au musée"];
 
-export async function sendStuckDocuments(box: DemoBox, teacher: DemoSession): Promise<void> {
+export async function sendStuckDocuments(box: DemoBox, sender: DemoSession): Promise<void> {
   await box.call(`PUT /queues/${queue}`, {
     title: "Salle des professeurs, sans carte",
     mode: "direct",
@@ -15,6 +15,6 @@ export async function sendStuckDocuments(box: DemoBox, teacher: DemoSession): Pr
     await box.call(
       `POST /me/documents?${new URLSearchParams({ queue, title: `${heading}.pdf` })}`,
       buildDemoPdf([{ heading, lines: [] }]),
-      teacher,
+      sender,
     );
 }

@@ -81,7 +81,9 @@ export const wholeSchoolMembers: readonly SchoolMember[] = inventMembers();
 
 /** The simulated printers. The school's ninth printer is known only from the log of a print server. */
 export const wholeSchoolPrinters: readonly SchoolPrinter[] = [
-  ...schoolPrinters,
+  ...schoolPrinters.map((printer) =>
+    printer.name === "profs" ? { ...printer, query: `${printer.query}&trays=75,0,50` } : printer,
+  ),
   { name: "repro", title: "Reprographie", query: "?color=no&black=88", price: "noir", forStaff: true },
   { name: "arts", title: "Atelier d’arts", query: "?black=55&cyan=43&magenta=4&yellow=36", price: "default" },
   {

@@ -19,7 +19,10 @@ export async function startTwoPrinters(t: TestContext) {
   const socket: Endpoint = { socketPath: `${box.data}/quoin.sock` };
   const call = (route: string, body?: object) => mustRequest(socket, route, body);
   const waitForHall = (state: string) =>
-    until(`the hall to be ${state}`, async () => (await call("GET printers/hall")).state === state || undefined);
+    until(
+      `the hall to be ${state}`,
+      async () => (await call("GET printers/hall")).state === state || undefined,
+    );
   return {
     box,
     hall,

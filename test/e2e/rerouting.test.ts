@@ -20,7 +20,12 @@ test("a jammed printer's page sends two documents to the library, and names the 
   await mustRequest(amelie, `PATCH me/jobs/${jobs[2]}`, { confidential: true });
   await call("PUT printers/hall", { uri: hall.uri, comment: "B+2 &bcc=x", cleared: true });
   await jam(...jobs);
-  const { page, assertAccessible, picture } = await openConsole(t, box, {}, "/admin/printers/hall?tab=waiting");
+  const { page, assertAccessible, picture } = await openConsole(
+    t,
+    box,
+    {},
+    "/admin/printers/hall?tab=waiting",
+  );
   const tabs = page.getByRole("navigation", { name: "hall" });
   const drawer = page.getByRole("dialog");
   await tabs.getByRole("link", { name: /^En attente ?3$/ }).waitFor();

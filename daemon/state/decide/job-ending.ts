@@ -192,7 +192,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     // otherwise not know where the job was printed.
     const queue = view.get(keys.queue(job.queue));
     const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
-    // The same holds if an operator released a job that was first sent to another printer.
+    // The same holds if an operator released a job again, perhaps at another printer.
     const wasSentAgain = by.kind === "operator" && job.attempt > 1 && job.order === undefined;
     // Always report lost options for an automatic release, since the user saw no warning beforehand.
     const loss = by.kind === "box" && lost ? { lost: lost.join(" ") } : undefined;

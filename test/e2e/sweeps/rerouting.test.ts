@@ -69,7 +69,9 @@ test("nothing is sent if the printer ignores the cancellation", { timeout }, asy
   assert.deepEqual(library.jobs, []);
 });
 
-test("quoin job reroute sends what a direct queue could not print, and no unproven job", { timeout }, async (t) => {
+test("quoin job reroute sends what a direct queue could not print, and no unproven job", {
+  timeout,
+}, async (t) => {
   const { box, hall, library, call, signIn, waitForHall } = await startTwoPrinters(t);
   await call("PUT queues/school", { mode: "direct", printers: ["hall"] });
   await call("PUT queues/reading", { mode: "direct", printers: ["library"] });
@@ -100,7 +102,11 @@ test("a site's operator sends only its people's jobs, to its printers", { timeou
   const job = await sendThesis(box, 4);
   await jam(job);
   const send = () => mustRequest(otto, "POST printers/hall/rerouting", { to: "library", jobs: [job] });
-  assert.deepEqual(await mustRequest(otto, "GET printers/hall/rerouting"), { targets: [], jobs: [], total: 0 });
+  assert.deepEqual(await mustRequest(otto, "GET printers/hall/rerouting"), {
+    targets: [],
+    jobs: [],
+    total: 0,
+  });
   await assert.rejects(send(), /printer-not-available/);
   await call("PUT printers/library", { uri: library.uri, site: "north" });
   assert.deepEqual(await send(), { jobs: [], gone: [job] });

@@ -8,7 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { leaseUrl } from "../parts/urls.ts";
-import { LeaseFigures } from "./lease-figures.tsx";
+import { IncludedPages } from "./lease-figures.tsx";
 import { leasesQuery } from "./queries.ts";
 
 export function LeaseCard({ printer }: { readonly printer: string }) {
@@ -29,7 +29,7 @@ export function LeaseCard({ printer }: { readonly printer: string }) {
         </Anchor>
       }
     >
-      {lease ? <LeaseFigures lease={lease} /> : <Text c="dimmed">{say("lease.none.hint")}</Text>}
+      {lease ? <IncludedPages lease={lease} /> : <Text c="dimmed">{say("lease.none.hint")}</Text>}
     </Section>
   );
 }

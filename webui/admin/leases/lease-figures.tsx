@@ -35,7 +35,7 @@ export const LeaseFigures = ({ lease }: Props) => (
   </>
 );
 
-function IncludedPages({ lease: { use, kinds, terms } }: Props) {
+export function IncludedPages({ lease: { use, kinds, terms } }: Props) {
   const { say, count, language, currency } = useWords();
   if (!use) return null;
   const { used, forecast } = use;

@@ -17,6 +17,7 @@ import { LoadError } from "../parts/load-error.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
+import { unitQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { usePrinterActions } from "../printers/printer-actions.tsx";
 import { PrinterCondition } from "../printers/printer-condition.tsx";
 import { PrinterCost } from "../printers/printer-cost.tsx";
@@ -53,11 +54,17 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
   const { say } = words;
   const may = usePermissions();
   const { buttons, outcome } = usePrinterActions(printer);
-  const { name, title = name, makeModel, comment, alerts: [alert] = [] } = printer;
+  const { name, title = name, makeModel, comment, site, color, alerts: [alert] = [] } = printer;
   const { tone, label } = describePrinter(words, printer);
   const waiting = useQuery(printerHistoryQuery(name)).data?.waiting ?? 0;
   const isStopped = alert !== undefined && alert.cause !== "supply";
   const [isRepairOpen, setRepairOpen] = useState(false);
+  const { data: unit } = useQuery({
+    ...unitQuery("site", site ?? ""),
+    enabled: site !== undefined && may("people.see"),
+  });
+  const siteCrumbs = unit ? [{ at: unitUrl("site", unit.name), label: unitTitle(unit) }] : [];
+  const kind = color !== undefined && say(color ? "printer.kind.color" : "printer.kind.black");
   const mayPrice = may("prices.change");
   const rights = (
     <>
@@ -68,14 +75,14 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
   return (
     <>
       <RecordHead
-        crumbs={[{ at: "/admin/printers", label: say("admin.page.printers") }]}
+        crumbs={[{ at: "/admin/printers", label: say("admin.page.printers") }, ...siteCrumbs]}
         title={title}
         state={
           <StatusBadge tone={tone} isPill>
             {`${label} ${alert ? formatSince(words, alert) : ""}`.trim()}
           </StatusBadge>
         }
-        subtitle={[makeModel, comment].filter(Boolean).join(" · ")}
+        subtitle={[kind, makeModel, !unit && site, comment].filter(Boolean).join(" · ")}
       >
         <Button
           variant="default"
@@ -89,7 +96,7 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
       </RecordHead>
       {outcome}
       <Aside title={say("repair.ask")} opened={isRepairOpen} close={() => setRepairOpen(false)}>
-        <RepairRequest printer={printer} />
+        <RepairRequest printer={printer} site={unit ? unitTitle(unit) : site} />
       </Aside>
       <RecordTabs
         name={title}

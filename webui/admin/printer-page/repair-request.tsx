@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
+import { establishmentQuery } from "../../shared/establishment-mark.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { readingsQuery } from "../meters/queries.ts";
@@ -12,12 +13,19 @@ import { mailUrl } from "../parts/urls.ts";
 import { describeAlert, describeStopReasons } from "../printers/printer-state.tsx";
 import { printerHistoryQuery } from "../printers/queries.ts";
 
-export function RepairRequest({ printer }: { readonly printer: PrinterView }) {
+export function RepairRequest({
+  printer,
+  site,
+}: {
+  readonly printer: PrinterView;
+  readonly site: string | undefined;
+}) {
   const words = useWords();
   const { say, count } = words;
-  const { name, title = name, site, comment, makeModel } = printer;
+  const { name, title = name, comment, makeModel } = printer;
   const readings = useQuery(readingsQuery({ printer: name, limit: 1 }));
   const history = useQuery(printerHistoryQuery(name));
+  const establishment = useQuery(establishmentQuery).data?.name;
   const [typed, setTyped] = useState<string>();
   if (readings.isPending || history.isPending) return <Skeleton h={320} />;
   const reading = readings.data?.readings[0];
@@ -29,7 +37,7 @@ export function RepairRequest({ printer }: { readonly printer: PrinterView }) {
     "",
     line(say("repair.model"), makeModel ?? reading?.model ?? unknown),
     line(say("meter.serial"), reading?.serial ?? unknown),
-    line(say("repair.place"), [site, title, comment].filter(Boolean).join(", ")),
+    line(say("repair.place"), [establishment, site, title, comment].filter(Boolean).join(", ")),
     line(say("repair.fault"), describeFaults(words, printer)),
     ...(recentJams > 0 ? [say("printer.history.jams", { n: recentJams })] : []),
     "",
@@ -71,7 +79,7 @@ const describeFaults = (words: Words, { alerts = [] }: PrinterView): string =>
       const details = [
         describeStopReasons(words, alert),
         ...alert.reasons,
-        alert.since && words.date(alert.since),
+        alert.since && words.when(alert.since),
       ].filter(Boolean);
       return describeAlert(words, alert) + (details.length > 0 ? ` (${details.join(", ")})` : "");
     })

@@ -1,9 +1,8 @@
 // The first tab of a printer's page: a drawing with advice on any fault, the supplies, the counter and the
 // history.
-import { Anchor, Skeleton, Text } from "@mantine/core";
+import { Skeleton, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { PrinterView, RecordedAlertView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -11,21 +10,18 @@ import { useWords } from "../../shared/words.tsx";
 import { LeaseCard } from "../leases/lease-card.tsx";
 import { readingsQuery, tonerQuery } from "../meters/queries.ts";
 import { TonerOrder } from "../meters/toner-order.tsx";
-import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
-import { printerUrl } from "../parts/urls.ts";
 import { JamDays } from "./jam-days.tsx";
 import { PrinterCounters } from "./printer-counters.tsx";
-import { PrinterDrawing } from "./printer-drawing.tsx";
 import classes from "./printer-page.module.css";
+import { PrinterRemedies } from "./printer-remedies.tsx";
 import { describeAlert, describeStopReasons, toneOfAlert } from "./printer-state.tsx";
 import { printerHistoryQuery } from "./queries.ts";
 import { PaperLevels, Supplies } from "./supplies.tsx";
 
 export function PrinterCondition({ printer }: { readonly printer: PrinterView }) {
-  const words = useWords();
-  const { say, count } = words;
+  const { say, count } = useWords();
   const { data: history, error } = useQuery(printerHistoryQuery(printer.name));
   const { data: toners = [] } = useQuery(tonerQuery(printer.name));
   const reading = useQuery(readingsQuery({ printer: printer.name, limit: 1 })).data?.readings[0];
@@ -33,36 +29,7 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
   const jams = recentJams > 0 && say("printer.history.jams", { n: recentJams });
   return (
     <div className={classes.columns}>
-      <div className={classes.stage}>
-        <PrinterDrawing printer={printer} size={300} />
-        {printer.alerts?.map((alert) => (
-          <div key={`${alert.cause} ${alert.supply}`} className={classes.remedy}>
-            <Text fz={14} fw={600}>
-              {say(`printer.remedy.${alert.cause}`)}
-            </Text>
-            <Text fz={13} c="dimmed">
-              {[
-                describeStopReasons(words, alert),
-                alert.cause !== "supply" && waiting > 0 && say("printer.waiting", { n: waiting }),
-              ]
-                .filter(Boolean)
-                .join(" · ")}
-            </Text>
-            {alert.cause === "offline" && (
-              <Allowed to="printers.change">
-                <Anchor
-                  component={Link}
-                  href={`${printerUrl(printer.name)}?tab=settings&edit=uri`}
-                  fz={13}
-                  fw={500}
-                >
-                  {say("printer.change-address")}
-                </Anchor>
-              </Allowed>
-            )}
-          </div>
-        ))}
-      </div>
+      <PrinterRemedies printer={printer} waiting={waiting} />
       <div className={classes.sections}>
         <div className={classes.levels}>
           <Supplies

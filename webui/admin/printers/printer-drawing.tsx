@@ -1,6 +1,6 @@
 // Generic drawing of a printer. It colours only what the printer reports: a jammed sheet, an open door, an empty
 // tray and its toners.
-import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import type { CurrentAlertView, PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import classes from "./printer-drawing.module.css";
 import { listToners, tonerColorOf } from "./printer-state.tsx";
 
@@ -52,11 +52,49 @@ const depth = 16;
 const trayHeight = 6.5;
 const maxTrays = 4;
 
-export function PrinterDrawing({ printer, size }: { readonly printer: PrinterView; readonly size: number }) {
+export const isTrayEmpty = ({ state, level }: NonNullable<PrinterView["paperLevels"]>[number]): boolean =>
+  state === "empty" || level === 0;
+
+export interface DrawingMark {
+  readonly cause: CurrentAlertView["cause"];
+  readonly letter: string;
+  readonly isUrgent: boolean;
+}
+
+interface MarksProps {
+  readonly marks: readonly DrawingMark[];
+  /** Where the letter of each cause stands, and the path of its line from there. */
+  readonly places: Partial<Record<DrawingMark["cause"], readonly [at: Corner, line: string] | false>>;
+}
+
+const Marks = ({ marks, places }: MarksProps) =>
+  marks.map(({ cause, letter, isUrgent }) => {
+    const place = places[cause];
+    if (!place) return null;
+    return (
+      <g
+        key={letter}
+        className={classes.mark}
+        data-urgent={isUrgent}
+        transform={`translate(${project(place[0])})`}
+      >
+        <path d={`M0 0${place[1]}`} fill="none" />
+        <circle r={2.5} />
+        <text transform="scale(0.22)">{letter}</text>
+      </g>
+    );
+  });
+
+interface Props {
+  readonly printer: PrinterView;
+  readonly size: number;
+  readonly marks?: readonly DrawingMark[];
+}
+
+export function PrinterDrawing({ printer, size, marks = [] }: Props) {
   const { paperLevels = [], alerts = [] } = printer;
   const reported = paperLevels.filter(({ state }) => state !== "other").slice(0, maxTrays);
-  const emptyTrays =
-    reported.length === 0 ? [false] : reported.map(({ state, level }) => state === "empty" || level === 0);
+  const emptyTrays = reported.length === 0 ? [false] : reported.map(isTrayEmpty);
   const reasons = [...printer.reasons, ...alerts.flatMap((alert) => alert.reasons)];
   const isCopier = reported.length > 1;
   const height = emptyTrays.length * trayHeight + 13;
@@ -118,6 +156,17 @@ export function PrinterDrawing({ printer, size }: { readonly printer: PrinterVie
           d={`M33 ${-height + 4}l7 -4l4 3.5l-1 3l4 4.5l-5 3l-2 3l-4.5 -6l1.5 -3zm4 4l3 -1l4 -3.5m-8.5 7.5l5 -2l1.5 5`}
         />
       )}
+      <Marks
+        marks={marks}
+        places={{
+          jam: [[53, 0, height + 9], "v8h-7"],
+          paper: emptyTrays.includes(true) && [
+            [-5, -6, (emptyTrays.length - emptyTrays.indexOf(true) - 0.5) * trayHeight],
+            "h6",
+          ],
+          supply: listToners(printer).length > 0 && [[-7, 0, height - 6], "h9"],
+        }}
+      />
     </svg>
   );
 }

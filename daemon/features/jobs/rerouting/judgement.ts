@@ -1,6 +1,6 @@
 // Judges whether one job that waits for a stopped printer may be printed at another, without changing anything.
 import type { PrinterName, QueueName, RowId } from "../../../domain/ids.ts";
-import { isHeld, hasStrength, type Job } from "../../../domain/job.ts";
+import { isHeld, type Job } from "../../../domain/job.ts";
 import { previousPartOf } from "../../../domain/job-parts.ts";
 import { findChangedTerms, findJobObstacle, type ReroutingObstacle } from "../../../domain/job-rerouting.ts";
 import { listPriceOf } from "../../../domain/offered-pages.ts";
@@ -84,11 +84,11 @@ function findConsent(
   return { quote, maxPrice: stopped.price === undefined ? (stopped.refunded ?? 0) : quote.total };
 }
 
-/** Whether a held job would have printed without a card at a working printer, and no person has stopped it. */
+/** Whether the box itself tried to print a held job, and no person has stopped or held it since. */
 function wouldPrintByItself({ accounting, books, clock, zone }: JobsContext, job: Job): boolean {
   const lastStop = books.entry(`stop.${job.resolved.at(-1)}` as RowId)?.row;
   const untried: Job = lastStop?.by.kind === "box" ? { ...job, unsent: true } : job;
-  return hasStrength(job.sender.strength, "bound") && mayAutoPrint({ accounting, clock, zone }, untried);
+  return job.attempt > 0 && mayAutoPrint({ accounting, clock, zone }, untried);
 }
 
 /** Whether the other printer would leave out something that the first one does, such as colour or staples. */

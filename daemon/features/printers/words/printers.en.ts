@@ -20,6 +20,8 @@ export const printer = {
   "printer.since.head": "Since",
   "printer.waiting": { one: "{n} document waiting", other: "{n} documents waiting" },
   "printer.waiting.none.hint": "Documents that can print at several printers are listed under Jobs.",
+  "printer.kind.color": "Colour printer",
+  "printer.kind.black": "Black and white printer",
   "printer.tab.waiting": "Waiting",
   "printer.tab.ended": "Jobs",
   "printer.tab.terminal": "Terminal",

@@ -24,6 +24,8 @@ export const printer: Translation<typeof english> = {
   "printer.since.head": "Depuis",
   "printer.waiting": { one: "{n} document en attente", other: "{n} documents en attente" },
   "printer.waiting.none.hint": "Les documents à retirer sur plusieurs imprimantes sont sous Impressions.",
+  "printer.kind.color": "Imprimante couleur",
+  "printer.kind.black": "Imprimante noir et blanc",
   "printer.tab.waiting": "En attente",
   "printer.tab.ended": "Impressions",
   "printer.tab.terminal": "Terminal",

@@ -1,7 +1,9 @@
 // Simulated printers, available if the settings enable them. They are folder printers that print slowly,
 // remember their printed sides, and can be told to jam, run out of paper or switch off.
 import path from "node:path";
+import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
+import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { Capabilities } from "../../../domain/printer-capabilities.ts";
 import { lowSupplyPercent, type Supply } from "../../../domain/printer-supply.ts";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -49,8 +51,8 @@ const reasons: Readonly<Record<SimulatedTrouble, string>> = {
 };
 
 /**
- * The URI scheme of simulated printers. The query turns features off and sets toner levels in percent:
- * `simulated:/directory?color=no&duplex=no&a3=no&black=8`.
+ * The URI scheme of simulated printers. The query turns features off and sets toner and paper levels in percent:
+ * `simulated:/directory?color=no&duplex=no&a3=no&black=8&trays=75,0`.
  */
 export const simulatedScheme = "simulated:";
 const abilities: readonly string[] = ["color", "duplex", "a3"];
@@ -60,12 +62,14 @@ const toners = {
   magenta: ["#ff00ff", 64],
   yellow: ["#ffff00", 41],
 } as const;
-/** Says whether a query holds only toner levels from 0 to 100, and abilities set to yes or no. */
+/** Says whether a query holds only levels from 0 to 100, and abilities set to yes or no. */
 export const isSimulatedQuery = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
     name in toners
       ? /^(?:100|[1-9]?\d)$/.test(value)
-      : abilities.includes(name) && (value === "no" || value === "yes"),
+      : name === "trays"
+        ? /^(?:100|[1-9]?\d)(?:,(?:100|[1-9]?\d)){0,3}$/.test(value)
+        : abilities.includes(name) && (value === "no" || value === "yes"),
   );
 
 /** Creates a box's simulated printers. Each directory has one shared state, however often it is opened. */
@@ -86,6 +90,7 @@ export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
         status: async (signal) => ({
           ...(await device.status(signal)),
           supplies: suppliesOf(uri.searchParams),
+          ...defined({ paperLevels: paperLevelsOf(uri.searchParams, printer.trouble) }),
         }),
       };
     },
@@ -120,6 +125,16 @@ export const suppliesOf = (query: URLSearchParams): Supply[] =>
         colors: [color],
       };
     });
+
+const paperLevelsOf = (
+  query: URLSearchParams,
+  trouble: SimulatedTrouble | undefined,
+): PaperLevel[] | undefined =>
+  query
+    .get("trays")
+    ?.split(",")
+    .map((percent) => (trouble === "empty" ? 0 : Number(percent)))
+    .map((level) => ({ name: "", state: level === 0 ? "empty" : "measured", level }));
 
 class SimulatedPrinterState implements SimulatedPrinter {
   readonly #clock: Clock;
