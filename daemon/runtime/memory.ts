@@ -23,6 +23,7 @@ let collector: Collector | undefined;
 /** Zero leaves the choice to V8. */
 let usualGrowingPercent = 0;
 let holds = 0;
+let forcesCollections = true;
 
 /** Lets V8's heap grow further between two full collections. */
 export function growInLargeSteps(): void {
@@ -68,7 +69,13 @@ export function shrinkWhenQuiet(clock: Clock): () => void {
   return () => stop();
 }
 
+/** For a process that runs many boxes, where each of them would collect the heap of all. */
+export function stopForcedCollections(): void {
+  forcesCollections = false;
+}
+
 function collect(type: "major" | "minor"): void {
+  if (!forcesCollections) return;
   setFlagsFromString("--expose-gc");
   collector ??= runInNewContext("gc") as Collector;
   collector({ type, execution: "sync" });

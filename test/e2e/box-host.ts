@@ -2,6 +2,7 @@
 // starts here in a tenth of the time of a new process.
 import process from "node:process";
 import { type Box, type BoxOptions, startBox } from "../../daemon/box.ts";
+import { stopForcedCollections } from "../../daemon/runtime/memory.ts";
 
 /** Request to start a box with these options, or to stop the box with this data directory. */
 export type HostRequest = { readonly start: BoxOptions } | { readonly stop: string };
@@ -11,6 +12,7 @@ export type HostAnswer = { readonly id: number } & (
 );
 
 process.umask(0o077);
+stopForcedCollections();
 const boxes = new Map<string, Box>();
 
 process.on(

@@ -31,6 +31,10 @@ export const launchOptions = (): LaunchOptions => ({
   headless: true,
 });
 
+/** A test's page is closed before optimising its code or collecting its garbage pays off. */
+const shortLivedPages =
+  "--js-flags=--no-opt --no-maglev --min-semi-space-size=16 --initial-old-space-size=200";
+
 export interface SharedBrowser extends AsyncDisposable {
   /** Environment for the processes of the tests. */
   readonly env: Readonly<Record<string, string>>;
@@ -39,7 +43,11 @@ export interface SharedBrowser extends AsyncDisposable {
 /** Starts the shared browser. Without Chromium it starts nothing, and the browser tests are skipped. */
 export async function shareBrowser(): Promise<SharedBrowser> {
   if (needs("chromium-headless-shell")) return { env: {}, [Symbol.asyncDispose]: async () => {} };
-  const server: BrowserServer = await chromium.launchServer(launchOptions());
+  const options = launchOptions();
+  const server: BrowserServer = await chromium.launchServer({
+    ...options,
+    args: [...(options.args ?? []), shortLivedPages],
+  });
   return { env: { [variable]: server.wsEndpoint() }, [Symbol.asyncDispose]: () => server.close() };
 }
 
