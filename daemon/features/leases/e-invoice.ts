@@ -162,7 +162,7 @@ function describeAdjustment(element: XmlElement): string {
   return `${reason} ${isDiscount ? "−" : "+"}${readText(element, "ActualAmount|AppliedAmount|Amount")}`.trim();
 }
 
-/** CII writes a day as 20250131. UBL writes 2025-01-31, perhaps with a time zone. */
+/** CII writes a day as `20250131`. UBL writes `2025-01-31`, perhaps with a time zone. */
 function readDays(element: XmlElement, paths: string): string[] | undefined {
   const days = readTexts(element, paths).map((day) => day.replace(/^(\d{4})-?(\d\d)-?(\d\d).*/, "$1-$2-$3"));
   return days.length > 0 ? days : undefined;
