@@ -147,6 +147,8 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     tills: tills.start(core, { visits: peopleService.visits }),
     payments: payments.start(core, { certificates, addresses, ledger, clustered }),
     copiers: copiers.start(core, {
+      isBoxSilent: (box) => clustered?.neighbours.of(box)?.silent === true,
+      notePresence: (user) => platform.offline?.notePresence(user),
       monitor: printing.monitor,
       nextNumber: () => printing.spool.nextNumber(),
     }),

@@ -20,9 +20,9 @@ export const proposeWithRecall = (
   sendWithOfferedPages(parts, command, (each) => proposeWithCredit(parts, each, sessionToken));
 
 /**
- * Sends a command. If it needs offered pages, or a budget's money for copies, that are lent to boxes,
- * asks for all of them back and sends it
- * again, marked as `recalled`. That also holds for a job that nobody waits for, which would otherwise cost money.
+ * Sends a command. If it needs offered pages, or money for copies, that are lent to boxes, asks for all of them
+ * back and sends it again, marked as `recalled`. That also holds for a job that nobody waits for, which
+ * would otherwise cost money.
  */
 export async function sendWithOfferedPages<C extends Command>(
   parts: ReservingParts,

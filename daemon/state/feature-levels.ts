@@ -149,6 +149,12 @@ export const accountControlFrom = 3;
 /** From this feature level on, budgets and the establishment can pay, and a job can name who does. */
 export const budgetsFrom = 3;
 
+/** From this level on, every box recalls lent credit when a booking of copies asks for that. */
+export const copyRecallsFrom = 3;
+
+/** From this level on, every box that counts a copier can be told of a scan at another box's terminal. */
+export const scanNoticesFrom = 3;
+
 /**
  * From this feature level on, users record their former logins, names and addresses, and a job's extra fields
  * can be erased from the ledger.

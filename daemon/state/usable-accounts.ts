@@ -1,7 +1,7 @@
 // What a release at this box could take from an account. The box recalls what is lent to other boxes, and sets
 // bounds of its own while it is cut off (`daemon/offline/`), so an explanation has to allow for both.
 import { type Account, availableCredit } from "../domain/account.ts";
-import { type AccountId, userAccount } from "../domain/ids.ts";
+import { type AccountId, type BoxId, userAccount } from "../domain/ids.ts";
 import { money } from "../domain/money.ts";
 import { outstandingAllowance } from "../domain/offline-allowance.ts";
 import { lacksMoney, type Refusal, refuse } from "../domain/refusal.ts";
@@ -11,10 +11,7 @@ import type { StateReader } from "./reader.ts";
 
 /** Returns the account as a release finds it after its recalls, or at a box that is cut off. */
 export function toUsableAccount(state: StateReader, account: Account): Account {
-  if (!state.isAlone)
-    return account.allowances > 0
-      ? { ...account, allowances: money(Math.min(account.allowances, sumUnansweredRecalls(state, account))) }
-      : account;
+  if (!state.isAlone) return toRecalledAccount(state, account);
   const left = account.limited ? undefined : state.unlimitedLeft?.(account.id);
   if (left === undefined) return account;
   return {
@@ -25,11 +22,24 @@ export function toUsableAccount(state: StateReader, account: Account): Account {
   };
 }
 
-/** Adds up what boxes still hold although they were asked to give it back. */
-const sumUnansweredRecalls = (state: StateReader, account: Account): number =>
+/** Returns the account with all that this box can expect back from the others. A cut-off box gets nothing back. */
+export const toRecalledAccount = (
+  state: StateReader,
+  account: Account,
+  silentBoxes: readonly BoxId[] = [],
+): Account =>
+  state.isAlone || account.allowances <= 0
+    ? account
+    : {
+        ...account,
+        allowances: money(Math.min(account.allowances, sumWithheld(state, account, silentBoxes))),
+      };
+
+/** Adds up what is held by silent boxes, and by those that were asked in vain to give it back. */
+const sumWithheld = (state: StateReader, account: Account, silentBoxes: readonly BoxId[]): number =>
   [...state.scan("/q/box/")].reduce((sum, { id }) => {
     const record = state.get(keys.allowance(id, account.id));
-    return sum + (record?.recalled ? outstandingAllowance(record) : 0);
+    return sum + (record && (record.recalled || silentBoxes.includes(id)) ? outstandingAllowance(record) : 0);
   }, 0);
 
 /** Refuses a job that the establishment pays, if it goes beyond what a cut-off box lets one person print. */

@@ -18,6 +18,7 @@ import { hallConfig, startBoxProcess, type TestBox, until } from "./box-process.
 import { openBrowser, openWindow, password, signInDirectly, type Window } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { startHall, startHallInOwnProcess, waitForEndedJobs } from "./hall.ts";
+import { openSession } from "./cookie-session.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { expandSections, openPortalAsAmelie, tab } from "./portal-person.ts";
 
@@ -49,27 +50,6 @@ const tapCard = (box: TestBox): Promise<unknown> =>
     params: { terminal },
     body: { number: "C0FFEE" },
   });
-
-/** Opens a person's or a screen's session, and returns a function that calls the API in it. */
-async function openSession(box: TestBox, path: string, credentials: object) {
-  const headers = { "content-type": "application/json", "quoin-csrf": "kiosk", cookie: "" };
-  const call = async (method: string, route: string, body: object = {}): Promise<Record<string, string>> => {
-    const response = await fetch(new URL(`/api/v1${route}`, box.ready.http), {
-      method,
-      headers,
-      body: JSON.stringify(body),
-    });
-    headers.cookie ||= response.headers
-      .getSetCookie()
-      .map((cookie) => cookie.split(";")[0])
-      .join("; ");
-    const text = await response.text();
-    assert.ok(response.ok, text);
-    return JSON.parse(text);
-  };
-  headers["quoin-csrf"] = (await call("POST", path, credentials))["csrf"] ?? "kiosk";
-  return call;
-}
 
 test("a word of page 7 is found in the PDF that arrived in Nextcloud", { skip, timeout }, async (t) => {
   const front = scanSheet(letterLines);

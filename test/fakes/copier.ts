@@ -9,9 +9,12 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import { type CopierCounts, type CounterLayout, layouts, totalSides } from "./copier-layouts.ts";
 import { freePort } from "./free-port.ts";
-import { type MibValue, startSnmpd } from "./snmp-agent.ts";
+import { type FakePrinterMib, type MibValue, mibOf as printerMibOf, startSnmpd } from "./snmp-agent.ts";
 
 const printerMib = "1.3.6.1.2.1.43";
+const hostDevices = "1.3.6.1.2.1.25.3";
+
+type Condition = Pick<FakePrinterMib, "device" | "errors">;
 
 function mibOf({ subtree, values }: CounterLayout, counts: CopierCounts): Record<string, MibValue> {
   const typed = (value: number | string | MibValue): MibValue =>
@@ -26,6 +29,8 @@ export interface FakeCopier {
   press(made: Partial<CopierCounts>, lateMs?: number): Promise<void>;
   /** Overwrites counters, as happens when a controller board is replaced. */
   set(counts: Partial<CopierCounts>): Promise<void>;
+  /** Reports a condition, such as a jam, if the copier was started with `hasStatus`. */
+  report(condition: Condition): Promise<void>;
   /** Disconnects the copier from the network; `plug` reconnects it. */
   pull(): Promise<void>;
   plug(): Promise<void>;
@@ -38,12 +43,16 @@ const system = { clock: systemClock, random: systemRandom };
 
 export async function startCopier(
   maker: keyof typeof layouts,
-  { isVersion1 = false, port: chosenPort }: { isVersion1?: boolean; port?: number } = {},
+  {
+    isVersion1 = false,
+    hasStatus = false,
+    port: chosenPort,
+  }: { isVersion1?: boolean; hasStatus?: boolean; port?: number } = {},
 ): Promise<FakeCopier> {
   const { objects, subtree } = layouts[maker];
   // Serving an SNMP subtree costs one process. So the Printer MIB subtree is served only for the Sharp
   // copier, whose lifetime page counter the box also reads from there.
-  const subtrees = maker === "sharp" ? [subtree, printerMib] : [subtree];
+  const subtrees = [subtree, ...(maker === "sharp" ? [printerMib] : []), ...(hasStatus ? [hostDevices] : [])];
   const directory = await mkdtemp(join(tmpdir(), "quoin-copier-"));
   const file = join(directory, "mib.json");
   const settings = join(directory, "agent.conf");
@@ -59,8 +68,10 @@ export async function startCopier(
     "fax-in": 90,
     print: 35_000,
   };
+  let condition: Condition = {};
   const write = async (): Promise<void> => {
-    await writeFile(`${file}.new`, JSON.stringify(mibOf(layouts[maker], counts)));
+    const mib = { ...(hasStatus ? printerMibOf(condition) : {}), ...mibOf(layouts[maker], counts) };
+    await writeFile(`${file}.new`, JSON.stringify(mib));
     await rename(`${file}.new`, file);
   };
   await write();
@@ -103,6 +114,10 @@ export async function startCopier(
     },
     set: async (other) => {
       counts = { ...counts, ...other };
+      await write();
+    },
+    report: async (next) => {
+      condition = next;
       await write();
     },
     pull: async () => {

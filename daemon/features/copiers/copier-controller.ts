@@ -3,7 +3,7 @@
 import type { Purse } from "../../domain/purse.ts";
 import { type CopierFunction, type CopierTerms, type CopyObstacle, controlOf } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
+import type { BoxId, UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
@@ -24,6 +24,7 @@ import {
 } from "./session-totals.ts";
 import { filterUnsettledSessions } from "./sessions.ts";
 import { updateStall } from "./stalls.ts";
+import { StopDetector } from "./stop-detector.ts";
 
 /** A handle for controlling the session of a user who is signed in at a copier. */
 export interface CopierSessionHandle {
@@ -40,6 +41,7 @@ export interface CopierPointParts extends PageBookingParts {
   readonly isPrinting: () => boolean;
   /** Says whether the machine is known to have stopped, as with a jam or without paper. */
   readonly isStopped?: () => boolean;
+  readonly listSilentBoxes?: () => readonly BoxId[];
 }
 
 /**
@@ -64,6 +66,8 @@ const terminalSignOutMs = 40_000;
 export class CopierPoint {
   readonly #parts: CopierPointParts;
   readonly #booking: PageBooking;
+  readonly #stops: StopDetector;
+  readonly #scanEnds = new Map<string, number>();
   #session: ActiveSession | undefined;
   /** The counters at the last reading (possibly still moving), and when they first had these values. */
   #lastCounts: Counts | undefined;
@@ -94,6 +98,7 @@ export class CopierPoint {
     if (movedAt !== undefined && movedAt !== parts.file.record.movedAt)
       void this.#write(({ unbooked }) => ({ visits: [], unbooked, movedAt }));
     const { look, visits, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
+    this.#stops = new StopDetector(parts.meter.lateMs, look?.counts);
     this.#printedAt = printedAt;
     this.#processedAt = look?.at ?? parts.clock.now();
     // If the box stopped during a session, end that session at the time when the terminal would have signed
@@ -151,11 +156,11 @@ export class CopierPoint {
     void this.#enqueue(() => this.#write((record) => ({ ...record, printedAt }))).catch(() => undefined);
   }
 
-  /** Records that a terminal's scan, which the box charges itself, runs for at most `forMs` more. */
-  noteTerminalScan(forMs: number): void {
-    if (!this.#parts.copier.panel) return;
-    const terminalScanUntil = this.#parts.clock.now() + forMs;
-    void this.#enqueue(() => this.#write((record) => ({ ...record, terminalScanUntil })));
+  /** Records that a scan from a terminal of this or another box runs for at most `forMs` more. */
+  noteTerminalScan(box: string, forMs: number): Promise<void> {
+    this.#scanEnds.set(box, this.#parts.clock.now() + forMs);
+    const terminalScanUntil = Math.max(...this.#scanEnds.values());
+    return this.#write((record) => ({ ...record, terminalScanUntil }));
   }
 
   /**
@@ -282,6 +287,7 @@ export class CopierPoint {
         if (this.#lastCounts) this.#movedAt = this.#lastCountsAt;
       }
       this.#lastCounts = counts;
+      this.#stops.note(clock.now(), counts, meter.status);
       if (this.#silentSince !== undefined) log.info("a copier answers again", { copier: this.#name });
       this.#silentSince = undefined;
       return this.#lastCounts;
@@ -296,7 +302,7 @@ export class CopierPoint {
   async #processCounts(counts: Counts): Promise<void> {
     const { file, clock, meter, copier } = this.#parts;
     const at = clock.now();
-    if (copier.panel || file.record.stall) await this.#noteStall(at);
+    await this.#noteStall(at);
     const { look } = file.record;
     const hasMoved = !areCountsEqual(look?.counts, counts);
     if (hasMoved || (this.#session !== undefined && at - (look?.at ?? 0) >= heartbeatMs)) {
@@ -322,10 +328,18 @@ export class CopierPoint {
   }
 
   async #noteStall(until: number): Promise<void> {
-    const { meter, isStopped } = this.#parts;
+    const { meter, copier, isStopped } = this.#parts;
     const since = this.#processedAt;
     const unsettled = filterUnsettledSessions(this.record.visits, since, meter.lateMs);
-    const stall = updateStall(this.record.stall, unsettled, { since, until }, isStopped?.() === true);
+    const stall = updateStall(
+      this.record.stall,
+      unsettled,
+      { since, until },
+      {
+        isStopped: this.#stops.stoppedAt > since || (copier.panel !== undefined && isStopped?.() === true),
+        hasCopied: this.#stops.copiedAt + meter.lateMs > since,
+      },
+    );
     if (stall !== this.record.stall) await this.#write((record) => ({ ...record, stall }));
   }
 
@@ -437,6 +451,7 @@ export class CopierPoint {
       copier: copier.name,
       user,
       made,
+      silentBoxes: this.#parts.listSilentBoxes?.(),
       ...defined({ activity, purse }),
     });
   }

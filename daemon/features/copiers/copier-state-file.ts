@@ -56,7 +56,7 @@ export interface CopierRecord {
   readonly doubt?: CounterDoubt;
   /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
   readonly printedAt?: number;
-  /** When the last scan from a terminal ends, in ms since 1970. Recorded only with sign-in on the panel. */
+  /** When the last scan from a terminal ends, in ms since 1970. Only of terminals that open no session here. */
   readonly terminalScanUntil?: number;
   readonly stall?: Stall | undefined;
   /**

@@ -33,6 +33,9 @@ export interface CopiersParts {
   readonly titleOf: CopierPointParts["titleOf"];
   readonly nextNumber: () => Promise<number>;
   readonly isPrinterStopped?: (printer: PrinterName) => boolean;
+  readonly isBoxSilent?: (box: BoxId) => boolean;
+  /** Has credit set aside for this box, with which the user can go on copying if it is cut off. */
+  readonly notePresence?: (user: UserId) => void;
   readonly snmp: SnmpDeps;
   readonly guard: Guard;
   /** If true, addresses that begin with `simulated:` are simulated copiers for the demo. */
@@ -100,6 +103,7 @@ export class Copiers {
       .query({ name: "copiers" })
       .some((copier) => copier.box === box && isOpenedAt(copier, terminal));
     if (!isCounted) return undefined;
+    this.#parts.notePresence?.(visitor.user);
     const visit: TerminalSession = { terminal, visitor, handles: new Map() };
     this.#sessions.add(visit);
     for (const running of this.#running.values()) startSessionAt(running, visit);
@@ -154,6 +158,16 @@ export class Copiers {
    */
   missed(): readonly Copier[] {
     return this.#copiersOfOtherBoxes().filter(({ name }) => this.#missed.has(name));
+  }
+
+  listSilentBoxes(): readonly BoxId[] {
+    const { accounting, isBoxSilent } = this.#parts;
+    return isBoxSilent
+      ? accounting
+          .query({ name: "boxes" })
+          .map(({ id }) => id)
+          .filter(isBoxSilent)
+      : [];
   }
 
   #copiersOfOtherBoxes(): readonly Copier[] {
@@ -260,6 +274,7 @@ export class Copiers {
       file,
       log: log.child("copiers"),
       by: { kind: "box", name: box },
+      listSilentBoxes: () => this.listSilentBoxes(),
       isStopped: () =>
         copier.printer !== undefined && this.#parts.isPrinterStopped?.(copier.printer) === true,
       isPrinting: () =>

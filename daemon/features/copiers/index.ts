@@ -6,7 +6,7 @@ import { SnmpSession } from "../../printing/printers/snmp/session.ts";
 import { deriveSnmpUser } from "../../printing/printers/snmp/user.ts";
 import type { Spool } from "../../printing/spool/spool.ts";
 import { say } from "../../words/index.ts";
-import { Copiers } from "./copiers.ts";
+import { Copiers, type CopiersParts } from "./copiers.ts";
 import type { PanelNeeds } from "./panel/panel-server.ts";
 import { Panels } from "./panel/panels.ts";
 
@@ -14,9 +14,10 @@ export type { Copiers } from "./copiers.ts";
 export { handlers } from "./handlers.ts";
 export { readMakerTotals } from "./meters/totals.ts";
 export { counterSupportOf } from "./profiles.ts";
+export { ScanNotices } from "./scan-notices.ts";
 export type { CopiersService } from "./service.ts";
 
-interface CopiersNeeds {
+interface CopiersNeeds extends Pick<CopiersParts, "isBoxSilent" | "notePresence"> {
   /**
    * Returns the next job number. Jobs made at a copier take their numbers from the same sequence as print
    * jobs.
@@ -25,10 +26,7 @@ interface CopiersNeeds {
   readonly monitor: Pick<PrinterMonitor, "condition">;
 }
 
-export function start(
-  core: StartupCore,
-  { nextNumber, monitor }: CopiersNeeds,
-): { readonly copiers: Copiers } {
+export function start(core: StartupCore, { monitor, ...needs }: CopiersNeeds): { readonly copiers: Copiers } {
   const { config, clock, random, guard } = core;
   const session =
     config.snmp.user === ""
@@ -36,9 +34,9 @@ export function start(
       : { session: new SnmpSession(deriveSnmpUser(config.snmp), { clock, random }) };
   const copiers = new Copiers({
     ...core,
+    ...needs,
     simulated: config.devices.simulated,
     titleOf: (service) => say(config.language, `copier.title.${service}`),
-    nextNumber,
     isPrinterStopped: (printer) => monitor.condition(printer).state === "stopped",
     snmp: { clock, random, access: config.snmp, guard, ...session },
   });

@@ -14,9 +14,9 @@ export interface CopierSession {
   readonly isRunning?: true;
 }
 
-/** The machine stopped during a session, so a run may resume by itself under somebody else's. */
+/** The machine stopped during a session or a run, so a run may resume by itself under somebody else's. */
 export interface Stall {
-  /** Whose run it would be. Absent if several people were signed in during the stop. */
+  /** Whose run it would be. Absent if nobody or several people were signed in. */
   readonly user?: UserId;
   /** Until when its pages may be counted, in ms since 1970. */
   readonly until: number;

@@ -11,10 +11,11 @@ export function updateStall(
   stall: Stall | undefined,
   unsettled: readonly CopierSession[],
   { since, until: now }: Pick<ReadingInterval, "since" | "until">,
-  isStopped: boolean,
+  { isStopped, hasCopied }: { readonly isStopped: boolean; readonly hasCopied: boolean },
 ): Stall | undefined {
   const current = stall && stall.until > since ? stall : undefined;
-  const first = current ?? unsettled[0];
+  // Copies outside any session are the run of somebody who did not sign in.
+  const first: Pick<Stall, "user"> | undefined = current ?? unsettled[0] ?? (hasCopied ? {} : undefined);
   if (!isStopped || !first) return current;
   const user = unsettled.every((each) => each.user === first.user) ? first.user : undefined;
   const until = now + resumeMs;

@@ -3,7 +3,7 @@ import type { Accounting } from "../../accounting.ts";
 import { type GroupedPrinter, judgeRight } from "../../domain/access-right.ts";
 import { type Copier, controlOf } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
-import type { PrinterName, UserId } from "../../domain/ids.ts";
+import type { BoxId, PrinterName, UserId } from "../../domain/ids.ts";
 import {
   chooseDefaultScanTarget,
   listScanTargets,
@@ -21,6 +21,12 @@ const copierOf = (accounting: State, name: string): Copier | undefined =>
 export function isCopierLocked(accounting: State, name: string): boolean {
   const copier = copierOf(accounting, name);
   return copier !== undefined && controlOf(copier) === "locked";
+}
+
+/** Only the box that answers a copier's panel knows who is signed in there. */
+export function isPanelElsewhere(accounting: State, name: string, box: BoxId): boolean {
+  const copier = copierOf(accounting, name);
+  return copier?.panel !== undefined && copier.box !== box;
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Accounting } from "../../accounting.ts";
 import { panelPlaceOf } from "../../domain/copier-panel.ts";
 import { defined } from "../../domain/defined.ts";
 import type { DocumentFacts, DocumentFormat } from "../../domain/document.ts";
-import type { ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
+import type { BoxId, ScanId, ScannerName, TerminalName, UserId } from "../../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type CutReason, rightByScanTarget, type Scanner, type ScanTarget } from "../../domain/scan.ts";
 import { isRecipientAllowed, maxScanRecipients } from "../../domain/scan-preferences.ts";
@@ -19,9 +19,16 @@ import { RecognitionQueue, type RecognitionQueueParts } from "./recognition-queu
 import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
 import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
-import { allowedScanTargets, defaultScanTarget, isCopierLocked, listScanners } from "./scanners.ts";
+import {
+  allowedScanTargets,
+  defaultScanTarget,
+  isCopierLocked,
+  isPanelElsewhere,
+  listScanners,
+} from "./scanners.ts";
 
 export interface ScansParts extends Omit<ScanDeliveriesParts, "accounting">, RecognitionQueueParts {
+  readonly box: BoxId;
   readonly store: ScanStore;
   readonly accounting: Pick<Accounting, "query">;
   readonly visits: Pick<TerminalSessionLog, "lately" | "follow">;
@@ -133,7 +140,8 @@ export class Scans {
    */
   usersAt(scanner: ScannerName): readonly UserId[] {
     const terminal = this.scanner(scanner)?.terminal;
-    const { visits, accounting } = this.#parts;
+    const { visits, accounting, box } = this.#parts;
+    if (isPanelElsewhere(accounting, scanner, box)) return [];
     const atTerminal = terminal === undefined ? [] : visits.lately(terminal, attributionWindowMs);
     // At a copier that is not locked, a stranger's scan could go to somebody who has left its panel.
     if (atTerminal.length === 0 && !isCopierLocked(accounting, scanner)) return [];

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 
-import type { BoxId, CopierName, TerminalName, UserId } from "../../domain/ids.ts";
+import type { BoxId, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Scanner } from "../../domain/scan.ts";
 import { zoneOf } from "../../layered-settings.ts";
 import { HoldTimes, type HoldTimesDeps } from "../../printing/jobs/held-time-counter.ts";
@@ -24,7 +24,7 @@ import type { Secrets } from "../../runtime/secrets.ts";
 import type { Shutdown } from "../../runtime/shutdown.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import { say } from "../../words/index.ts";
-import type { Copiers } from "../copiers/index.ts";
+import { type Copiers, ScanNotices } from "../copiers/index.ts";
 import { CloudFolders } from "./cloud-folders.ts";
 import { startFtpListener } from "./ftp-listener.ts";
 import { PersonalScans, type PersonalScansParts } from "./personal-scans.ts";
@@ -45,7 +45,7 @@ export interface ScansStart {
   readonly http: HttpClient;
   readonly visits: TerminalSessionLog;
   readonly stay: (terminal: TerminalName) => void;
-  readonly copiers: Pick<Copiers, "point">;
+  readonly copiers: Pick<Copiers, "running">;
   readonly box: BoxId;
   readonly recordSecurityEvent: RecordSecurityEvent;
   readonly others?: PersonalScansParts["others"];
@@ -100,14 +100,14 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
   });
   shutdown.add("bookings of scans", () => bookings.close());
   const trust = await openTrust(join(data, "scanner-certificates.json"));
+  const notices = new ScanNotices({ ...parts, peers: parts.others?.peers, log });
   const terminal = new TerminalScans({
     scans,
     visits,
     clock,
     log,
     stay: parts.stay,
-    noteScan: (scanner, forMs) =>
-      parts.copiers.point(scanner as string as CopierName)?.noteTerminalScan(forMs),
+    notices,
     closed: (port) => printing.guard.at(port),
     accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
   });

@@ -9,6 +9,7 @@ import type { CutReason, Scanner, ScanTarget } from "../../domain/scan.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
+import type { ScanNotices } from "../copiers/index.ts";
 import { EsclScanner } from "./escl-client.ts";
 import type { ScanOptions } from "./escl-messages.ts";
 import { ScanCutOff } from "./incomplete-scans.ts";
@@ -23,8 +24,7 @@ export interface TerminalScansParts {
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
   /** Keeps the user signed in at the terminal while a scan runs. */
   readonly stay: (terminal: TerminalName) => void;
-  /** Tells whoever reads the machine's counters that a scan runs for `forMs` more, unless told again. */
-  readonly noteScan?: (scanner: ScannerName, forMs: number) => void;
+  readonly notices?: Pick<ScanNotices, "send">;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -126,22 +126,27 @@ export class TerminalScans {
   }
 
   async #run(terminal: TerminalName, request: TerminalScanRequest, signal: AbortSignal): Promise<void> {
-    const { clock, closed, accept, stay, noteScan, log } = this.#parts;
+    const { clock, closed, accept, stay, notices, log } = this.#parts;
     let isRunning = true;
+    let lastNotice = Promise.resolve(true);
+    // One after the other, so that no renewal overtakes the end.
+    const sendNotice = (): void => {
+      lastNotice = lastNotice
+        .then(() => notices?.send(request.scanner.name, terminal, isRunning) ?? true)
+        .catch(() => false);
+    };
     const keepAlive = (): void => {
       if (!isRunning) return;
       stay(terminal);
-      noteScan?.(request.scanner.name, 2 * keepAliveIntervalMs);
+      sendNotice();
       clock.after(keepAliveIntervalMs, keepAlive);
     };
     keepAlive();
     try {
-      const outcome = await this.#scan(
-        terminal,
-        request,
-        signal,
-        new EsclScanner(request.scanner.escl ?? "", { clock, closed, accept }),
-      );
+      const device = new EsclScanner(request.scanner.escl ?? "", { clock, closed, accept });
+      const outcome = (await lastNotice)
+        ? await this.#scan(terminal, request, signal, device)
+        : refuse("scan-not-made", { detail: "scan-box-silent" });
       if (isRefusal(outcome)) this.#change(terminal, { state: "failed", refusal: outcome });
       else
         this.#change(terminal, {
@@ -153,7 +158,7 @@ export class TerminalScans {
       this.#sendIfLeft(terminal);
     } finally {
       isRunning = false;
-      noteScan?.(request.scanner.name, 0);
+      sendNotice();
       stay(terminal);
       log.info("a scan at a terminal ended", { terminal, scanner: request.scanner.name });
     }

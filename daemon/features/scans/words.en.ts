@@ -12,6 +12,7 @@ export const scans = {
   "detail.scan-busy": "the scanner is busy",
   "detail.scan-jam": "paper is stuck in the scanner",
   "detail.scan-size": "this scanner doesn't take paper of that size",
+  "detail.scan-box-silent": "the box that counts this copier doesn't answer",
   "detail.scan-silent": "the scanner doesn't answer",
   "detail.share": "a shared folder, such as //server/share",
   "detail.folder-away": "the file server doesn't answer",

@@ -15,6 +15,7 @@ export const scans: Translation<typeof english> = {
   "detail.scan-busy": "le scanner est occupé",
   "detail.scan-jam": "du papier est coincé dans le scanner",
   "detail.scan-size": "ce scanner ne prend pas ce format",
+  "detail.scan-box-silent": "le boîtier qui compte ce copieur ne répond pas",
   "detail.scan-silent": "le scanner ne répond pas",
   "detail.share": "un dossier partagé, tel que //serveur/partage",
   "detail.folder-away": "le serveur de fichiers ne répond pas",

@@ -52,7 +52,7 @@ import { listOfferCounters } from "../offering-quotas.ts";
 import { type OfferedCopies, offerCopies } from "./offered-copies.ts";
 import type { AfterRecall } from "./offered-pages.ts";
 import { defaultPrice } from "./price-profiles.ts";
-import { openPurse, checkBudgetAtHand } from "./purse-holds.ts";
+import { checkPurseAtHand, openPurse } from "./purse-holds.ts";
 import { buildAttribution, countUnreservedQuotaUse } from "./quota-counts.ts";
 import type { EarlierRows } from "./repeated-commands.ts";
 import { settlementActionId } from "./settle.ts";
@@ -138,10 +138,9 @@ function bookCopies(
   const verdict = user && service === "copy" ? judgeCopies(view, { ...made, user }) : undefined;
   const activity = user && (verdict?.activity ?? activityOfChoice(view, user, command));
   const purse = user && choosePurseLeniently(view, user, { chosen: command.purse, activity }).purse;
-  const lent = user && checkBudgetAtHand(view, command, { user, purse, amount: fullQuote.total });
-  if (lent) return lent;
-  const counters = user && purse === "credit" ? listOfferCounters(view, user, activity) : [];
-  const split = offerCopies(counters, command, prices);
+  const split = user
+    ? splitCopies(view, { command, user, activity, purse, own: prices })
+    : offerCopies([], command, prices);
   if (isRefusal(split)) return split;
   if (user && activity === command.activity) rememberActivity(view, user, activity);
   const counted =
@@ -198,6 +197,21 @@ interface Charge {
   readonly counted: CountedUse | undefined;
   readonly own: UserPrices;
   readonly split: OfferedCopies;
+}
+
+/** Splits pages into offered and payable ones, or names all accounts to recall first: a box recalls only once. */
+function splitCopies(
+  view: View,
+  { command, user, activity, purse, own: prices }: Omit<Charge, "counted" | "split">,
+): OfferedCopies | Refusal {
+  const counters = purse === "credit" ? listOfferCounters(view, user, activity) : [];
+  const split = offerCopies(counters, command, prices);
+  const { total } = isRefusal(split)
+    ? quoteCopies(command.service, command.sides, prices)
+    : split.priceWith(split.payable);
+  const lent = checkPurseAtHand(view, command, { user, purse, amount: total });
+  if (!lent || !isRefusal(split)) return lent ?? split;
+  return refuse(split.refused, { recall: [split, lent].map((each) => each.with?.["recall"]).join(" ") });
 }
 
 /** Charges as many pages as the purse covers, the cheapest first, and counts all of them in the quotas. */

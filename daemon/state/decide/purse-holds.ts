@@ -7,6 +7,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Hold } from "../../domain/reservation.ts";
 import type { User } from "../../domain/user.ts";
 import { unitOfBudget } from "../budgets.ts";
+import { copyRecallsFrom, featureLevelOf } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import { findPresetPurse } from "../purse-choice.ts";
 import type { View } from "../transaction-view.ts";
@@ -43,17 +44,19 @@ export function holdInPurse(
 }
 
 /**
- * For pages that are made already: has the box recall what a budget has lent before some of them go unpaid
+ * For pages that are made already: has the box recall what a purse has lent before some of them go unpaid
  * (`daemon/offline/lent-credit.ts`). The command then comes again, marked as `recalled`.
  */
-export function checkBudgetAtHand(
+export function checkPurseAtHand(
   view: View,
   { recalled }: { readonly recalled?: true },
   { user, purse, amount }: { readonly user: User; readonly purse: Purse | undefined; readonly amount: Money },
 ): Refusal | undefined {
-  const account = budgetOwnerOf(purse) && !recalled ? openPurse(view, user, purse) : undefined;
+  if (recalled || featureLevelOf(view.get(keys.meta)) < copyRecallsFrom) return undefined;
+  const account = openPurse(view, user, purse);
   const isLent = account?.limited && account.allowances > 0 && amount > spendableCredit(account);
-  return isLent ? refuse("budget-reached", { recall: account.id }) : undefined;
+  if (!isLent) return undefined;
+  return refuse(budgetOwnerOf(purse) ? "budget-reached" : "account-limit-reached", { recall: account.id });
 }
 
 interface Shortfall {

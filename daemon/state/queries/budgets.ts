@@ -1,6 +1,6 @@
 // Queries about budgets, and about who pays for whom.
 import type { Budget, BudgetStanding, ConvertibleQuota } from "../../domain/budget.ts";
-import type { UserId } from "../../domain/ids.ts";
+import type { BoxId, UserId } from "../../domain/ids.ts";
 import { everyActivity } from "../../domain/organisational-unit.ts";
 import {
   type BudgetOwner,
@@ -12,7 +12,7 @@ import {
   type PurseStanding,
   toBudgetName,
 } from "../../domain/purse.ts";
-import { spendableCredit } from "../../domain/account.ts";
+import { type Account, spendableCredit } from "../../domain/account.ts";
 import { foldForSearch, splitSearchWords } from "../../domain/search-text.ts";
 import type { User } from "../../domain/user.ts";
 import {
@@ -36,6 +36,7 @@ import {
 } from "../purse-choice.ts";
 import type { StateReader } from "../reader.ts";
 import { readTable } from "../tables.ts";
+import { toRecalledAccount } from "../usable-accounts.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 import { ifUserInScope } from "./scope-rules.ts";
 import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
@@ -186,12 +187,25 @@ function listOpenBudgets(state: StateReader, user: User, likely: readonly Budget
     : found;
 }
 
-export function describePurse(state: StateReader, user: UserId, purse: Purse): PurseStanding {
+/** Money that is set aside for other boxes counts, since it is recalled when it is needed. */
+export function describePurse(
+  state: StateReader,
+  user: UserId,
+  purse: Purse,
+  silentBoxes?: readonly BoxId[],
+): PurseStanding {
+  const limitOf = (account: Account) => ({
+    spendable: spendableCredit(toRecalledAccount(state, account, silentBoxes)),
+  });
   const budget = budgetOfPurse(state, purse);
   if (budget) {
-    const { title, spendable } = describeBudget(state, budget, state.at);
-    return { purse, title, ...(budget.unlimited ? {} : { spendable }) };
+    const title = titleOfBudget(state, budget.owner);
+    return {
+      purse,
+      title,
+      ...(budget.unlimited ? {} : limitOf(currentBudgetAccount(state, budget, state.at))),
+    };
   }
   const account = purse === "credit" ? computeCurrentCredit(state, user, state.at)?.account : undefined;
-  return { purse, ...(account?.limited ? { spendable: spendableCredit(account) } : {}) };
+  return { purse, ...(account?.limited ? limitOf(account) : {}) };
 }

@@ -3,7 +3,7 @@ import { type Purse, toPurseField } from "../../domain/purse.ts";
 import { activityOfChoice, choosePurseLeniently } from "../purse-choice.ts";
 import { describePurse } from "./budgets.ts";
 import { ifUserInScope } from "./scope-rules.ts";
-import { availableCredit } from "../../domain/account.ts";
+import { spendableCredit } from "../../domain/account.ts";
 import {
   type Copier,
   type CopierFunction,
@@ -13,7 +13,7 @@ import {
 } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import { addToTally, type SizeClass, type Tally } from "../../domain/document.ts";
-import type { CopierName, UserId } from "../../domain/ids.ts";
+import type { BoxId, CopierName, UserId } from "../../domain/ids.ts";
 import { toCopySequence } from "../../domain/offered-pages.ts";
 import type { Offer } from "../../domain/offer.ts";
 import { outstandingAllowance } from "../../domain/offline-allowance.ts";
@@ -26,7 +26,8 @@ import { isCopierOpenAt, judgeCopies } from "../decide/copier-rules.ts";
 import { computeOfferRoom, listOfferCounters, planOffer } from "../offering-quotas.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
-import { quotaAccountOf, quotaLimitsFor } from "../remaining-quota.ts";
+import { lentAccountOf, quotaAccountOf, quotaLimitsFor } from "../remaining-quota.ts";
+import { toRecalledAccount } from "../usable-accounts.ts";
 import type { OperatorScope, QueryOf, QueryTable } from "./query-table.ts";
 
 interface ScanPrice {
@@ -49,6 +50,8 @@ export interface CopierQueries {
       purse?: Purse;
       /** Sides that the user has copied in this session, which rules may limit. */
       made?: Tally;
+      /** Boxes that do not answer, and so would not give back what is set aside for them. */
+      silentBoxes?: readonly BoxId[] | undefined;
     };
     answer: CopierTerms | undefined;
   };
@@ -80,7 +83,7 @@ type Query<N extends keyof CopierQueries> = QueryOf<CopierQueries, N>;
  */
 export function computeCopierTerms(
   state: StateReader,
-  { copier: name, user: id, made = [], ...chosen }: Query<"copier-terms">,
+  { copier: name, user: id, made = [], silentBoxes, ...chosen }: Query<"copier-terms">,
 ): CopierTerms | undefined {
   const copier = state.get(keys.copier(name));
   const user = state.get(keys.user(id));
@@ -102,10 +105,15 @@ export function computeCopierTerms(
     });
   const activity = judgeNextCopies(false).activity ?? activityOfChoice(state, user, chosen);
   const { purse } = choosePurseLeniently(state, user, { chosen: chosen.purse, activity });
+  const accountOf = state.isAlone ? lentAccountOf : quotaAccountOf;
   const leftIn = (unit: "pages" | "color"): number | undefined => {
     const remainders = quotaLimitsFor(state, user, activity).flatMap((each) =>
       each.unit === unit && !each.quota.offered
-        ? [Math.max(0, availableCredit(quotaAccountOf(state, state.at, each.owner, each)))]
+        ? [
+            spendableCredit(
+              toRecalledAccount(state, accountOf(state, state.at, each.owner, each), silentBoxes),
+            ),
+          ]
         : [],
     );
     return remainders.length === 0 ? undefined : Math.min(...remainders);
@@ -125,7 +133,7 @@ export function computeCopierTerms(
     },
     ...(copier.interface === "counters" ? { sizePrices: sizePricesOf(prices) } : {}),
     ...toPurseField(purse),
-    ...defined({ credit: describePurse(state, id, purse).spendable }),
+    ...defined({ credit: describePurse(state, id, purse, silentBoxes).spendable }),
     ...defined({ offer: purse === "credit" ? describeOffer(state, user, activity) : undefined }),
     ...defined({ pages: leftIn("pages"), colorPages: leftIn("color") }),
     ...(user.asksActivity && hasActivityChoice(user) && activity === undefined ? { asksActivity: true } : {}),

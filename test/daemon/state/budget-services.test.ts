@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  type BoxId,
+  userAccount,
   type CopierName,
   copyReservationId,
   type JobId,
@@ -12,6 +14,7 @@ import {
 } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Message } from "../../../daemon/domain/user-notification.ts";
+import { quotaAccount } from "../../../daemon/domain/quota.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import type { Command } from "../../../daemon/state/commands.ts";
 import { keys } from "../../../daemon/state/keys.ts";
@@ -29,6 +32,7 @@ import {
   setPayer,
 } from "./budget-fixtures.ts";
 import {
+  beforeUpgrade,
   changeAmelie,
   formatQuotaUsage,
   person,
@@ -71,8 +75,12 @@ const copy = (world: World, job: string, count: number, more: Partial<Command<"b
     ...more,
   });
 
-function termsOf(world: World, more: { purse?: "credit" } = {}) {
-  const state = { at: world.now, get: world.get.bind(world) } as unknown as StateReader;
+function termsOf(world: World, more: { purse?: "credit"; silentBoxes?: readonly BoxId[] } = {}) {
+  const state = {
+    at: world.now,
+    get: world.get.bind(world),
+    scan: world.scan.bind(world),
+  } as unknown as StateReader;
   return computeCopierTerms(state, { name: "copier-terms", copier, user: amelie, ...more });
 }
 
@@ -98,6 +106,37 @@ test("copies beyond a budget go to review and not to the person; what it has len
     review: "copied-beyond-credit",
   });
   assert.deepEqual([...balancesOf(world), ...world.breaches()], [10_000, 10_000]);
+});
+
+test("a copier counts what is set aside for a box, unless that box is silent or keeps it", () => {
+  const world = withCopier(createBudgetSchool(10_000));
+  setQuota(world, person, { pages: 5 });
+  const accounts = [
+    userAccount(amelie),
+    accountOf(world, letters).id,
+    quotaAccount(person, "pages", "2026-01-01"),
+  ];
+  const listLimits = (silentBoxes: readonly BoxId[] = []) => {
+    const { credit, pages } = termsOf(world, { silentBoxes }) ?? {};
+    return [termsOf(world, { purse: "credit", silentBoxes })?.credit, credit, pages];
+  };
+  for (const account of accounts)
+    world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
+  assert.deepEqual(listLimits(), [10_000, 10_000, 5]);
+  assert.deepEqual(listLimits([box]), [0, 0, 0]);
+  for (const account of accounts) world.must({ name: "recall-allowance", by: byBox, box, account });
+  assert.deepEqual(listLimits(), [0, 0, 0]);
+});
+
+test("credit that is set aside is recalled before a copy, a scan or a fax goes unpaid", () => {
+  const world = withCopier(createBudgetSchool());
+  const account = userAccount(amelie);
+  world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
+  for (const service of ["copy", "scan", "fax"] as const)
+    assert.partialDeepStrictEqual(copy(world, service, 1, { service, purse: "credit" }), {
+      with: { recall: account },
+    });
+  assert.ok(!isRefusal(beforeUpgrade(world, () => copy(world, "older box", 1, { purse: "credit" }))));
 });
 
 test("copies that the establishment pays have no limit, and their row holds their value", () => {

@@ -116,6 +116,15 @@ test("copies that pages at a cut-off box would have covered are not charged, and
   assert.deepEqual(world.breaches(), []);
 });
 
+test("credit is recalled together with offered pages, and not for copies that are offered", () => {
+  const world = offering({ pages: 20 }, "credit", 10_000);
+  const accounts = [quotaAccount(person, "pages", "2026-01-01"), userAccount(amelie)];
+  for (const id of accounts)
+    world.must({ name: "grant-allowance", by: byBox, box, account: id, wanted: zero });
+  assert.deepEqual(book(world, 2), { impressions: 2, charged: 0 });
+  assert.partialDeepStrictEqual(book(world, 22), { with: { recall: accounts.join(" ") } });
+});
+
 test("scans are offered by a quota of money, and not by one of pages", () => {
   for (const [limits, price] of [
     [{ amount: 250 }, 100],

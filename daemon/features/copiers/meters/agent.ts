@@ -25,6 +25,7 @@ interface PartialTable {
 export interface AgentReader extends CounterSource {
   /** Reads counters, omitting those that do not respond or are negative (which means "not on this model"). */
   counters(instances: readonly string[]): Promise<ReadonlyMap<string, number>>;
+  values(instances: readonly string[]): Promise<readonly SnmpValue[]>;
 }
 
 export class CopierAgent {
@@ -64,6 +65,7 @@ export class CopierAgent {
           return this.#present.get(key) === true;
         },
         counters: (instances) => readCounters(line, instances),
+        values: (instances) => line.values(instances),
       }),
     );
   }

@@ -70,6 +70,9 @@ export function withCounterReports(
     get countsPrints() {
       return meter.countsPrints === true;
     },
+    get status() {
+      return meter.status;
+    },
     read: async (signal) => {
       const counts = await meter.read(signal);
       report(counts).catch((error: unknown) =>

@@ -1,6 +1,7 @@
 // Reads a copier's counters over SNMP using its manufacturer's profile, and detects which profile fits a
 // machine.
 import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
+import { mibColumns, type PrinterState, readState } from "../../../printing/printers/snmp/mib.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Counts } from "../counts.ts";
 import type { CopierMaker, CounterLayout, MakerCounter } from "../makers/maker-interface.ts";
@@ -23,11 +24,14 @@ export function createSnmpMeter(
 ): CopierMeter {
   const agent = new CopierAgent(address, context);
   let current: CounterLayout | undefined;
+  let status: PrinterState | undefined;
   const read = async (reader: AgentReader): Promise<Counts> => {
     for (const layout of current ? [current] : maker.layouts) {
       const counts = await readLayout(reader, layout);
       if (!counts) continue;
       current = layout;
+      // The counters are good without it.
+      status = await readStatus(reader).catch(() => undefined);
       const { scan: _ignored, ...withoutScans } = counts;
       return ignoreScans ? withoutScans : counts;
     }
@@ -40,6 +44,9 @@ export function createSnmpMeter(
     get countsPrints() {
       return (current ? [current] : maker.layouts).some(({ countsPrints }) => countsPrints);
     },
+    get status() {
+      return status;
+    },
     read: (signal) =>
       agent.look(signal, read).catch((error: unknown) => {
         if (current) agent.clearCache();
@@ -47,6 +54,15 @@ export function createSnmpMeter(
         throw error;
       }),
   };
+}
+
+/** Reads the status of RFC 2790 in one request, once the printer's row among the machine's devices is known. */
+async function readStatus(reader: AgentReader): Promise<PrinterState | undefined> {
+  const [, , printerStatus] = mibColumns.state;
+  const [index] = (await reader.rows([printerStatus])).keys();
+  if (index === undefined) return undefined;
+  const row = await reader.values(mibColumns.state.map((column) => `${column}.${index}`));
+  return readState(new Map([[index, row]]));
 }
 
 /**

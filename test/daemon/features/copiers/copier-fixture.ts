@@ -143,8 +143,9 @@ export async function startSnmpCopierBox(
   t: TestContext,
   layout: keyof typeof layouts,
   more: Partial<Copier> = {},
+  options: Parameters<typeof startCopier>[1] = {},
 ) {
-  const machine = await startCopier(layout);
+  const machine = await startCopier(layout, options);
   const copier = {
     interface: "counters",
     profile: layout,

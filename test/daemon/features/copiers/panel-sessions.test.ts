@@ -18,8 +18,8 @@ const skip = needs("snmpd");
 /** How long a Kyocera's counters may lag. */
 const lateMs = 5_000;
 
-async function startPanelBox(t: TestContext, printer = "") {
-  const place = await startSnmpCopierBox(t, "kyocera", { printer: printer as never });
+async function startPanelBox(t: TestContext, { printer = "", hasStatus = false } = {}) {
+  const place = await startSnmpCopierBox(t, "kyocera", { printer: printer as never }, { hasStatus });
   const { it, clock, copiers, call, world, passUntil } = place;
   const { deps } = it.box;
   const terminalSessions = new TerminalSessionLog(clock);
@@ -81,7 +81,7 @@ async function startPanelBox(t: TestContext, printer = "") {
     return sums;
   };
   const signedIn = () => terminalSessions.now(panelPlaceOf(library));
-  return { ...place, copier, pass, admit, tryPanel, pagesByOwner, signedIn };
+  return { ...place, applySetup, copier, pass, admit, tryPanel, pagesByOwner, signedIn };
 }
 
 test("a session lasts while pages come, and ends at the next sign-in or when the counters rest", {
@@ -124,7 +124,8 @@ test("a run that goes on after the next sign-in is not charged to the next perso
 test("a scan from a terminal is not charged to the person at the panel", { skip }, async (t) => {
   const { machine, admit, pass, pagesByOwner, copiers } = await startPanelBox(t);
   await admit("bob");
-  copiers.point(library)?.noteTerminalScan(10_000);
+  await copiers.point(library)?.noteTerminalScan("north", 10_000);
+  await copiers.point(library)?.noteTerminalScan("south", 0);
   await pass(12_000);
   await machine.press({ scan: 7, copy: 1 });
   await pass(lateMs + 2_000);
@@ -133,7 +134,9 @@ test("a scan from a terminal is not charged to the person at the panel", { skip 
 });
 
 test("a run that resumes after a jam is charged to its owner or listed", { skip }, async (t) => {
-  const { machine, admit, pass, pagesByOwner, stoppedPrinters, record } = await startPanelBox(t, "hall");
+  const { machine, admit, pass, pagesByOwner, stoppedPrinters, record } = await startPanelBox(t, {
+    printer: "hall",
+  });
   const jam = async (ms: number): Promise<void> => {
     stoppedPrinters.add("hall");
     await pass(ms, 10_000);
@@ -150,6 +153,56 @@ test("a run that resumes after a jam is charged to its owner or listed", { skip 
   await machine.press({ copy: 2 });
   assert.deepEqual(await pagesByOwner(), { ann: 4, "copied-by-two": 25, bob: 2 });
   assert.equal(record()?.stall, undefined);
+});
+
+const jammed = { device: 5, errors: "04" };
+const oneTrayEmpty = { device: 3, errors: "00 04" };
+
+test("a stop that only the copier's own status shows keeps a run from the next person", {
+  skip,
+}, async (t) => {
+  const { machine, admit, pass, pagesByOwner } = await startPanelBox(t, { hasStatus: true });
+  for (const condition of [jammed, oneTrayEmpty]) {
+    await admit("ann");
+    await pass(lateMs + 2_000);
+    await machine.report(condition);
+    await pass(1_000);
+    await machine.press({ copy: 1 });
+    await pass(2_000);
+    await pass(2 * restMs, 30_000);
+    await admit("bob");
+    await machine.report({});
+    await pass(20_000, 10_000);
+    await machine.press({ copy: 10 });
+    await pass(2 * restMs, 10_000);
+  }
+  assert.deepEqual(await pagesByOwner(), { ann: 2, "copied-by-two": 20 });
+
+  await machine.report(oneTrayEmpty);
+  for (const login of ["ann", "bob"]) {
+    await admit(login);
+    await pass(20_000, 10_000);
+    await machine.press({ copy: 3 });
+    await pass(2 * restMs, 10_000);
+  }
+  assert.deepEqual(await pagesByOwner(), { ann: 5, bob: 3, "copied-by-two": 20 }, "another tray has paper");
+});
+
+test("somebody at a terminal does not pay for a stranger's jammed run", { skip }, async (t) => {
+  const { machine, pass, pagesByOwner, call, applySetup, signIn } = await startPanelBox(t, {
+    hasStatus: true,
+  });
+  await call("DELETE", "copiers/library/panel");
+  await applySetup();
+  await machine.press({ copy: 2 });
+  await machine.report(jammed);
+  await pass(restMs, 30_000);
+  await signIn();
+  await machine.report({});
+  await machine.press({ copy: 8 });
+  await pass(restMs, 10_000);
+  await machine.press({ copy: 1 });
+  assert.deepEqual(await pagesByOwner(), { "copied-by-nobody": 2, "copied-by-two": 8, ann: 1 });
 });
 
 test("a copier is locked only after a sign-in led to a copy and a refusal to none", { skip }, async (t) => {

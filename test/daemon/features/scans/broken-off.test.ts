@@ -54,6 +54,7 @@ test("a document that the disk refuses at its end gives its room back", async ()
     abort: async () => void dropped++,
   };
   const scans = new Scans({
+    box: "here" as never,
     log,
     clock: new ManualClock(),
     zone: "UTC",

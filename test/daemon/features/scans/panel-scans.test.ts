@@ -7,10 +7,11 @@ import { panelPlaceOf } from "../../../../daemon/domain/copier-panel.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { amelie, createScanFixture, hall, hugo, pdf, scanner } from "./scan-fixture.ts";
 
-async function signInAtPanel(t: TestContext, locked: boolean) {
+async function signInAtPanel(t: TestContext, locked: boolean, box = "here") {
   const site = await createScanFixture(t);
   site.copiers.push({
     name: scanner,
+    box,
     interface: "counters",
     trial: { made: 3, counted: 3 },
     panel: { trial: { locked } },
@@ -31,3 +32,9 @@ for (const locked of [true, false])
     site.visits.begin(hall, hugo);
     assert.deepEqual(await scan(), [undefined, [amelie, hugo]]);
   });
+
+test("a box that does not answer the panel gives its scans to nobody", async (t) => {
+  const { site, scan } = await signInAtPanel(t, true, "elsewhere");
+  site.visits.begin(hall, hugo);
+  assert.deepEqual(await scan(), [undefined, []]);
+});

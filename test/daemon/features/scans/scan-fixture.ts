@@ -103,6 +103,7 @@ export async function createScanFixture(
                 ? { ...people.get(id), homeFolder: made.homeFolders.get(id) }
                 : undefined;
     const scans = new Scans({
+      box: "here" as never,
       store,
       visits,
       clock,

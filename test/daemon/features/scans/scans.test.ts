@@ -82,9 +82,9 @@ test("a scan at the terminal is held until its owner sends or discards it; leavi
   await using device = await startEsclScanner((number) => scannedPage(number));
   const made = await createScanFixture(t);
   const { scans, visits, mails } = made;
-  const noted: number[] = [];
+  const noted: boolean[] = [];
   const terminal = new TerminalScans({
-    noteScan: (_scanner, forMs) => void noted.push(forMs),
+    notices: { send: async (_scanner, _terminal, isRunning) => noted.push(isRunning) > 0 },
     scans,
     visits,
     clock: systemClock,
@@ -112,7 +112,7 @@ test("a scan at the terminal is held until its owner sends or discards it; leavi
 
   let leave = visits.begin(hall, amelie);
   await ready(1);
-  assert.deepEqual([noted[0], noted.at(-1)], [10_000, 0]);
+  assert.deepEqual([noted[0], noted.at(-1)], [true, false]);
   await terminal.answer(hall, hugo, "send");
   assert.deepEqual(
     [scans.all().map(({ nextAt }) => nextAt), scans.of(amelie), made.store.unbooked()],
