@@ -2,14 +2,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { operations } from "../../../daemon/ipp-protocol/codes.ts";
+import type { Endpoint } from "../../daemon/http/api-fixture.ts";
 import { mustRequest } from "../../daemon/http/lesser-roles/school.ts";
-import { until } from "../box-process.ts";
+import { type TestBox, until } from "../box-process.ts";
 import { browserTestMs as timeout } from "../browser.ts";
 import { buildThesis, pagesOn, sendThesis } from "../finish-fixture.ts";
 import { fetchUser, waitForEndedJobs } from "../hall.ts";
 import { outcomesOf, startTwoPrinters } from "../rerouting-fixture.ts";
 
 const notPossible = 0x0404;
+
+const upload = ({ ready }: TestBox, { headers }: Endpoint, pages: number): Promise<Response> =>
+  fetch(new URL("/api/v1/me/documents?title=Notes", ready.http), {
+    method: "POST",
+    headers: { ...headers, "content-type": "application/pdf" },
+    body: Buffer.from(buildThesis(pages)),
+  });
 
 test("a job stays at its printer if it would cost more or a rule objects", { timeout }, async (t) => {
   const { box, hall, library, call, jam, reroute } = await startTwoPrinters(t);
@@ -77,12 +85,7 @@ test("quoin job reroute sends what a direct queue could not print, and no unprov
   await call("PUT queues/reading", { mode: "direct", printers: ["library"] });
   await hall.close();
   const named = await sendThesis(box, 1);
-  const amelie = await signIn("amelie");
-  await fetch(new URL("/api/v1/me/documents?title=Notes", box.ready.http), {
-    method: "POST",
-    headers: { ...amelie.headers, "content-type": "application/pdf" },
-    body: Buffer.from(buildThesis(2)),
-  });
+  await upload(box, await signIn("amelie"), 2);
   await waitForHall("unreachable");
   await until("the failed attempt", async () => (await call("GET printers/hall/rerouting")).jobs[0].price);
   await assert.rejects(box.quoin("job", "reroute", "hall", "library"), /not-asked/);
@@ -90,6 +93,33 @@ test("quoin job reroute sends what a direct queue could not print, and no unprov
   assert.deepEqual(pagesOn(library), [1, 2]);
   const { jobs, total } = await call("GET jobs?waitsFor=hall");
   assert.deepEqual([total, jobs[0].id], [1, named]);
+});
+
+test("a job that ended at the jam before its first page is sent, unless a person stopped it", {
+  timeout,
+}, async (t) => {
+  const { box, hall, library, call, signIn, reroute, waitForHall } = await startTwoPrinters(t);
+  await call("PUT queues/school", { mode: "direct", printers: ["hall"] });
+  await call("PUT queues/reading", { mode: "pull", printers: ["library"] });
+  const amelie = await signIn("amelie");
+  // Only a calibrated printer proves that nothing came out.
+  await call("POST printers/hall/calibration");
+  const jamNext = async (pages: number) => {
+    const n = hall.jobs.length;
+    hall.jam(0);
+    const { id } = (await (await upload(box, amelie, pages)).json()) as { id: string };
+    const atPrinter = await until("the job at the printer", async () => hall.documents[n] && hall.jobs[n]);
+    await waitForHall("stopped");
+    return { id, atPrinter };
+  };
+  const aborted = await jamNext(1);
+  Object.assign(aborted.atPrinter, { state: "aborted" });
+  const stopped = await jamNext(2);
+  await call(`POST jobs/${stopped.id}/stop`);
+  await jamNext(3);
+  assert.deepEqual(outcomesOf(await reroute(aborted.id, stopped.id)), [200, "not-asked"]);
+  await waitForEndedJobs(box);
+  assert.deepEqual(pagesOn(library), [1]);
 });
 
 test("a site's operator sends only its people's jobs, to its printers", { timeout }, async (t) => {

@@ -1,5 +1,5 @@
 // Judges whether one job that waits for a stopped printer may be printed at another, without changing anything.
-import type { PrinterName, QueueName, RowId } from "../../../domain/ids.ts";
+import { type PrinterName, type QueueName, type RowId, rowId } from "../../../domain/ids.ts";
 import { isHeld, type Job } from "../../../domain/job.ts";
 import { previousPartOf } from "../../../domain/job-parts.ts";
 import { findChangedTerms, findJobObstacle, type ReroutingObstacle } from "../../../domain/job-rerouting.ts";
@@ -15,6 +15,31 @@ import type { JobsContext } from "../service.ts";
 export interface Route {
   readonly from: PrinterName;
   readonly to: PrinterName;
+  /** The answer of {@link readBoxStops}. */
+  readonly boxStops: ReadonlySet<RowId>;
+}
+
+/** A job whose stop lies further back in its owner's history at this printer stays with its owner. */
+const maxRowsOfOwner = 100;
+
+/**
+ * Finds the rows of the attempts that a box began and gave up at this printer. A held job's record does not tell
+ * these from attempts that a person stopped.
+ */
+export async function readBoxStops(
+  { accounting, books }: JobsContext,
+  printer: PrinterName,
+): Promise<Set<RowId>> {
+  const owners = accounting
+    .query({ name: "jobs", held: true, waitsFor: printer })
+    .flatMap(({ attempt, unsent, rest, sender }) =>
+      attempt > 0 && !unsent && !rest ? (sender.user ?? []) : [],
+    );
+  const stops = new Set<RowId>();
+  for (const user of new Set(owners))
+    for (const { row } of await books.timeline({ user, printer, state: "stopped", limit: maxRowsOfOwner }))
+      if (row.by.kind === "box") stops.add(row.id);
+  return stops;
 }
 
 /** The print that the owner asked for, and the most that its unprinted pages may cost. */
@@ -40,7 +65,7 @@ export function judgeJob(context: JobsContext, job: Job, route: Route, known?: C
   const { accounting } = context;
   if (isToBeDeleted(context, job)) return "gone";
   const own = accounting.query({ name: "queue", queue: job.queue });
-  const consent = findJobObstacle(job, own) ?? known ?? findConsent(context, job, route.from);
+  const consent = findJobObstacle(job, own) ?? known ?? findConsent(context, job, route);
   if (typeof consent === "string" || isRefusal(consent)) return consent;
   const isInQueue = own?.printers.includes(route.to);
   // A tracked job would begin to cost money in another queue.
@@ -59,11 +84,8 @@ export function judgeJob(context: JobsContext, job: Job, route: Route, known?: C
   return isAnswered && (!approvers || job.approvals) ? { consent, queue, quote } : "needs-answer";
 }
 
-function findConsent(
-  context: JobsContext,
-  job: Job,
-  printer: PrinterName,
-): Consent | ReroutingObstacle | Refusal {
+function findConsent(context: JobsContext, job: Job, route: Route): Consent | ReroutingObstacle | Refusal {
+  const printer = route.from;
   const { accounting, books, printers } = context;
   const reservation = job.reservation && accounting.query({ name: "reservation", id: job.reservation });
   if (reservation) {
@@ -73,7 +95,7 @@ function findConsent(
     if (!reservation.resumable) return "still-printing";
     return { quote: reservation.quote, maxPrice: reservation.quote.total };
   }
-  if (!job.rest && !wouldPrintByItself(context, job)) return "not-asked";
+  if (!job.rest && !wouldPrintByItself(context, job, route)) return "not-asked";
   const quote = accounting.query({ name: "quote", job: job.id, printer });
   if (isRefusal(quote)) return quote;
   if (!job.rest) return { quote, maxPrice: quote.total };
@@ -85,9 +107,13 @@ function findConsent(
 }
 
 /** Whether the box itself tried to print a held job, and no person has stopped or held it since. */
-function wouldPrintByItself({ accounting, books, clock, zone }: JobsContext, job: Job): boolean {
-  const lastStop = books.entry(`stop.${job.resolved.at(-1)}` as RowId)?.row;
-  const untried: Job = lastStop?.by.kind === "box" ? { ...job, unsent: true } : job;
+function wouldPrintByItself(
+  { accounting, clock, zone }: JobsContext,
+  job: Job,
+  { boxStops }: Route,
+): boolean {
+  const isGivenUp = boxStops.has(rowId(`stop.${job.resolved.at(-1)}`, 0));
+  const untried: Job = isGivenUp ? { ...job, unsent: true } : job;
   return job.attempt > 0 && mayAutoPrint({ accounting, clock, zone }, untried);
 }
 

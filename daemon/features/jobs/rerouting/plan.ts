@@ -13,7 +13,7 @@ import { listCurrentAlerts } from "../../printers/index.ts";
 import { buildCommonJobFields } from "../job-view.ts";
 import { maxReroutedJobs, type ReroutedJobView, type ReroutingPlanView } from "../routes/rerouting.ts";
 import type { JobsContext } from "../service.ts";
-import { isAllowed, type Judgement, judgeJob } from "./judgement.ts";
+import { isAllowed, type Judgement, judgeJob, type Route, readBoxStops } from "./judgement.ts";
 
 /** Every job is priced at each printer that is compared. */
 const maxComparedPrinters = 8;
@@ -51,15 +51,16 @@ export async function planRerouting(
   const { accounting } = context;
   const source = checkRoute(context, from, chosen);
   if (isRefusal(source)) return source;
+  const origin = { from, boxStops: await readBoxStops(context, from) };
   const waiting = accounting.query({ name: "jobs", waitsFor: from });
   const targets = accounting
     .query({ name: "printers" })
     .filter((printer) => isTarget(context, printer, source))
     .sort((a, b) => scoreLikeness(b, source) - scoreLikeness(a, source));
   const nearby = targets.filter(({ site }) => site === targets[0]?.site).slice(0, maxComparedPrinters);
-  const to = chosen ?? (await pickBestTarget(context, waiting.slice(-maxReroutedJobs), from, nearby));
+  const to = chosen ?? (await pickBestTarget(context, waiting.slice(-maxReroutedJobs), origin, nearby));
   const judged = to
-    ? await mapInTurns(waiting, (job) => ({ job, judgement: judgeJob(context, job, { from, to }) }))
+    ? await mapInTurns(waiting, (job) => ({ job, judgement: judgeJob(context, job, { ...origin, to }) }))
     : [];
   // Jobs that stay must not keep the others off the page.
   judged.sort((a, b) => Number(isAllowed(b.judgement)) - Number(isAllowed(a.judgement)));
@@ -84,12 +85,12 @@ const scoreLikeness = (printer: Printer, source: Printer): number =>
 async function pickBestTarget(
   context: JobsContext,
   jobs: readonly Job[],
-  from: PrinterName,
+  origin: Omit<Route, "to">,
   printers: readonly Printer[],
 ): Promise<PrinterName | undefined> {
   const scores = [];
   for (const { name: to } of printers) {
-    const judgements = await mapInTurns(jobs, (job) => judgeJob(context, job, { from, to }));
+    const judgements = await mapInTurns(jobs, (job) => judgeJob(context, job, { ...origin, to }));
     const alerts = listCurrentAlerts(context, to).length;
     scores.push({ to, taken: judgements.filter(isAllowed).length, alerts });
   }

@@ -7,15 +7,16 @@ import type { ActRequest } from "../../../http/bulk-actions.ts";
 import { findLivePart } from "../../../printing/jobs/live-part.ts";
 import type { ReroutedJobView, ReroutingResultView } from "../routes/rerouting.ts";
 import type { JobsContext } from "../service.ts";
-import { type Consent, isAllowed, type Judgement, judgeJob, type Route } from "./judgement.ts";
+import { type Consent, isAllowed, type Judgement, judgeJob, type Route, readBoxStops } from "./judgement.ts";
 import { checkRoute, toReroutedJobView } from "./plan.ts";
 
 export async function rerouteJobs(
   context: JobsContext,
   ids: readonly JobId[],
-  route: Route,
+  printers: Pick<Route, "from" | "to">,
   request: ActRequest,
 ): Promise<ReroutingResultView | Refusal> {
+  const route = { ...printers, boxStops: await readBoxStops(context, printers.from) };
   const source = checkRoute(context, route.from, route.to);
   if (isRefusal(source)) return source;
   const waiting = context.accounting
