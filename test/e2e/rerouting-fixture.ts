@@ -38,7 +38,7 @@ export async function startTwoPrinters(t: TestContext) {
         await waitForHall("stopped");
       }
     },
-    async signIn(login: string): Promise<Endpoint> {
+    async signIn(login: string): Promise<{ url: string; headers: Record<string, string> }> {
       await call(`PUT users/${login}/password`, { password });
       const url = box.ready.http;
       const session = await requestApi({ url }, "POST", "/api/v1/session", { body: { login, password } });

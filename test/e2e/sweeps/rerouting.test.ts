@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { operations } from "../../../daemon/ipp-protocol/codes.ts";
-import type { Endpoint } from "../../daemon/http/api-fixture.ts";
 import { mustRequest } from "../../daemon/http/lesser-roles/school.ts";
 import { type TestBox, until } from "../box-process.ts";
 import { browserTestMs as timeout } from "../browser.ts";
@@ -12,7 +11,11 @@ import { outcomesOf, startTwoPrinters } from "../rerouting-fixture.ts";
 
 const notPossible = 0x0404;
 
-const upload = ({ ready }: TestBox, { headers }: Endpoint, pages: number): Promise<Response> =>
+const upload = (
+  { ready }: TestBox,
+  { headers }: { headers: Record<string, string> },
+  pages: number,
+): Promise<Response> =>
   fetch(new URL("/api/v1/me/documents?title=Notes", ready.http), {
     method: "POST",
     headers: { ...headers, "content-type": "application/pdf" },

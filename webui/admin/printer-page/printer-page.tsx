@@ -65,13 +65,6 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
   });
   const siteCrumbs = unit ? [{ at: unitUrl("site", unit.name), label: unitTitle(unit) }] : [];
   const kind = color !== undefined && say(color ? "printer.kind.color" : "printer.kind.black");
-  const mayPrice = may("prices.change");
-  const rights = (
-    <>
-      <PrinterGroups printer={printer} />
-      <RightsTable printer={name} />
-    </>
-  );
   return (
     <>
       <RecordHead
@@ -98,50 +91,66 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
       <Aside title={say("repair.ask")} opened={isRepairOpen} close={() => setRepairOpen(false)}>
         <RepairRequest printer={printer} site={unit ? unitTitle(unit) : site} />
       </Aside>
-      <RecordTabs
-        name={title}
-        tabs={[
-          { key: "state", label: say("printer.tab.state"), panel: <PrinterCondition printer={printer} /> },
-          may("jobs.see") && {
-            key: "waiting",
-            label: say("printer.tab.waiting"),
-            count: waiting,
-            panel: <PrinterJobs printer={name} which="waiting" />,
-          },
-          may("jobs.see") && {
-            key: "jobs",
-            label: say("printer.tab.ended"),
-            panel: <PrinterJobs printer={name} which="ended" />,
-          },
-          { key: "readings", label: say("meter.tab"), panel: <PrinterReadings printer={name} /> },
-          may("queues.change") && {
-            key: "terminal",
-            label: say("printer.tab.terminal"),
-            panel: <PrinterTerminals printer={name} />,
-          },
-          {
-            key: "settings",
-            label: say("printer.tab.settings"),
-            panel: <PrinterSettings printer={printer} />,
-          },
-          mayPrice && {
-            key: "cost",
-            label: say("printer.tab.cost"),
-            panel: <PrinterCost key={printer.price} printer={printer} />,
-          },
-          may("printers.change") && {
-            key: "compatibility",
-            label: say("printer.tab.compatibility"),
-            panel: <PrinterQueues printer={printer} />,
-          },
-          mayPrice && { key: "rights", label: say("printer.tab.rights"), panel: rights },
-          mayPrice && {
-            key: "rules",
-            label: say("printer.tab.rules"),
-            panel: <PrinterRules printer={name} />,
-          },
-        ]}
-      />
+      <PrinterTabs printer={printer} waiting={waiting} />
     </>
+  );
+}
+
+function PrinterTabs({ printer, waiting }: { readonly printer: PrinterView; readonly waiting: number }) {
+  const { say } = useWords();
+  const may = usePermissions();
+  const { name, title = name } = printer;
+  const mayPrice = may("prices.change");
+  const rights = (
+    <>
+      <PrinterGroups printer={printer} />
+      <RightsTable printer={name} />
+    </>
+  );
+  return (
+    <RecordTabs
+      name={title}
+      tabs={[
+        { key: "state", label: say("printer.tab.state"), panel: <PrinterCondition printer={printer} /> },
+        may("jobs.see") && {
+          key: "waiting",
+          label: say("printer.tab.waiting"),
+          count: waiting,
+          panel: <PrinterJobs printer={name} which="waiting" />,
+        },
+        may("jobs.see") && {
+          key: "jobs",
+          label: say("printer.tab.ended"),
+          panel: <PrinterJobs printer={name} which="ended" />,
+        },
+        { key: "readings", label: say("meter.tab"), panel: <PrinterReadings printer={name} /> },
+        may("queues.change") && {
+          key: "terminal",
+          label: say("printer.tab.terminal"),
+          panel: <PrinterTerminals printer={name} />,
+        },
+        {
+          key: "settings",
+          label: say("printer.tab.settings"),
+          panel: <PrinterSettings printer={printer} />,
+        },
+        mayPrice && {
+          key: "cost",
+          label: say("printer.tab.cost"),
+          panel: <PrinterCost key={printer.price} printer={printer} />,
+        },
+        may("printers.change") && {
+          key: "compatibility",
+          label: say("printer.tab.compatibility"),
+          panel: <PrinterQueues printer={printer} />,
+        },
+        mayPrice && { key: "rights", label: say("printer.tab.rights"), panel: rights },
+        mayPrice && {
+          key: "rules",
+          label: say("printer.tab.rules"),
+          panel: <PrinterRules printer={name} />,
+        },
+      ]}
+    />
   );
 }
