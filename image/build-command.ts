@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { basename } from "node:path";
 import process from "node:process";
+import { systemClock } from "../daemon/runtime/clock.ts";
 
 /** Writes to standard error, because standard output is kept for the path of what was built. */
 export const logProgress = (line: string): void => void process.stderr.write(`quoin: ${line}\n`);
@@ -39,7 +40,12 @@ export function findBuildTime(): number | undefined {
   return Number(text);
 }
 
-export function requireBuildTime(): number {
+/**
+ * Like `findBuildTime`, but a build with fresh packages is dated now. With the commit's time, boxes would take
+ * its update for the system that they run, and pass over it on a stick or a server.
+ */
+export function requireBuildTime({ fresh }: { readonly fresh?: boolean }): number {
+  if (fresh && !process.env["SOURCE_DATE_EPOCH"]) return Math.floor(systemClock.now() / 1000);
   const seconds = findBuildTime();
   if (seconds === undefined)
     throw new Error(

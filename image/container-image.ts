@@ -43,7 +43,7 @@ const out = resolve(positionals[0] ?? root);
 const tree = join(root, ".image/container");
 const packageCache = resolve(values.packages ?? join(root, ".image/packages-container"));
 const tag = values.office ? `${about.version}-office` : about.version;
-const madeAt = requireBuildTime();
+const madeAt = requireBuildTime(values);
 
 prepareMachine("the container");
 await mkdir(out, { recursive: true });

@@ -204,6 +204,8 @@ const subject = { type: "application", madeAt } as const;
 await writeFile(join(tree, installedListPath), formatCycloneDx(subject, components));
 await writeFile(join(tree, "DEBIAN/conffiles"), "/etc/quoin/quoin.yaml\n");
 await writeFile(join(tree, "DEBIAN/control"), buildControlFile(await bytesIn(tree)));
+// Modes must not depend on the umask of the build or the checkout: the box's user has to read every file.
+execFileSync("chmod", ["--recursive", "u=rwX,go=rX,a-s", tree]);
 
 const file = join(out, `quoin_${about.version}_${architecture}.deb`);
 const packing = values.quick ? ["-Znone"] : ["-Zxz", "-z6"];

@@ -16,7 +16,18 @@ export function prepareMachine(purpose: string, tools: readonly string[] = []): 
     throw new Error(`${purpose} is built on x86-64 only; npm run deb makes a package for arm64`);
   if (process.getuid?.() !== 0)
     throw new Error(`${purpose} is built as root, because its files belong to root: use sudo`);
+  // Files that the build writes into the system must be readable by the box's user.
+  process.umask(0o022);
   requirePackages(purpose, ["binutils", "debian-archive-keyring", "dpkg-dev", "mmdebstrap", ...tools]);
+}
+
+/** Refuses a folder whose files are copied into a system with their modes, if its services could not read them. */
+export function requireReadableByAll(folder: string): void {
+  const hidden = execFileSync("find", [folder, "!", "-perm", "-o=r", "-print", "-quit"], {
+    encoding: "utf8",
+  });
+  if (hidden !== "")
+    throw new Error(`a box could not read ${hidden.trim()}: run chmod --recursive go+rX ${folder}`);
 }
 
 interface SystemPlan {

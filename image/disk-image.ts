@@ -1,6 +1,6 @@
 // Writes `quoin-VERSION.img`, a disk image to flash on an x86-64 computer, and `quoin-VERSION.update`, the
 // same system as an update for running boxes. Run `npm run image -- [--office] [--touch] [--fresh] [--twice]
-// [--packages FOLDER] [--key FILE] [FOLDER]` as root, on Debian or Ubuntu.
+// [--packages FOLDER] [--key FILE] [FOLDER]` as root, on Debian.
 import { execFileSync } from "node:child_process";
 import { createPrivateKey, createPublicKey, generateKeyPairSync } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
@@ -16,7 +16,7 @@ import { digestOf, endFailuresWithSentence, logProgress, requireBuildTime } from
 import { formatCycloneDx, formatPackageTable } from "./components/cyclonedx.ts";
 import { listLoaderPackages, listSystemPackages } from "./components/debian.ts";
 import { readProductComponents } from "./components/product.ts";
-import { installSystem, prepareMachine } from "./debian-system.ts";
+import { installSystem, prepareMachine, requireReadableByAll } from "./debian-system.ts";
 import {
   emptyCache,
   loaderPackages,
@@ -52,7 +52,7 @@ const packages = [
   ...(values.office ? officePackages : []),
 ];
 const tree = join(work, "system");
-const madeAt = requireBuildTime();
+const madeAt = requireBuildTime(values);
 const release = { version: about.version, built: madeAt, ...defined({ edition }) };
 
 /**
@@ -162,6 +162,7 @@ async function checkReproducible(files: readonly string[]): Promise<void> {
   await rm(again, { recursive: true });
 }
 
+requireReadableByAll(join(import.meta.dirname, "disk"));
 prepareMachine("the image", ["dosfstools", "fdisk", "mtools", "squashfs-tools"]);
 await mkdir(work, { recursive: true });
 if (values.fresh) await emptyCache(packageCache);

@@ -1,8 +1,31 @@
-// Tests that the commands that build end with one sentence when they cannot.
+// Tests that the commands that build end with one sentence when they cannot, and how they date a build.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { chmod, mkdtempDisposable, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { systemClock } from "../../daemon/runtime/clock.ts";
+import { requireBuildTime } from "../../image/build-command.ts";
+import { requireReadableByAll } from "../../image/debian-system.ts";
+
+test("a build with fresh packages is dated now, unless its time is given", (t) => {
+  t.mock.method(systemClock, "now", () => 1_900_000_000_500);
+  process.env["SOURCE_DATE_EPOCH"] = "1700000000";
+  assert.equal(requireBuildTime({ fresh: true }), 1_700_000_000);
+  delete process.env["SOURCE_DATE_EPOCH"];
+  assert.equal(requireBuildTime({ fresh: true }), 1_900_000_000);
+});
+
+test("files of a checkout that a box could not read are refused", async () => {
+  await using folder = await mkdtempDisposable(join(tmpdir(), "quoin-modes-"));
+  const file = join(folder.path, "80-quoin.network");
+  await chmod(folder.path, 0o755);
+  await writeFile(file, "", { mode: 0o640 });
+  assert.throws(() => requireReadableByAll(folder.path), /could not read .*80-quoin.network: run chmod/);
+  await chmod(file, 0o644);
+  requireReadableByAll(folder.path);
+});
 
 for (const script of ["disk-image.ts", "debian-package.ts", "container-image.ts"])
   test(`${script} refuses an unknown option and a wrong time without a stack trace`, () => {
