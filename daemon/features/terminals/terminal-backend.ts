@@ -280,7 +280,8 @@ function filterJobsForTerminal(
       .filter((queue) => queue.printers.some((printer) => printers.includes(printer)))
       .map((queue) => queue.name),
   );
-  return jobs.filter((job) => queueNames.has(job.queue));
+  // The document of a print-room order is released in the console, never at a terminal.
+  return jobs.filter((job) => queueNames.has(job.queue) && job.order === undefined);
 }
 
 function getStopReasons(
