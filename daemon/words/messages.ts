@@ -20,12 +20,13 @@ export function messageSentence(
   title: string,
   zone?: string,
 ): string {
-  const { purse, purseTitle, decision, reason } = message.facts ?? {};
+  const { purse, purseTitle, decision, reason, rest } = message.facts ?? {};
+  const kept = rest && message.event === "refunded" ? ` ${say(language, "rest.kept")}` : "";
   if (purse === undefined || message.problem !== undefined)
-    return eventSentence(language, message, currency, title, zone);
+    return eventSentence(language, message, currency, title, zone) + kept;
   const payer = purseLabel(language, purse as Purse, purseTitle?.toString());
   if (decision === undefined)
-    return `${eventSentence(language, message, currency, title, zone)} ${say(language, "purse.paid-by", { payer })}`;
+    return `${eventSentence(language, message, currency, title, zone)} ${say(language, "purse.paid-by", { payer })}${kept}`;
   const refunded = formatMoney(language, message.refunded ?? money(0), currency);
   return say(language, "message.refund-to-purse", { title, refunded, payer, reason: String(reason) });
 }

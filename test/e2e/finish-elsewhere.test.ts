@@ -1,7 +1,10 @@
 // Tests finishing a jammed job at another printer: by card, from the command line, on a phone and on a screen.
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { test } from "node:test";
 import { integer } from "../../daemon/ipp-protocol/build.ts";
 import { isSweep } from "../runner/sweeps.ts";
@@ -85,6 +88,24 @@ test("quoin job continue finishes three two-sided copies, and each part is refun
     (await box.quoin("job", "refund", String(id), "--reason", "streaks"))["givenBack"];
   assert.deepEqual([await refund(rest["number"]), await refund(rest["id"])], [7 * 200, 8 * 500]);
   await box.quoin("ledger", "verify");
+});
+
+test("a command that waits at a stopped printer says why, and how to finish elsewhere", {
+  timeout,
+}, async (t) => {
+  const { box, printer: hall } = await startHall(t);
+  await addLibrary(t, box);
+  const job = await sendThesis(box, 3);
+  hall.jam(1);
+  const main = join(import.meta.dirname, "../../daemon/main.ts");
+  const options = ["--printer", "hall", "--data", box.data, "--language", "en"];
+  const waiting = spawn(process.execPath, [main, "job", "release", job, ...options]);
+  t.after(() => waiting.kill());
+  const exit = once(waiting, "exit");
+  const [line] = await once(createInterface({ input: waiting.stderr }), "line");
+  const number = /stopped: .*jam.*quoin job continue (\d+) --printer/.exec(line)?.[1] ?? assert.fail(line);
+  assert.equal((await box.quoin("job", "continue", number, "--printer", "library"))["impressions"], 2);
+  assert.deepEqual(await exit, [1, null]);
 });
 
 test("after a jam at a printer that does not count, the screen and the phone ask for the page", {

@@ -17,6 +17,7 @@ import type { Savings } from "../../domain/saving.ts";
 import type { User } from "../../domain/user.ts";
 import { activityOf } from "../activities.ts";
 import { toPaidByFacts } from "../budgets.ts";
+import type { Message } from "../../domain/user-notification.ts";
 import { attemptRowsFrom, featureLevelOf, reportFieldsFrom, widerErasureFrom } from "../feature-levels.ts";
 import { groupsOf } from "../groups.ts";
 import { keys } from "../keys.ts";
@@ -212,7 +213,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
         impressions,
         amount,
         refunded,
-        ...(paidBy ? { facts: paidBy } : {}),
+        ...toStoppedFacts(paidBy, printed),
       });
   } else if (ended === "canceled" && reason === "retention") {
     const sheets = computeUnreleasedSavings(view, owner, job)?.["not-released"]?.sheets;
@@ -233,6 +234,12 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
       facts: { reason: reason ?? defaultDeletionReason },
     });
 }
+
+/** Says who paid for a stopped print, and whether it left a rest. */
+const toStoppedFacts = (
+  paidBy: Message["facts"],
+  { restJob }: Pick<JobRow, "restJob">,
+): Pick<Message, "facts"> => defined({ facts: restJob === undefined ? paidBy : { ...paidBy, rest: 1 } });
 
 /** The value of a print-room order that the establishment pays is the price that was accepted. */
 const toOrderValueField = (view: View, { order }: Job): Pick<JobRow, "price"> =>

@@ -19,9 +19,11 @@ import type { Evidence } from "../../../daemon/domain/page-count-evidence.ts";
 import type { Capabilities } from "../../../daemon/domain/printer-capabilities.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import type { Reservation } from "../../../daemon/domain/reservation.ts";
+import type { Message } from "../../../daemon/domain/user-notification.ts";
 import { toWatermarkField } from "../../../daemon/features/jobs/job-view.ts";
 import { buildOrderView } from "../../../daemon/features/print-room/views.ts";
 import { keys } from "../../../daemon/state/keys.ts";
+import { messageSentence } from "../../../daemon/words/messages.ts";
 import { refusalSentence } from "../../../daemon/words/refusal-sentence.ts";
 import {
   amelie,
@@ -118,6 +120,20 @@ test("no rest is left by a stop at a working printer, by a lost printer, or besi
     assert.equal(printNew(world, {}, evidence).impressions, 2);
     assert.equal(restOf(world), undefined);
   }
+});
+
+test("the message about a stopped print says whether its rest was kept", () => {
+  const sentenceAfter = (evidence: Evidence): string => {
+    const world = createHall();
+    world.must({ name: "choose-notice", by: asAmelie, user: amelie, event: "refunded", notice: "info" });
+    printNew(world, {}, evidence);
+    const [message] = world.get(keys.messages(amelie)) as [Message];
+    return messageSentence("en", message, "EUR", "Essay");
+  };
+  assert.equal(
+    sentenceAfter(jamAfter(2)),
+    `${sentenceAfter({ ...printedEvidence(2, "canceled"), stoppedBy: asAmelie })} The missing pages were kept for you to print elsewhere.`,
+  );
 });
 
 test("without a count, a known order or a confirmation, the rest waits for a person's page", () => {

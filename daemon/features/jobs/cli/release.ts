@@ -85,10 +85,16 @@ export async function release(
       lines: [say(language, "cli.job-released", { printer, reserved: context.money(reserved.reserved) })],
     };
   const deadline = io.clock.monotonic() + releaseWaitMs;
+  let lastStop: string | undefined;
   while (io.clock.monotonic() < deadline) {
     const current = await client.call("GET /api/v1/jobs/{job}", { params: { job }, query: {} });
     if (current.endedAt !== undefined) return formatEndedJob(context, current);
     if (current.held) return { value: current, lines: [say(language, "cli.job-held-again")], code: 1 };
+    // A stopped printer keeps the job for minutes, so say why nothing happens.
+    const stop = current.state === "processing-stopped" ? current.sentence : undefined;
+    if (stop !== undefined && stop !== lastStop)
+      io.stderr.write(`${stop} ${say(language, "cli.rest.waiting", { number: formatJobNumber(before) })}\n`);
+    lastStop = stop;
     await io.clock.sleep(pollIntervalMs);
   }
   return { value, lines: [say(language, "cli.job-still-printing", { number: formatJobNumber(before) })] };

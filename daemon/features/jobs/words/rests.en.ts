@@ -8,6 +8,7 @@ export const rests = {
   "rest.unsure": "Check your sheets, then choose the first missing page.",
   "rest.may-come-out": "Pages may still come out at {printer}. If they are charged, ask for a refund.",
   "rest.waits": "You can print the rest at another printer.",
+  "rest.kept": "The missing pages were kept for you to print elsewhere.",
   "rest.late": "These pages came out after the print was stopped.",
   "rest.late.refund": "If you have them twice, ask for a refund.",
   "rest.part": "Rest of a stopped print.",
@@ -37,5 +38,6 @@ export const rests = {
   "cli.option.rest-page": "the first missing page",
   "cli.option.rest-copy": "the first unfinished copy",
   "cli.option.rest-anyway": "print even if pages may still come out at the first printer",
+  "cli.rest.waiting": "The job waits there. To finish elsewhere: quoin job continue {number} --printer …",
   "cli.rest.repeat": "To print it, repeat the command with: {options}",
 } as const;

@@ -12,6 +12,7 @@ export const rests: Translation<typeof english> = {
   "rest.may-come-out":
     "Des pages peuvent encore sortir à {printer}. Si elles sont débitées, demandez un remboursement.",
   "rest.waits": "Vous pouvez imprimer la suite sur une autre imprimante.",
+  "rest.kept": "La suite a été gardée pour une autre imprimante.",
   "rest.late": "Ces pages sont sorties après l'arrêt de l'impression.",
   "rest.late.refund": "Si vous les avez en double, demandez un remboursement.",
   "rest.part": "Suite d'une impression arrêtée.",
@@ -42,5 +43,7 @@ export const rests: Translation<typeof english> = {
   "cli.option.rest-page": "la première page manquante",
   "cli.option.rest-copy": "le premier exemplaire inachevé",
   "cli.option.rest-anyway": "imprimer même si des pages peuvent encore sortir de la première imprimante",
+  "cli.rest.waiting":
+    "L'impression y attend. Pour terminer ailleurs : quoin job continue {number} --printer …",
   "cli.rest.repeat": "Pour l'imprimer, relancez la commande avec : {options}",
 };
