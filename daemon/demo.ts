@@ -148,6 +148,7 @@ listen: { ldaps: "127.0.0.1:0" }
   printLine(
     `Documents wait for their owners' cards. The printer “profs” is jammed. Mails land in ${join(data, "mail")}.`,
   );
+  printLine(`Printed pages (paper/), delivered scans (cloud/) and an invoice to check are in ${data}.`);
   const panel = servers.use(await startCopierPanel(box));
   printLine(`The library's copier asks the box who signs in on its own panel: ${panel.address}`);
   printShellHints(box, printLine);

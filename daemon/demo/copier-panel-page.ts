@@ -1,5 +1,6 @@
 // The page that stands for a copier's own screen in the demonstration.
 import { schoolMembers } from "./school.ts";
+import { wholeSchoolMembers } from "./whole-school.ts";
 
 const escapeHtml = (text: string): string => text.replaceAll(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
@@ -9,7 +10,13 @@ label { display: grid; gap: 4px }
 button, input { font: inherit; padding: 12px; border: 0; border-radius: 8px }
 [role=status] { min-height: 1.5em; color: #ffd479 }`;
 
-const cardButtons = schoolMembers
+/** Nobody pays for a supervisor, so this card shows a refusal. */
+const refusedCards = wholeSchoolMembers
+  .filter(({ role }) => role === "supervisor")
+  .slice(0, 1)
+  .map(({ name, card }) => ({ name: `${name} (sans crédit)`, card }));
+
+const cardButtons = [...schoolMembers, ...refusedCards]
   .map(({ name, card }) => `<button name="card" value="${card}">${escapeHtml(name)}</button>`)
   .join("");
 

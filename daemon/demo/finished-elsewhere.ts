@@ -1,9 +1,12 @@
-// Finishes a jammed print of the school's past at the library's printer.
+// Finishing elsewhere in the demo: a document to jam, and a print of the past that ended in the library.
 import type { JobId, PrinterName } from "../domain/ids.ts";
 import { restIdOf } from "../domain/job-parts.ts";
 import type { Actor } from "../domain/ledger.ts";
 import type { Money } from "../domain/money.ts";
 import type { PastBox } from "./past-box.ts";
+
+/** Waits for a teacher. The other waiting documents come out too fast for a viewer to jam their printer. */
+export const longDocument = { title: "Annales de français", pages: 120 } as const;
 
 /** Returns what the rest was charged. */
 export function finishElsewhere(past: PastBox, at: number, job: JobId, by: Actor): Money {

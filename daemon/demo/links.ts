@@ -43,7 +43,7 @@ export function printDemoLinks(
   console  ${new URL("/admin", pages)}  (bernard, ${password})
   portal   ${new URL("/", pages)}  (amelie, ${password})
   guest    ${new URL("/guest", http)}  (without an account; the payment page is simulated)
-  kiosk    ${screen}  (at the bottom, Simulation: cards, keys, and hands on the printers)
+  kiosk    ${screen}  (beside it, a simulation: cards, keys, and hands on the printers)
 The bar at the top of the console and the portal shows them as a pupil, a teacher, the cashier and others.`);
   if (onNetwork) {
     printLine(

@@ -8,6 +8,7 @@ import { systemClock } from "../runtime/clock.ts";
 import type { DemoBox, DemoSession, PrintLine } from "./box.ts";
 import { buildDemoPdf } from "./documents.ts";
 import { failureReasonOf } from "./failure.ts";
+import { longDocument } from "./finished-elsewhere.ts";
 import { signLeases } from "./leases.ts";
 import { stripeKey, stripeWebhookSecret } from "./payments/stripe-server.ts";
 import { sendScan } from "./scanner.ts";
@@ -40,6 +41,8 @@ const steps: Readonly<Record<string, (today: Today) => Promise<unknown>>> = {
   "The exam paper": async ({ box, signIn }) =>
     upload(box, await signIn("c.martin"), examPaperTitle, 2, false),
   "The stuck documents": async ({ box, signIn }) => sendStuckDocuments(box, await signIn("m.aubree")),
+  "The long document": async ({ box, signIn }) =>
+    upload(box, await signIn("c.martin"), longDocument.title, longDocument.pages, false),
   "The guests": ({ box }) =>
     box.call("POST /guests", {
       name: "Jury du baccalauréat",

@@ -322,6 +322,16 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
     .first()
     .waitFor();
   await until("the charge", async () => ((await balance()) < before ? true : undefined));
+
+  // The teacher has a document that is long enough to jam. Her order at the print room is not offered.
+  await strip.getByRole("button", { name: "Mme Martin" }).click();
+  const document = page.getByRole("button", { name: /^Annales de français.*120 pages/ });
+  // On some days, the school's past has left her messages to read first.
+  await page.addLocatorHandler(page.getByRole("button", { name: "Continuer" }), (next) => next.click(), {
+    noWaitAfter: true,
+  });
+  await document.click();
+  assert.equal(await page.getByText("Textes du bac blanc").count(), 0);
 });
 
 test("a card on the library copier's own panel opens it, and the copy is charged", {
@@ -334,6 +344,9 @@ test("a card on the library copier's own panel opens it, and the copy is charged
   const { page, picture } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.goto(/its own panel: (\S+)/.exec(it.said)?.[1] ?? assert.fail(it.said));
   await picture("demo-copier-panel");
+  await page.getByRole("button", { name: "sans crédit" }).click();
+  await page.getByText(/^Refusé.*crédit/i).waitFor();
+  await picture("demo-copier-panel-refused");
   await page.getByRole("button", { name: "Hugo Lambert" }).click();
   await page.getByRole("button", { name: "Faire une copie" }).click();
   await until("the charge", async () => (await balance()) < before || undefined);

@@ -184,7 +184,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
       })),
     },
     {
-      title: say("admin.page.jobs"),
+      title: say("menu.jobs"),
       found: may("jobs.see") ? findJobByNumber(words, text) : [],
     },
     {

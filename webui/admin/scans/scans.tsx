@@ -162,7 +162,7 @@ const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) =
       scan.userName ??
       scan.login ?? (
         <Anchor component="button" type="button" onClick={() => assign(scan)}>
-          {say("admin.scans.unclaimed")}
+          {say("admin.scans.assign")}
         </Anchor>
       ),
   },
