@@ -220,7 +220,7 @@ test("too many waiting is a fault that says later", async () => {
   const inspection = inspectionWith({ inspectors: 1, mostWaiting: 2 });
   const made = await fixture("onepage-a4.pdf");
   const resume = inspection.pause();
-  const waiting = [1, 2, 3].map(() => inspectFixture(inspection, made));
+  const waiting = [1, 2].map(() => inspectFixture(inspection, made));
   await assert.rejects(inspectFixture(inspection, made), (error) => isFault(error, "overloaded"));
   resume();
   for (const found of await Promise.all(waiting)) assert.ok(!isRefusal(found));
