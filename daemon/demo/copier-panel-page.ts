@@ -10,7 +10,7 @@ label { display: grid; gap: 4px }
 button, input { font: inherit; padding: 12px; border: 0; border-radius: 8px }
 [role=status] { min-height: 1.5em; color: #ffd479 }`;
 
-/** Nobody pays for a supervisor, so this card shows a refusal. */
+/** The school's supervisors have neither credit nor a budget, so the panel refuses this card. */
 const refusedCards = wholeSchoolMembers
   .filter(({ role }) => role === "supervisor")
   .slice(0, 1)

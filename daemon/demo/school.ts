@@ -7,7 +7,7 @@ import type { DemoPage } from "./documents.ts";
 
 export const schoolZone = "Europe/Paris";
 
-/** Nobody pays for a supervisor, who therefore cannot print. */
+/** Supervisors get neither credit nor a budget, so the demo can show people who cannot print. */
 export type SchoolRole = "pupil" | "teacher" | "office" | "supervisor";
 
 export const groupByRole = {

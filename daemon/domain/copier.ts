@@ -189,10 +189,12 @@ export interface CopierTerms {
   readonly prices: Readonly<Record<CopierFunction, Money>>;
   /** Price of a copied side on other paper sizes. Absent if the copier does not report sizes. */
   readonly sizePrices?: Readonly<Partial<Record<SizeClass, { readonly mono: Money; readonly color: Money }>>>;
-  /** Remaining credit; unlimited if absent, as are the page quotas below. */
+  /** Remaining credit; unlimited if absent, as are the quotas below. */
   readonly credit?: Money;
   readonly pages?: number;
   readonly colorPages?: number;
+  /** What the quotas of money have left. They count the full price, also of pages that are offered. */
+  readonly amount?: number;
   /** What the quotas that offer pages have left. Beyond `binding`, the user may not go on by paying. */
   readonly offer?: { readonly left: OfferRoom; readonly binding: OfferRoom };
   /** The budget that pays, or the establishment. `credit` is then what that purse has left. */

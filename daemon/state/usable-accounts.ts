@@ -22,7 +22,7 @@ export function toUsableAccount(state: StateReader, account: Account): Account {
   };
 }
 
-/** Returns the account with all that this box can expect back from the others. A cut-off box gets nothing back. */
+/** Returns the account as it would be after a recall of its allowances. A cut-off box can recall none. */
 export const toRecalledAccount = (
   state: StateReader,
   account: Account,

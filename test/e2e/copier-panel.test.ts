@@ -313,6 +313,10 @@ test("the panel refuses a card without its owner's PIN, a spent quota, a missing
   ];
   assert.deepEqual(await outcomeOf(panel.showCard("1EA1EA")), [49, "needs-login"]);
   assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [0, "admitted"]);
+  await box.quoin("quota", "set", "user:lea", "--amount", "0.04", "--period", "month");
+  assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [49, "quota"]);
+  await box.quoin("quota", "set", "user:lea", "--amount", "0.05", "--period", "month");
+  assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [0, "admitted"]);
   await box.quoin("quota", "set", "user:lea", "--pages", "0", "--period", "month");
   assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [49, "quota"]);
   await box.quoin("group", "set", "juniors");

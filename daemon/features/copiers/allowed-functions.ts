@@ -1,10 +1,12 @@
 // Decides which copier functions a user is still allowed to use, given their credit and quotas. Pages that
 // the user has made but not yet been charged for are deducted first. Pure.
 import type { CopierFunction, CopierService, CopierTerms, CopyObstacle } from "../../domain/copier.ts";
+import { defined } from "../../domain/defined.ts";
 import type { Tally } from "../../domain/document.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { chooseOfferedSides, toCopySequence } from "../../domain/offered-pages.ts";
 import type { OfferRoom } from "../../domain/offer.ts";
+import type { QuotaUnit } from "../../domain/quota.ts";
 import { measures, noUse, type QuotaUse } from "../../domain/quota-usage.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
@@ -19,8 +21,7 @@ export function listAffordableFunctions(
   overrunSheets = 0,
 ): readonly CopierFunction[] {
   const spent = priceUnbookedPages(unbooked, terms);
-  const pages = unbooked.reduce((sum, each) => sum + copiedSidesOf(each), 0);
-  const color = unbooked.reduce((sum, each) => sum + each.color, 0);
+  const { pages, color, amount } = sumQuotaUse(unbooked, terms);
   const unlimited = Number.POSITIVE_INFINITY;
   return terms.functions.filter((each) => {
     const isOnPaper = each === "copy" || each === "copy-color";
@@ -29,7 +30,9 @@ export function listAffordableFunctions(
       size: "a4",
       count: isOnPaper ? overrunSheets + 1 : 1,
     } as const;
-    const { cost, isRefused } = spend(spent, toBatch(isOnPaper ? "copy" : each, [next], terms));
+    const batch = toBatch(isOnPaper ? "copy" : each, [next], terms);
+    if (fullPriceOf(batch) > Math.max(0, (terms.amount ?? unlimited) - amount)) return false;
+    const { cost, isRefused } = spend(spent, batch);
     if (isRefused || (cost > spent.cost && cost > (terms.credit ?? unlimited))) return false;
     const byPages = isOnPaper ? (terms.pages ?? unlimited) - pages : unlimited;
     const byColor = each === "copy-color" ? (terms.colorPages ?? unlimited) - color : unlimited;
@@ -51,6 +54,41 @@ export function findCopyObstacle(
   if (!hasCopies(listAffordableFunctions(withoutLimit, unbooked, overrunSheets))) return "quota";
   return terms.purse ? "budget" : "credit";
 }
+
+/** Reduces a user's limits by pages that another copier has not booked yet. `there` are the terms of those pages. */
+export function deductPagesElsewhere(
+  terms: CopierTerms,
+  pages: UnbookedPages,
+  there: CopierTerms,
+): CopierTerms {
+  const use = sumQuotaUse([pages], there);
+  const { cost, offer } = priceUnbookedPages(terms.purse === there.purse ? [pages] : [], {
+    ...there,
+    ...defined({ offer: terms.offer }),
+  });
+  const deduct = (limit: number | undefined, used: number) => limit && Math.max(0, limit - used);
+  return {
+    ...terms,
+    ...defined({
+      credit: terms.credit && money(Math.max(0, terms.credit - cost)),
+      offer: terms.offer && offer,
+      pages: deduct(terms.pages, use.pages),
+      colorPages: deduct(terms.colorPages, use.color),
+      amount: deduct(terms.amount, use.amount),
+    }),
+  };
+}
+
+const sumQuotaUse = (unbooked: readonly UnbookedPages[], terms: CopierTerms): Record<QuotaUnit, number> => ({
+  pages: unbooked.reduce((sum, each) => sum + copiedSidesOf(each), 0),
+  color: unbooked.reduce((sum, each) => sum + each.color, 0),
+  amount: unbooked.reduce(
+    (sum, each) => sum + fullPriceOf(toBatch(each.service, tallySides(each), terms)),
+    0,
+  ),
+});
+
+const fullPriceOf = ({ sides, priceOf }: Batch): Money => priceOf(sides);
 
 const copiedSidesOf = ({ service, mono, color }: UnbookedPages): number =>
   service === "copy" ? mono + color : 0;

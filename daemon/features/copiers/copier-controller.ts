@@ -3,10 +3,11 @@
 import type { Purse } from "../../domain/purse.ts";
 import { type CopierFunction, type CopierTerms, type CopyObstacle, controlOf } from "../../domain/copier.ts";
 import { defined } from "../../domain/defined.ts";
-import type { BoxId, UserId } from "../../domain/ids.ts";
+import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
+import type { Query } from "../../state/queries.ts";
 import { findCopyObstacle, listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
 import { addListedCodes, applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
@@ -41,7 +42,8 @@ export interface CopierPointParts extends PageBookingParts {
   readonly isPrinting: () => boolean;
   /** Says whether the machine is known to have stopped, as with a jam or without paper. */
   readonly isStopped?: () => boolean;
-  readonly listSilentBoxes?: () => readonly BoxId[];
+  /** Replaces the state's own answer, which knows nothing of silent boxes or of other copiers' unbooked pages. */
+  readonly queryTerms?: (query: Query<"copier-terms">) => CopierTerms | undefined;
 }
 
 /**
@@ -67,6 +69,7 @@ export class CopierPoint {
   readonly #parts: CopierPointParts;
   readonly #booking: PageBooking;
   readonly #stops: StopDetector;
+  /** For each box, the latest time at which the scan from its terminal ends. */
   readonly #scanEnds = new Map<string, number>();
   #session: ActiveSession | undefined;
   /** The counters at the last reading (possibly still moving), and when they first had these values. */
@@ -443,15 +446,14 @@ export class CopierPoint {
 
   /** The user's current prices and limits, given what they have copied in this session. */
   #termsOf(visitor: ActiveSession): CopierTerms | undefined {
-    const { accounting, copier } = this.#parts;
+    const { accounting, copier, queryTerms = (query) => accounting.query(query) } = this.#parts;
     const { user, activity, purse } = visitor;
     const made = tallySides(copiesOf(visitor, this.record));
-    return accounting.query({
+    return queryTerms({
       name: "copier-terms",
       copier: copier.name,
       user,
       made,
-      silentBoxes: this.#parts.listSilentBoxes?.(),
       ...defined({ activity, purse }),
     });
   }

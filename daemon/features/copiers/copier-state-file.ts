@@ -56,7 +56,7 @@ export interface CopierRecord {
   readonly doubt?: CounterDoubt;
   /** When the machine last printed a job, in ms since 1970. Recorded only if prints advance its counters. */
   readonly printedAt?: number;
-  /** When the last scan from a terminal ends, in ms since 1970. Only of terminals that open no session here. */
+  /** When the last scan ends that a terminal started without opening this copier's session, in ms since 1970. */
   readonly terminalScanUntil?: number;
   readonly stall?: Stall | undefined;
   /**

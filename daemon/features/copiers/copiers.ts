@@ -5,7 +5,7 @@ import type { Purse } from "../../domain/purse.ts";
 import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import type { Copier } from "../../domain/copier.ts";
+import type { Copier, CopierTerms } from "../../domain/copier.ts";
 import { panelPlaceOf } from "../../domain/copier-panel.ts";
 import type { BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
@@ -15,6 +15,9 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { Guard } from "../../runtime/outgoing/address-guard.ts";
 import type { Random } from "../../runtime/random.ts";
+import { copyRecallsFrom } from "../../state/feature-levels.ts";
+import type { Query } from "../../state/queries.ts";
+import { deductPagesElsewhere } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts, type CopierSessionHandle } from "./copier-controller.ts";
 import { CopierFile } from "./copier-state-file.ts";
 import type { CopierMaker } from "./makers/maker-interface.ts";
@@ -34,7 +37,7 @@ export interface CopiersParts {
   readonly nextNumber: () => Promise<number>;
   readonly isPrinterStopped?: (printer: PrinterName) => boolean;
   readonly isBoxSilent?: (box: BoxId) => boolean;
-  /** Has credit set aside for this box, with which the user can go on copying if it is cut off. */
+  /** Requests an allowance of the user's credit, so that they can still copy if this box is cut off. */
   readonly notePresence?: (user: UserId) => void;
   readonly snmp: SnmpDeps;
   readonly guard: Guard;
@@ -103,7 +106,8 @@ export class Copiers {
       .query({ name: "copiers" })
       .some((copier) => copier.box === box && isOpenedAt(copier, terminal));
     if (!isCounted) return undefined;
-    this.#parts.notePresence?.(visitor.user);
+    // Below this level, credit that is set aside could not pay for the copies.
+    if (accounting.query({ name: "level" }) >= copyRecallsFrom) this.#parts.notePresence?.(visitor.user);
     const visit: TerminalSession = { terminal, visitor, handles: new Map() };
     this.#sessions.add(visit);
     for (const running of this.#running.values()) startSessionAt(running, visit);
@@ -160,7 +164,26 @@ export class Copiers {
     return this.#copiersOfOtherBoxes().filter(({ name }) => this.#missed.has(name));
   }
 
-  listSilentBoxes(): readonly BoxId[] {
+  /**
+   * Returns a user's prices and limits at a copier, less their unbooked pages at this box's other copiers. A
+   * cut-off box books nothing, so each of its copiers would otherwise spend the same allowance.
+   */
+  queryTerms(query: Query<"copier-terms">): CopierTerms | undefined {
+    const { accounting } = this.#parts;
+    const { name, user } = query;
+    let terms = accounting.query({ ...query, silentBoxes: this.#listSilentBoxes() });
+    for (const [copier, { record }] of this.#files) {
+      if (copier === query.copier) continue;
+      for (const pages of record.unbooked.filter((each) => each.user === user)) {
+        const { activity, purse } = pages;
+        const there = accounting.query({ name, copier, user, ...defined({ activity, purse }) });
+        if (terms && there) terms = deductPagesElsewhere(terms, pages, there);
+      }
+    }
+    return terms;
+  }
+
+  #listSilentBoxes(): readonly BoxId[] {
     const { accounting, isBoxSilent } = this.#parts;
     return isBoxSilent
       ? accounting
@@ -274,7 +297,7 @@ export class Copiers {
       file,
       log: log.child("copiers"),
       by: { kind: "box", name: box },
-      listSilentBoxes: () => this.listSilentBoxes(),
+      queryTerms: (query) => this.queryTerms(query),
       isStopped: () =>
         copier.printer !== undefined && this.#parts.isPrinterStopped?.(copier.printer) === true,
       isPrinting: () =>

@@ -22,7 +22,7 @@ interface ScanNoticesParts {
 
 const peerPath = "terminal-scan";
 const peerTimeoutMs = 3_000;
-/** How long a scan is taken to run after its last notice. It goes on when the link between the boxes is cut. */
+/** How long a scan is assumed to run after its last notice, in case a cut link loses the later ones. */
 const noticeMs = 10 * minuteMs;
 
 export class ScanNotices {
@@ -60,7 +60,7 @@ export class ScanNotices {
   async #noteAt(box: BoxId, copier: CopierName, isRunning: boolean): Promise<boolean> {
     const { peers, clock, accounting } = this.#parts;
     const isMember = accounting.query({ name: "boxes" }).some(({ id, removed }) => id === box && !removed);
-    // A box that has left charges nobody.
+    // A box that was removed from the cluster books no pages, so it need not be told.
     if (!peers || !isMember) return true;
     const { body } = await peers.call(box, peerPath, {
       query: { copier, running: String(isRunning) },

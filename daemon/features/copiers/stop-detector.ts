@@ -22,7 +22,7 @@ export class StopDetector {
     this.#lateMs = lateMs;
   }
 
-  /** Machines report an empty tray for weeks, so such a trouble is a stop only until they copy in spite of it. */
+  /** Records a reading. An error such as one empty tray can last for weeks, so it is a stop only until the next copy. */
   note(at: number, counts: Counts, status: PrinterState | undefined): void {
     const copies = sumCopies(counts);
     if (copies !== (this.#copies ?? copies)) {

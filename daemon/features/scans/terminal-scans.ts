@@ -129,7 +129,7 @@ export class TerminalScans {
     const { clock, closed, accept, stay, notices, log } = this.#parts;
     let isRunning = true;
     let lastNotice = Promise.resolve(true);
-    // One after the other, so that no renewal overtakes the end.
+    // Notices are sent in order, so that a late "still running" cannot follow the one that ends the scan.
     const sendNotice = (): void => {
       lastNotice = lastNotice
         .then(() => notices?.send(request.scanner.name, terminal, isRunning) ?? true)

@@ -199,7 +199,10 @@ interface Charge {
   readonly split: OfferedCopies;
 }
 
-/** Splits pages into offered and payable ones, or names all accounts to recall first: a box recalls only once. */
+/**
+ * Splits pages into offered and payable ones. If allowances have to be recalled first, the refusal names all of
+ * their accounts, because the box retries the command only once.
+ */
 function splitCopies(
   view: View,
   { command, user, activity, purse, own: prices }: Omit<Charge, "counted" | "split">,

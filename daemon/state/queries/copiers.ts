@@ -16,6 +16,7 @@ import { addToTally, type SizeClass, type Tally } from "../../domain/document.ts
 import type { BoxId, CopierName, UserId } from "../../domain/ids.ts";
 import { toCopySequence } from "../../domain/offered-pages.ts";
 import type { Offer } from "../../domain/offer.ts";
+import type { QuotaUnit } from "../../domain/quota.ts";
 import { outstandingAllowance } from "../../domain/offline-allowance.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { hasActivityChoice } from "../../domain/organisational-unit.ts";
@@ -24,6 +25,7 @@ import { isUserActive, type User } from "../../domain/user.ts";
 import { copierNamed, copierPricesFor, mayScan, mayUseCopierFunction } from "../decide/copier-charges.ts";
 import { isCopierOpenAt, judgeCopies } from "../decide/copier-rules.ts";
 import { computeOfferRoom, listOfferCounters, planOffer } from "../offering-quotas.ts";
+import { copyRecallsFrom, featureLevelOf } from "../feature-levels.ts";
 import { keys } from "../keys.ts";
 import type { StateReader } from "../reader.ts";
 import { lentAccountOf, quotaAccountOf, quotaLimitsFor } from "../remaining-quota.ts";
@@ -106,7 +108,7 @@ export function computeCopierTerms(
   const activity = judgeNextCopies(false).activity ?? activityOfChoice(state, user, chosen);
   const { purse } = choosePurseLeniently(state, user, { chosen: chosen.purse, activity });
   const accountOf = state.isAlone ? lentAccountOf : quotaAccountOf;
-  const leftIn = (unit: "pages" | "color"): number | undefined => {
+  const leftIn = (unit: QuotaUnit): number | undefined => {
     const remainders = quotaLimitsFor(state, user, activity).flatMap((each) =>
       each.unit === unit && !each.quota.offered
         ? [
@@ -133,12 +135,20 @@ export function computeCopierTerms(
     },
     ...(copier.interface === "counters" ? { sizePrices: sizePricesOf(prices) } : {}),
     ...toPurseField(purse),
-    ...defined({ credit: describePurse(state, id, purse, silentBoxes).spendable }),
+    ...defined({
+      credit: describePurse(state, id, purse, listBoxesKeepingCredit(state, silentBoxes)).spendable,
+    }),
     ...defined({ offer: purse === "credit" ? describeOffer(state, user, activity) : undefined }),
-    ...defined({ pages: leftIn("pages"), colorPages: leftIn("color") }),
+    ...defined({ pages: leftIn("pages"), colorPages: leftIn("color"), amount: leftIn("amount") }),
     ...(user.asksActivity && hasActivityChoice(user) && activity === undefined ? { asksActivity: true } : {}),
   };
 }
+
+/** Lists the boxes whose allowances cannot pay for copies: all of them, until bookings recall credit. */
+const listBoxesKeepingCredit = (state: StateReader, silentBoxes: readonly BoxId[] = []): readonly BoxId[] =>
+  featureLevelOf(state.get(keys.meta)) < copyRecallsFrom
+    ? [...state.scan("/q/box/")].map(({ id }) => id)
+    : silentBoxes;
 
 /**
  * Returns what a person is offered at a copier. Nobody can be asked there whether to pay because of a cut, so

@@ -124,6 +124,7 @@ test("a copier counts what is set aside for a box, unless that box is silent or 
     world.must({ name: "grant-allowance", by: byBox, box, account, wanted: money(0) });
   assert.deepEqual(listLimits(), [10_000, 10_000, 5]);
   assert.deepEqual(listLimits([box]), [0, 0, 0]);
+  assert.equal(beforeUpgrade(world, listLimits)[0], 0, "a booking would not recall the credit");
   for (const account of accounts) world.must({ name: "recall-allowance", by: byBox, box, account });
   assert.deepEqual(listLimits(), [0, 0, 0]);
 });

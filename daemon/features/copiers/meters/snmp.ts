@@ -30,7 +30,7 @@ export function createSnmpMeter(
       const counts = await readLayout(reader, layout);
       if (!counts) continue;
       current = layout;
-      // The counters are good without it.
+      // A failure to read the status must not discard the counters.
       status = await readStatus(reader).catch(() => undefined);
       const { scan: _ignored, ...withoutScans } = counts;
       return ignoreScans ? withoutScans : counts;

@@ -12,7 +12,7 @@ import type { Copiers } from "../copiers.ts";
 import { type ReleaseParts, releaseAutomaticJobs } from "./automatic-release.ts";
 
 export interface SessionParts extends ReleaseParts {
-  readonly copiers: Pick<Copiers, "visitAtPanel" | "point" | "running" | "listSilentBoxes">;
+  readonly copiers: Pick<Copiers, "visitAtPanel" | "point" | "running" | "queryTerms">;
   readonly terminalSessions: Pick<TerminalSessionLog, "begin">;
   readonly log: Log;
 }
@@ -69,12 +69,11 @@ export class PanelSessions {
   }
 
   async #findObstacle({ name }: Copier, user: User): Promise<PanelOutcome | undefined> {
-    const { accounting, copiers } = this.#parts;
+    const { copiers } = this.#parts;
     const record = (await copiers.running(name))?.record;
     // Only trial copies end an alarm, so those who make them have to get in.
     if (!record || (record.doubt && !hasPermission(user, "queues.change"))) return "alarm";
-    const silentBoxes = copiers.listSilentBoxes();
-    const terms = accounting.query({ name: "copier-terms", copier: name, user: user.id, silentBoxes });
+    const terms = copiers.queryTerms({ name: "copier-terms", copier: name, user: user.id });
     const unbooked = record.unbooked.filter((pages) => pages.user === user.id);
     return terms ? findCopyObstacle(terms, unbooked) : "account";
   }

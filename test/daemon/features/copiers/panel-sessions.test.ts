@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { type Copier, controlOf } from "../../../../daemon/domain/copier.ts";
 import { type PanelTrialPart, panelPlaceOf } from "../../../../daemon/domain/copier-panel.ts";
-import type { TerminalName } from "../../../../daemon/domain/ids.ts";
+import type { CopierName, TerminalName } from "../../../../daemon/domain/ids.ts";
+import { refuse } from "../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
 import { PanelSessions, restMs } from "../../../../daemon/features/copiers/panel/panel-sessions.ts";
 import {
@@ -119,6 +120,26 @@ test("a run that goes on after the next sign-in is not charged to the next perso
   await machine.set({ copy: 5 });
   await pass(3_000);
   assert.equal(await admit("ann"), "alarm");
+});
+
+test("pages that one copier cannot book yet count at the box's other copiers", { skip }, async (t) => {
+  const { machine, admit, pass, copiers, ann, it, by } = await startPanelBox(t);
+  const { accounting } = it.box.deps;
+  const copier = "office" as CopierName;
+  await accounting.execute({
+    name: "set-copier",
+    by,
+    copier: { name: copier, address: "simulated:office", interface: "counters" },
+  });
+  const termsAt = (name: CopierName) => copiers.queryTerms({ name: "copier-terms", copier: name, user: ann });
+  const { credit = 0, prices } = termsAt(library) ?? assert.fail("no terms");
+  assert.ok(prices.copy > 0);
+  Object.assign(accounting, { execute: async () => refuse("box-cut-off") });
+  await admit("ann");
+  await machine.press({ copy: 3 });
+  await pass(lateMs);
+  assert.partialDeepStrictEqual(copiers.point(library)?.record.unbooked, [{ user: ann, mono: 3 }]);
+  assert.deepEqual([termsAt(library)?.credit, termsAt(copier)?.credit], [credit, credit - 3 * prices.copy]);
 });
 
 test("a scan from a terminal is not charged to the person at the panel", { skip }, async (t) => {
