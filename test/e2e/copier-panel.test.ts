@@ -161,6 +161,12 @@ test("a panel prints no named, delegated, confidential or PIN job, nothing by ca
   await setRelease(box, "automatic");
   await assertNothingPrints(panel.showCard("C0FFEE"));
   await assertNothingPrints(panel.search("(uid=amelie)"));
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "hall" },
+    body: { uri: printer.uri, cleared: true, pinNeeded: false },
+  });
+  await box.client.call("PUT /api/v1/users/{login}/pin", { params: amelie, body: { pin: "7391" } });
+  await assertNothingPrints(panel.showCard("C0FFEE"));
 
   await panel.bind("amelie", password);
   await waitForEndedJobs(box);
@@ -301,7 +307,7 @@ test("a reader that writes numbers in another notation is noticed, and understoo
   }
 });
 
-test("the panel refuses a card without its owner's PIN, a spent quota, a missing right and a closed account", {
+test("the panel admits a card without its owner's PIN, and refuses a spent quota, a missing right and a closed account", {
   skip,
 }, async () => {
   const { box, panel } = await freshPanel();
@@ -311,7 +317,7 @@ test("the panel refuses a card without its owner's PIN, a spent quota, a missing
     (await signIn).code,
     (await lastRequest(box))?.outcome,
   ];
-  assert.deepEqual(await outcomeOf(panel.showCard("1EA1EA")), [49, "needs-login"]);
+  assert.deepEqual(await outcomeOf(panel.showCard("1EA1EA")), [0, "admitted"]);
   assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [0, "admitted"]);
   await box.quoin("quota", "set", "user:lea", "--amount", "0.04", "--period", "month");
   assert.deepEqual(await outcomeOf(panel.bind("lea", "7391")), [49, "quota"]);

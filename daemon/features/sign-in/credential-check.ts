@@ -244,13 +244,13 @@ class CredentialCheck implements SignIn {
     return (await this.#matches(secret, user.password)) ? user : undefined;
   }
 
-  /** A card or code is only half the proof of a user who has a PIN. */
+  /** At a terminal, a user who has a PIN is not signed in until they type it. A copier's panel cannot ask for it. */
   async #completeUnlessPin(user: User, description: TryDescription): Promise<User | Refusal> {
     if (user.pin === undefined) return this.#complete(user, description);
     return (
       this.#tries.refuseIfLocked([countOf("pin", user.id)], { ...description, user }) ??
       this.#refuseIfClosed(user, description) ??
-      user
+      (description.way === "copier" ? this.#complete(user, description) : user)
     );
   }
 

@@ -157,7 +157,7 @@ test("a copier's panel at an observer", options, async (t) => {
   });
 
   await t.test(
-    "a card needs its owner's PIN as at a terminal; the login prints what another box holds",
+    "a card prints nothing without its owner's PIN, as at a terminal; the login prints what another box holds",
     async () => {
       const params = { login: "chloe" };
       await voter.client.call("PATCH /api/v1/users/{login}", { params, body: { release: "automatic" } });
@@ -165,7 +165,8 @@ test("a copier's panel at an observer", options, async (t) => {
       await holdJob(school, "chloe");
       await tapCard(site.running(1), cards.chloe);
       await waitForScreen(site.running(1), /PIN/);
-      assert.equal((await school.panel.showCard(cards.chloe)).code, 49);
+      await signIn(school, "chloe");
+      assert.equal(site.printer.paper.length, 0);
       assert.equal((await school.panel.bind("chloe", "7391")).code, 0);
       assert.deepEqual(await waitForRow(school, 1), ["chloe", 500, undefined]);
       assert.equal(site.printer.paper.length, 1);

@@ -106,9 +106,7 @@ export class CopierClient implements PanelClient {
       this.#betterCards = cardNotations.find((each) => each !== cards && this.#findRegistered(text, each));
       return "unknown-card";
     }
-    if (!isWanted(found)) return "unknown-card";
-    // A card is half the proof of somebody who has a PIN, and a search cannot carry the other half.
-    return found.pin === undefined ? this.#admit(copier, found, "card") : "needs-login";
+    return isWanted(found) ? this.#admit(copier, found, "card") : "unknown-card";
   }
 
   /** The copiers that this connection may come from. */

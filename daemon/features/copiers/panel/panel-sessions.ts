@@ -117,7 +117,9 @@ export class PanelSessions {
   #release({ name, printer }: Copier, user: User, session: Session, proof: "card" | "password"): void {
     const { accounting, log } = this.#parts;
     if (printer === undefined || session.isReleasing) return;
-    if (proof === "card" && accounting.query({ name: "printer", printer })?.pinNeeded) return;
+    // A terminal would ask for a PIN before it prints, and a search for a card cannot carry one.
+    const needsPin = user.pin !== undefined || accounting.query({ name: "printer", printer })?.pinNeeded;
+    if (proof === "card" && needsPin) return;
     session.isReleasing = true;
     void releaseAutomaticJobs(this.#parts, { user, copier: name, printer, ended: session.ending.signal })
       .catch((error: unknown) => log.warn("jobs were not released at a panel", { copier: name, error }))
