@@ -1,4 +1,5 @@
 // Shows and changes what a person wants done with their scans.
+import { unescape as decodePercents } from "node:querystring";
 import type { UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
@@ -25,7 +26,9 @@ export function buildPreferencesView(
   const signIn = scans.clouds.nextcloudAccessOf(user) ? "signed-in" : "signed-out";
   return {
     ...choices,
-    ...(cloud && { cloud: { kind: cloud.kind, place: cloud.kind === "webdav" ? cloud.url : cloud.path } }),
+    ...(cloud && {
+      cloud: { kind: cloud.kind, place: cloud.kind === "webdav" ? decodePercents(cloud.url) : cloud.path },
+    }),
     recognition: searchable ? program : "off",
     nextcloud: config.clouds.nextcloud === undefined || scanners.length === 0 ? "off" : signIn,
     cloudServers: [...cloudServers],
