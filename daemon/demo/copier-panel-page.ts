@@ -8,6 +8,7 @@ const style = `body { font: 18px system-ui, sans-serif; background: #22303c; col
 form { display: flex; flex-wrap: wrap; gap: 8px; align-items: end }
 label { display: grid; gap: 4px }
 button, input { font: inherit; padding: 12px; border: 0; border-radius: 8px }
+summary { margin: 32px 0 12px; cursor: pointer }
 [role=status] { min-height: 1.5em; color: #ffd479 }`;
 
 /** The school's supervisors have neither credit nor a budget, so the panel refuses this card. */
@@ -29,8 +30,25 @@ const signInForms = `<h2>Présentez une carte</h2><form method="post">${cardButt
 const drawCopyForm = (person: string): string => `<h2>${escapeHtml(person)}</h2>
 <form method="post"><button name="copy">Faire une copie</button><button name="leave">Se déconnecter</button></form>`;
 
-export const drawPanelPage = (title: string, person: string | undefined, notice: string): string =>
+/** What a technician types into the copier. Both can change when its sign-in is set up again in the console. */
+export interface LdapAccess {
+  readonly ldapsPort: number;
+  readonly secret: string;
+}
+
+const drawSettings = ({ ldapsPort, secret }: LdapAccess): string => `<details><summary>Réglages LDAP</summary>
+<form method="post"><label>Port Number (SSL)<input name="port" type="number" min="1" max="65535" value="${ldapsPort}" required></label>
+<label>Password<input name="secret" size="24" value="${escapeHtml(secret)}" required></label>
+<button>Enregistrer</button></form></details>`;
+
+export const drawPanelPage = (
+  title: string,
+  person: string | undefined,
+  notice: string,
+  access: LdapAccess,
+): string =>
   `<!doctype html><html lang="fr"><meta name="viewport" content="width=device-width"><title>${title}</title>
 <style>${style}</style><main><h1>${title}</h1>
 <p>Écran simulé. Il interroge le boîtier par LDAP.</p>
-<p role="status">${escapeHtml(notice)}</p>${person === undefined ? signInForms : drawCopyForm(person)}</main></html>`;
+<p role="status">${escapeHtml(notice)}</p>${person === undefined ? signInForms : drawCopyForm(person)}
+${drawSettings(access)}</main></html>`;

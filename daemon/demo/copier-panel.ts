@@ -7,7 +7,7 @@ import type { CopierName, PrinterName, TerminalName } from "../domain/ids.ts";
 import { minuteMs } from "../domain/time-units.ts";
 import { systemClock } from "../runtime/clock.ts";
 import type { DemoBox } from "./box.ts";
-import { drawPanelPage } from "./copier-panel-page.ts";
+import { drawPanelPage, type LdapAccess } from "./copier-panel-page.ts";
 import { failureReasonOf } from "./failure.ts";
 import type { PastBox } from "./past-box.ts";
 import { installer } from "./school-setup.ts";
@@ -36,11 +36,6 @@ export function addPanelCopier(past: PastBox, at: number): void {
     by,
     copier: { ...copier, box: past.box, trial: { at, made: 3, counted: 3 } },
   });
-}
-
-interface LdapAccess {
-  readonly ldapsPort: number;
-  readonly secret: string;
 }
 
 /** Returns the person's name. Throws the box's reason if it refuses them. */
@@ -74,12 +69,17 @@ const isOwnRequest = ({ method, headers }: IncomingMessage): boolean =>
   (method === "GET" || headers.origin === `http://${headers.host}`);
 
 export async function startCopierPanel(box: DemoBox): Promise<{ readonly address: string } & Disposable> {
-  const access = await box.call<LdapAccess>(`PUT /copiers/${copier.name}/panel`, {});
+  let access = await box.call<LdapAccess>(`PUT /copiers/${copier.name}/panel`, {});
   const { token } = await box.call<{ token: string }>(`POST /terminals/${copier.terminal}/screens`, {});
   const kiosk = await box.openKiosk(token);
   let person: string | undefined;
   let touchedAt = 0;
   const press = async (form: URLSearchParams): Promise<string> => {
+    const secret = form.get("secret");
+    if (secret) {
+      access = { ldapsPort: Number(form.get("port")), secret: secret.trim() };
+      return "Réglages enregistrés.";
+    }
     if (form.has("leave") || systemClock.monotonic() - touchedAt > minuteMs) person = undefined;
     if (form.has("card") || form.has("login")) {
       person = undefined;
@@ -97,7 +97,7 @@ export async function startCopierPanel(box: DemoBox): Promise<{ readonly address
       .catch((error: unknown) => `Refusé : ${failureReasonOf(error).replace(/ Code: 0x\w+/, "")}`);
     response
       .writeHead(200, { "content-type": "text/html; charset=utf-8" })
-      .end(drawPanelPage(copier.title, person, notice));
+      .end(drawPanelPage(copier.title, person, notice, access));
   });
   return {
     address: `http://127.0.0.1:${await listenOnLoopback(server)}/`,

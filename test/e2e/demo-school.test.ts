@@ -343,7 +343,12 @@ test("a card on the library copier's own panel opens it, and the copy is charged
   const before = await balance();
   const { page, picture } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.goto(/its own panel: (\S+)/.exec(it.said)?.[1] ?? assert.fail(it.said));
+  const { secret } = JSON.parse(await it.quoin("copier", "panel", "set", "copieur-cdi", "--new-secret"));
+  await page.getByText("Réglages LDAP").click();
+  await page.getByLabel("Password").fill(secret);
   await picture("demo-copier-panel");
+  await page.getByRole("button", { name: "Enregistrer" }).click();
+  await page.getByText("Réglages enregistrés").waitFor();
   await page.getByRole("button", { name: "sans crédit" }).click();
   await page.getByText(/^Refusé.*crédit/i).waitFor();
   await picture("demo-copier-panel-refused");
