@@ -37,14 +37,17 @@ export async function signLeases({ box }: { readonly box: DemoBox }): Promise<vo
 
   const quarterBefore = (day: string): Period => ({ from: addMonths(day, -3), to: addDays(day, -1) });
   const last = quarterBefore(month);
+  const revised = { rent: 2_910_000, colorPerThousand: 393_000 };
+  await box.call("PUT /leases/profs", { ...revised, pricesFrom: last.from });
   await box.call("POST /leases/profs/invoices", {
     number: "F-58112",
+    rent: leases.profs.rent,
+    colorPerThousand: commonTerms.colorPerThousand,
     ...(await bill(box, "profs", quarterBefore(last.from), 0)),
   });
   await box.call("POST /leases/profs/invoices", {
     number: "F-60347",
-    rent: leases.profs.rent,
-    colorPerThousand: commonTerms.colorPerThousand,
+    ...revised,
     ...(await bill(box, "profs", last, excess)),
   });
   // The laboratory's board was changed in these months, so its readings cannot refute the invoice.

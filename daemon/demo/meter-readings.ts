@@ -1,6 +1,6 @@
 // Invents the meter readings of the demo's printers. Their counters follow the school's prints, and their toner
 // ends at the levels that the simulated printers show today.
-import { dateAt } from "../domain/calendar.ts";
+import { addMonths, dateAt, daysBetween, firstDayOfSpan } from "../domain/calendar.ts";
 import type { MeterReading } from "../domain/meter-reading.ts";
 import { lowSupplyPercent } from "../domain/printer-supply.ts";
 import { dayMs, minuteMs } from "../domain/time-units.ts";
@@ -18,6 +18,8 @@ const daysPerPercent = 9 / 7;
 /** Faxes and status pages, which no job explains. */
 const ownPages = { black: 2, color: 1 };
 const changedBoard = { printer: "sciences", daysAgo: 40 };
+/** The colour pages of the last three whole months at the printer whose invoice bills 4,210. */
+const invoiced = { printer: "hall", color: 3_870 };
 
 function inventCounters(
   { midnight, now, school }: HistoryParts,
@@ -60,7 +62,20 @@ function inventCounters(
       counters.black += (pages.length - inColor) * copies;
     }
   }
-  return readings;
+  return printer.name === invoiced.printer ? addColorCopies(readings, dateAt(now, schoolZone)) : readings;
+}
+
+/** Adds colour copies at a steady pace, so that the invoiced months reach their figure. */
+function addColorCopies(readings: MeterReading[], today: string): MeterReading[] {
+  const end = firstDayOfSpan("month", today);
+  const start = addMonths(end, -3);
+  const colorOn = (day: string): number => readings.find((each) => each.day === day)?.color ?? 0;
+  const missing = Math.max(0, invoiced.color - (colorOn(end) - colorOn(start)));
+  return readings.map((reading) => {
+    const days = historyDays + daysBetween(today, reading.day);
+    const copies = Math.floor((missing * days) / daysBetween(start, end));
+    return { ...reading, total: reading.total + copies, color: (reading.color ?? 0) + copies };
+  });
 }
 
 /** Works each toner's level backwards from today's, with a new cartridge wherever it would pass 100 %. */

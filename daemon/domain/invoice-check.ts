@@ -12,7 +12,12 @@ import {
   type Invoice,
   type LeaseTerms,
   priceClicks,
+  type Clicks,
+  includedPeriodOn,
+  sharesIncludedPages,
+  splitByIncludedPeriod,
 } from "./lease.ts";
+import { splitByRevision } from "./lease-revisions.ts";
 import {
   countClicks,
   ippMeterSource,
@@ -62,7 +67,7 @@ export interface CheckedCounter {
   readonly verdict: InvoiceVerdict;
   /** The clicks that were provably billed and not made. */
   readonly excess: number;
-  /** The clicks that the rent includes for the period. */
+  /** The most of the invoice's clicks that the rent may include. */
   readonly included: number;
   /** The price of the excess, as far as it lies beyond the included clicks. */
   readonly amount: Money;
@@ -103,6 +108,7 @@ interface Evidence {
   /** The same with the day before and the day after, on which the lessor may have read the device. */
   readonly widened: MeterCounters | undefined;
   readonly first: MeterReading | undefined;
+  readonly included: Clicks;
   /** Collects the doubts that come up. */
   readonly doubts: Set<InvoiceDoubt>;
 }
@@ -113,11 +119,15 @@ export function checkInvoice<Reading extends MeterReading>(
   device: CheckedDevice,
   all: readonly Reading[],
 ): InvoiceCheck<Reading> {
+  const included = {
+    black: countStillIncluded("black", invoice, device, all),
+    color: countStillIncluded("color", invoice, device, all),
+  };
   const clicks = billsClicks(invoice)
-    ? checkClicks(invoice, device, all)
+    ? checkClicks(invoice, device, all, included)
     : { counters: [], doubts: [], breaks: [], readings: [] };
-  const prices = checkPrices(invoice, device.terms);
-  // A price that is lower, or that the lease lacks, says nothing against the clicks.
+  const prices = checkPrices(invoice, device.terms, included);
+  // An invoice with the right clicks still agrees if a price is lower than agreed, or missing from the lease.
   const judged = [
     ...clicks.counters,
     ...prices.filter(
@@ -132,10 +142,33 @@ export function checkInvoice<Reading extends MeterReading>(
   };
 }
 
+/**
+ * Counts how many of an invoice's clicks the rent may include. With pages per year and invoices per quarter,
+ * some lessors grant a fourth each quarter, and others charge nothing until the year's pages are used up. The
+ * larger figure is taken, so that no money is claimed for clicks that may have been free.
+ */
+function countStillIncluded(
+  kind: ClickKind,
+  invoice: Invoice,
+  device: CheckedDevice,
+  all: readonly MeterReading[],
+): number {
+  const { terms } = device;
+  const share = countIncluded(terms, kind, invoice);
+  if (!sharesIncludedPages(terms, invoice)) return share;
+  const since = includedPeriodOn(terms, invoice.from).from;
+  const before = countClicks(all.filter(({ day }) => day >= since && day <= invoice.from));
+  const perPeriod = terms[`${kind}Included`];
+  const left = Math.max(0, perPeriod - (before ? countLeast(before, kind, device) : 0));
+  const renewed = perPeriod * (splitByIncludedPeriod(terms, invoice).length - 1);
+  return Math.max(share, left + renewed);
+}
+
 function checkClicks<Reading extends MeterReading>(
   invoice: Invoice,
   device: CheckedDevice,
   all: readonly Reading[],
+  included: Clicks,
 ): Omit<InvoiceCheck<Reading>, "verdict" | "prices" | "amount"> {
   const end = addDays(invoice.to, 1);
   const findLastBefore = (day: string): Reading | undefined => {
@@ -162,12 +195,13 @@ function checkClicks<Reading extends MeterReading>(
   if (outer && outer.total !== inner?.total) doubts.add("gap");
   const nearby = new Set([addDays(invoice.from, -1), addDays(end, 1)]);
   const widened = countClicks(all.filter((each) => enclosed.has(each) || nearby.has(each.day)));
-  const evidence = { inner, outer, widened, first, doubts };
+  const evidence = { inner, outer, widened, first, included, doubts };
   const stop = readings.at(-1);
   const reachesBothDays =
     (first || readings[0]?.day === invoice.from) &&
     stop &&
     stop.at > device.beginningOf(invoice.to) + midnightMs;
+  // Readings taken during the first and last day prove no upper bound, but their difference is worth showing.
   const read = !outer && reachesBothDays && breaks.length === 0 ? countClicks(readings) : undefined;
   const asRead = read
     ? { ...evidence, inner: first && last ? inner : read, outer: read, first: readings[0] }
@@ -185,11 +219,12 @@ function checkClicks<Reading extends MeterReading>(
     const isByCounter =
       ["two", "unstated"].includes(device.terms.a3) && billsOwnCounter(kind, billed, atStart);
     const judged = isByCounter ? byCounter : device;
-    // Only the second clicks that both the lease and an A3 counter vouch for.
+    // The figure "counted" adds clicks for A3 only if the lease says so and the device has an A3 counter.
     const literal = judged.terms.a3 === "two" ? { ...device, mayPrintA3: false } : byCounter;
     const onCounter = checkCounter(kind, billed, invoice, literal, asRead);
-    // Without an upper bound, nothing else would raise the doubts about A3.
+    // Called only to add its doubts, so that the result says that A3 sides may explain the excess.
     if (read && onCounter.excess > 0) countMost(read, kind, judged, asRead);
+    // If the counter alone covers the billed clicks, doubts about A3 do not matter and are not collected.
     const isSettled = outer && (onCounter.verdict === "agrees" || onCounter.verdict === "under");
     const proven = checkCounter(
       kind,
@@ -208,15 +243,17 @@ function checkClicks<Reading extends MeterReading>(
   };
 }
 
-/** Sets what the counter shows beside what is proven. A difference on the counter alone is `above`. */
+/** Adds the counter's plain figures to the proven ones. An excess that only they show makes the verdict `above`. */
 function addCounterView(
   proven: CheckedCounter,
   { least, most, excess, amount }: CheckedCounter,
 ): CheckedCounter {
   if (most === undefined || most === proven.most) return proven;
-  // Some unread hours easily explain a small difference.
+  // Without an upper bound, a small difference may be pages from before the first reading or after the last.
   const explained = proven.most === undefined ? proven.billed * (1 - provenShare) : 0;
-  const verdict = proven.verdict !== "over" && excess > explained ? "above" : proven.verdict;
+  const isAbove = proven.verdict !== "over" && excess > explained;
+  const agreesOnlyWithA3 = proven.verdict === "agrees" && proven.billed > most;
+  const verdict = isAbove ? "above" : agreesOnlyWithA3 ? "unproven" : proven.verdict;
   return { ...proven, verdict, onCounter: { least, most, excess, amount } };
 }
 
@@ -234,7 +271,8 @@ function billsOwnCounter(
   const high = after && readCounter(after, kind);
   if (low === undefined || high === undefined || oldIndex < low || oldIndex > high) return false;
   const large = before?.[`${kind}Large`];
-  // A young device may have printed no A3 yet.
+  // Until a device has printed A3, both ways of counting give the same index. Without an A3 counter, assume
+  // that it has once its earlier pages outnumber those of the invoice.
   return large === undefined ? oldIndex >= clicks : oldIndex < low + large;
 }
 
@@ -317,7 +355,7 @@ function checkCounter(
 ): CheckedCounter {
   const { inner, outer, widened, first, doubts } = evidence;
   const kinds: readonly ClickKind[] = kind === "total" ? clickKinds : [kind];
-  const included = kinds.reduce((sum, each) => sum + countIncluded(device.terms, each, invoice), 0);
+  const included = kinds.reduce((sum, each) => sum + evidence.included[each], 0);
   const least = inner ? countLeast(inner, kind, device) : 0;
   const most = outer && countMost(outer, kind, device, evidence);
   const counted = { kind, billed, least, ...defined({ most }), included, excess: 0, amount: zero };
@@ -331,16 +369,19 @@ function checkCounter(
   const excess = billed - most - earlier;
   if (excess <= 0) return { ...counted, verdict: "unproven" };
   const isNear = billed - earlier <= countMost(widened, kind, device, { first, doubts: new Set() });
-  if (isNear || billed === included) {
+  const minimum = kinds.reduce((sum, each) => sum + countIncluded(device.terms, each, invoice), 0);
+  if (isNear || billed === minimum) {
     doubts.add(isNear ? "reading-time" : "minimum");
     return { ...counted, verdict: "unproven" };
   }
-  // What a higher price adds is claimed with that price, and must not be claimed twice.
-  const prices = kinds.flatMap((each) => {
-    const agreed = device.terms[`${each}PerThousand`];
-    const asked = invoice[`${each}PerThousand`] ?? agreed;
-    return [agreed || asked, asked];
-  });
+  // The excess gets the lowest price, because `checkPrices` already claims a surcharge on every billed click.
+  const prices = splitByRevision(device.terms, invoice).flatMap(({ terms }) =>
+    kinds.flatMap((each) => {
+      const agreed = terms[`${each}PerThousand`];
+      const asked = invoice[`${each}PerThousand`] ?? agreed;
+      return [agreed || asked, asked];
+    }),
+  );
   const price = money(Math.min(...prices));
   const payable = Math.min(excess, Math.max(0, billed - included));
   return { ...counted, verdict: "over", excess, amount: priceClicks(payable, price) };

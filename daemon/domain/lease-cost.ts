@@ -1,5 +1,5 @@
 // What a leased device's pages really cost, and how far its included pages will reach.
-import { addDays, daysBetween, intersectPeriods, type Period, periodOneYearEarlier } from "./calendar.ts";
+import { addDays, intersectPeriods, type Period, periodOneYearEarlier } from "./calendar.ts";
 import { readCounter } from "./invoice-check.ts";
 import {
   type ClickKind,
@@ -10,7 +10,10 @@ import {
   includedPeriodOn,
   type LeaseTerms,
   priceClicks,
+  countDays,
+  splitByIncludedPeriod,
 } from "./lease.ts";
+import { splitByRevision } from "./lease-revisions.ts";
 import type { MeterCounters } from "./meter-reading.ts";
 import { type Money, money } from "./money.ts";
 
@@ -41,7 +44,6 @@ const forBothKinds = <T>(compute: (kind: ClickKind) => T): Record<ClickKind, T> 
   black: compute("black"),
   color: compute("color"),
 });
-const countDays = ({ from, to }: Period): number => (to < from ? 0 : daysBetween(from, to) + 1);
 
 /** Converts what counters advanced into clicks. `colorShare` splits the total of a device that does not. */
 export const toClicks = ({ a3 }: LeaseTerms, counters: MeterCounters, colorShare: number): Clicks =>
@@ -50,13 +52,6 @@ export const toClicks = ({ a3 }: LeaseTerms, counters: MeterCounters, colorShare
       (readCounter(counters, kind) ?? counters.total * (kind === "color" ? colorShare : 1 - colorShare)) +
       (a3 === "two" ? (counters[`${kind}Large`] ?? 0) : 0),
   );
-
-/** Cuts some days wherever a period of included pages ends. */
-export function splitByIncludedPeriod(terms: LeaseTerms, days: Period): Period[] {
-  if (days.to < days.from) return [];
-  const first = intersectPeriods(includedPeriodOn(terms, days.from), days);
-  return [first, ...splitByIncludedPeriod(terms, { from: addDays(first.to, 1), to: days.to })];
-}
 
 /** Sums the clicks of a period. A span that lies partly in it counts in proportion. */
 function sumClicks(spans: readonly ClickSpan[], period: Period): Clicks {
@@ -70,15 +65,24 @@ function sumClicks(spans: readonly ClickSpan[], period: Period): Clicks {
   return forBothKinds((kind) => Math.round(sums[kind]));
 }
 
-const priceBoth = (terms: LeaseTerms, clicks: Clicks): Money =>
+/** The price of 1,000 clicks in a period. Across a revision, each price weighs by its days. */
+function averagePrice(terms: LeaseTerms, kind: ClickKind, period: Period): Money {
+  let sum = 0;
+  for (const span of splitByRevision(terms, period))
+    sum += span.terms[`${kind}PerThousand`] * countDays(span);
+  return money(Math.round(sum / Math.max(1, countDays(period))));
+}
+
+const priceBoth = (terms: LeaseTerms, clicks: Clicks, period: Period): Money =>
   money(
-    priceClicks(clicks.black, terms.blackPerThousand) + priceClicks(clicks.color, terms.colorPerThousand),
+    clickKinds.reduce((sum, kind) => sum + priceClicks(clicks[kind], averagePrice(terms, kind, period)), 0),
   );
 
 const priceExtraClicks = (terms: LeaseTerms, clicks: Clicks, period: Period): Money =>
   priceBoth(
     terms,
     forBothKinds((kind) => Math.max(0, clicks[kind] - countIncluded(terms, kind, period))),
+    period,
   );
 
 /**
@@ -91,7 +95,9 @@ export function computePageCost(
   known: Period,
   sheetsPerClick: number,
 ): PageCost {
-  let contract = terms.rent * countPeriods(known, terms.rentPeriod);
+  let contract = 0;
+  for (const span of splitByRevision(terms, known))
+    contract += span.terms.rent * countPeriods(span, span.terms.rentPeriod);
   for (const part of splitByIncludedPeriod(terms, known))
     contract += priceExtraClicks(terms, sumClicks(spans, part), part);
   const clicks = sumClicks(spans, known);
@@ -100,13 +106,15 @@ export function computePageCost(
   const addVat = (amount: number): Money => money(Math.round(amount * (1 + terms.vat / 1000)));
   const cost = { ...known, clicks, total: addVat(contract + paper * count) };
   if (count === 0) return cost;
-  const atClickPrices = priceBoth(terms, clicks);
+  const atClickPrices = priceBoth(terms, clicks, known);
   // The rent may include pages for less than their click price.
   const factor = atClickPrices > contract ? contract / atClickPrices : 1;
   const share = Math.max(0, contract - atClickPrices) / count;
   return {
     ...cost,
-    perPage: forBothKinds((kind) => addVat((terms[`${kind}PerThousand`] / 1000) * factor + share + paper)),
+    perPage: forBothKinds((kind) =>
+      addVat((averagePrice(terms, kind, known) / 1000) * factor + share + paper),
+    ),
   };
 }
 

@@ -1,6 +1,6 @@
 // The contract under which a printer or a copier is leased, and the figures of its invoices. All amounts are
 // before VAT, as lessors state them.
-import { addDays, addMonths, daysBetween, type Period } from "./calendar.ts";
+import { addDays, addMonths, daysBetween, intersectPeriods, type Period } from "./calendar.ts";
 import { divideRounded, type Money } from "./money.ts";
 
 export const leasePeriods = ["month", "quarter", "half-year", "year"] as const;
@@ -22,7 +22,16 @@ export type Clicks = Readonly<Record<ClickKind, number>>;
  */
 export const a3Rules = ["one", "two", "two-in-counter", "unstated"] as const;
 
-export interface LeaseTerms {
+/** The terms that a lessor revises. */
+export interface LeasePrices {
+  readonly rent: Money;
+  readonly rentPeriod: LeasePeriod;
+  /** The price of 1,000 clicks, because that of one (0.00385) is finer than `Money`. */
+  readonly blackPerThousand: Money;
+  readonly colorPerThousand: Money;
+}
+
+export interface LeaseTerms extends LeasePrices {
   readonly lessor: string;
   /** The contract's number. */
   readonly reference: string;
@@ -34,19 +43,16 @@ export interface LeaseTerms {
   readonly noticeMonths: number;
   /** Set once notice was given or the renewal accepted, which ends the reminder. */
   readonly endSettled: boolean;
-  readonly rent: Money;
-  readonly rentPeriod: LeasePeriod;
   readonly blackIncluded: number;
   readonly colorIncluded: number;
   readonly includedPeriod: LeasePeriod;
-  /** The price of 1,000 clicks, because that of one (0.00385) is finer than `Money`. */
-  readonly blackPerThousand: Money;
-  readonly colorPerThousand: Money;
   readonly a3: (typeof a3Rules)[number];
   /** The price of 500 sheets. */
   readonly ream: Money;
   /** The VAT that the establishment cannot recover, in permille. */
   readonly vat: number;
+  /** The prices before each revision, with their last day. The oldest come first. */
+  readonly earlierPrices?: readonly (LeasePrices & { readonly until: string })[];
 }
 
 export interface Lease extends LeaseTerms {
@@ -77,6 +83,8 @@ export interface Invoice extends Period {
 }
 
 export const maxRent = 1e12;
+/** Two a year for ten years. */
+export const maxRevisions = 20;
 /** Five years of monthly invoices. Older ones are dropped, so that the record does not grow. */
 export const maxKeptInvoices = 60;
 /** Lessors settle at least once a year. Twice that leaves room for a late settlement. */
@@ -86,7 +94,10 @@ const reminderMonths = 3;
 
 export const billsClicks = ({ black, color }: Invoice): boolean => (black ?? color) !== undefined;
 
-/** Entering an invoice again for its period corrects it. The rent often has an invoice of its own, from a bank. */
+/**
+ * An invoice is identified by its period, so entering it again corrects it. One that bills only rent gets
+ * another id, because a bank often bills the rent while the dealer bills the clicks of the same days.
+ */
 export const invoiceIdOf = (invoice: Invoice): string =>
   `${invoice.from}_${invoice.to}${billsClicks(invoice) ? "" : "_rent"}`;
 
@@ -132,3 +143,16 @@ export function includedPeriodOn({ starts, includedPeriod }: LeaseTerms, day: st
   const months = Math.floor(countWholeMonths(starts, day) / length) * length;
   return { from: addMonths(starts, months), to: addDays(addMonths(starts, months + length), -1) };
 }
+
+/** Cuts some days wherever a period of included pages ends. */
+export function splitByIncludedPeriod(terms: LeaseTerms, days: Period): Period[] {
+  if (days.to < days.from) return [];
+  const first = intersectPeriods(includedPeriodOn(terms, days.from), days);
+  return [first, ...splitByIncludedPeriod(terms, { from: addDays(first.to, 1), to: days.to })];
+}
+
+/** Whether an invoice shares its included pages with others, as a quarter's does where they are given per year. */
+export const sharesIncludedPages = (terms: LeaseTerms, invoice: Period): boolean =>
+  terms.blackIncluded + terms.colorIncluded > 0 && countPeriods(invoice, terms.includedPeriod) < 0.8;
+
+export const countDays = ({ from, to }: Period): number => (to < from ? 0 : daysBetween(from, to) + 1);

@@ -1,15 +1,23 @@
 // Describes a lease's terms and costs, for the console and the command line.
 import type { Period } from "../domain/calendar.ts";
-import type { LeaseTerms } from "../domain/lease.ts";
+import type { LeasePrices, LeaseTerms } from "../domain/lease.ts";
 import { formatClickPrice, formatIsoDay } from "./clicks.ts";
 import { formatCents } from "./costs.ts";
 import { formatCount, formatPercent } from "./format.ts";
 import { type Language, say } from "./say.ts";
 
-/** The terms as the API gives them, with plain numbers for amounts. */
-type Terms = {
-  readonly [Name in keyof LeaseTerms]: LeaseTerms[Name] extends number ? number : LeaseTerms[Name];
-};
+/** The API gives amounts as plain numbers. */
+type Plain<Fields> = { readonly [Name in keyof Fields]: Fields[Name] extends number ? number : Fields[Name] };
+
+interface Terms extends Plain<Omit<LeaseTerms, "earlierPrices">> {
+  readonly earlierPrices?: readonly Plain<LeasePrices & { until: string }>[];
+}
+
+interface InvoiceHead extends Period {
+  readonly number?: string;
+  readonly black?: object;
+  readonly color?: object;
+}
 
 interface Cost extends Period {
   readonly basis: "counters" | "total" | "jobs";
@@ -31,6 +39,16 @@ export function listTerms(
   const formatIncluded = (n: number) =>
     n > 0 && `${formatCount(language, n)} ${say(language, `lease.per.${terms.includedPeriod}`)}`;
   const formatPrice = (price: number) => price > 0 && formatClickPrice(language, price, currency);
+  const formatRent = ({ rent, rentPeriod }: Plain<LeasePrices>) =>
+    `${formatCents(language, rent, currency)} ${say(language, `lease.per.${rentPeriod}`)}`;
+  const earlier = (terms.earlierPrices ?? []).map((prices): [string, string] => [
+    say(language, "lease.earlier.named", { day: formatIsoDay(language, prices.until) }),
+    say(language, "lease.earlier.prices", {
+      rent: formatRent(prices),
+      black: formatPrice(prices.blackPerThousand) || "–",
+      color: formatPrice(prices.colorPerThousand) || "–",
+    }),
+  ]);
   const facts = [
     ["lessor", terms.lessor],
     ["reference", terms.reference],
@@ -38,10 +56,7 @@ export function listTerms(
     ["starts", formatIsoDay(language, terms.starts)],
     ["ends", formatIsoDay(language, terms.ends)],
     ["notice-by", terms.noticeMonths > 0 && formatIsoDay(language, noticeBy)],
-    [
-      "rent",
-      `${formatCents(language, terms.rent, currency)} ${say(language, `lease.per.${terms.rentPeriod}`)}`,
-    ],
+    ["rent", formatRent(terms)],
     ["included.black", formatIncluded(terms.blackIncluded)],
     ["included.color", formatIncluded(terms.colorIncluded)],
     ["price.black", formatPrice(terms.blackPerThousand)],
@@ -50,7 +65,9 @@ export function listTerms(
     ["ream", terms.ream > 0 && formatCents(language, terms.ream, currency)],
     ["vat", terms.vat > 0 && formatPercent(language, terms.vat)],
   ] as const;
-  return facts.flatMap(([name, value]) => (value ? [[say(language, `lease.${name}`), value]] : []));
+  return facts
+    .flatMap<[string, string]>(([name, value]) => (value ? [[say(language, `lease.${name}`), value]] : []))
+    .concat(earlier.toReversed());
 }
 
 /** Compares the cost with the charges, and says what the figures rest on. */
@@ -80,4 +97,34 @@ export function describeForecast(
   return extra > 0
     ? say(language, "lease.forecast.extra", { day, amount: formatCents(language, extra, currency) })
     : say(language, "lease.forecast.within", { day });
+}
+
+/** Sums up a lease's overbilled invoices for the list of leases. Empty if it has none. */
+export function describeOverbilled(
+  language: Language,
+  currency: string,
+  overbilled:
+    | { readonly verdict: "over" | "above"; readonly count: number; readonly amount: number }
+    | undefined,
+): string {
+  if (!overbilled) return "";
+  const { verdict, count, amount } = overbilled;
+  const invoices = say(language, `lease.overbilled.${verdict}`, { n: count });
+  return amount > 0
+    ? say(language, "lease.overbilled.amount", { invoices, amount: formatCents(language, amount, currency) })
+    : invoices;
+}
+
+/** Warns if `invoice` takes the place of a kept one with another number. A form's empty counter is `{}`. */
+export function describeReplaced(
+  language: Language,
+  kept: readonly InvoiceHead[],
+  invoice: InvoiceHead,
+): string[] {
+  const hasClicks = ({ black, color }: InvoiceHead): boolean =>
+    Object.keys({ ...black, ...color }).length > 0;
+  const number = kept.find(
+    (each) => each.from === invoice.from && each.to === invoice.to && hasClicks(each) === hasClicks(invoice),
+  )?.number;
+  return number && number !== invoice.number ? [say(language, "lease.invoice.replaces", { number })] : [];
 }

@@ -42,4 +42,18 @@ test("a lease is entered, and a dropped invoice is confirmed, checked and answer
   await page.getByText(/facturé 0,0042\s€, prévu 0,00385\s€/).waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), press("lease.invoice.pdf")]);
   assert.equal(download.suggestedFilename(), "hall-2025-01-01_2025-03-31.pdf");
+
+  await press("lease.edit");
+  await field("lease.price.black").fill("0,0042");
+  await field("lease.prices-from").fill("2026-01-01");
+  await press("page.save");
+  await page.getByText(/noir 0,00385\s€/).waitFor();
+  await page.getByRole("dialog").waitFor({ state: "hidden" });
+  await press("lease.edit");
+  await page
+    .getByRole("group", { name: words("lease.earlier") })
+    .getByLabel(words("lease.price.black"))
+    .fill("0,004");
+  await press("page.save");
+  await page.getByText(/facturé 0,0042\s€, prévu 0,004\s€/).waitFor();
 });

@@ -1,8 +1,14 @@
 // Puts the check of an invoice into words, for the page, the command line and the PDF. Pure.
-import type { CheckedCounter, InvoiceCheck } from "../../domain/invoice-check.ts";
+import { type CheckedCounter, type InvoiceCheck, readCounter } from "../../domain/invoice-check.ts";
 import type { CheckedPrice } from "../../domain/invoice-prices.ts";
-import { type Invoice, invoiceIdOf, type LeaseTerms } from "../../domain/lease.ts";
-import type { MeterReading } from "../../domain/meter-reading.ts";
+import {
+  clickKinds,
+  sharesIncludedPages,
+  type Invoice,
+  invoiceIdOf,
+  type LeaseTerms,
+} from "../../domain/lease.ts";
+import { countClicks, type MeterReading } from "../../domain/meter-reading.ts";
 import { formatClickPrice, formatIsoDay } from "../../words/clicks.ts";
 import { formatCents } from "../../words/costs.ts";
 import { formatWhen } from "../../words/format.ts";
@@ -29,6 +35,7 @@ export function describeCheck(
   const isRentRight = counters.length === 0 && (verdict === "agrees" || verdict === "under");
   const advice = new Set([
     ...(terms.a3 === "unstated" && doubts.includes("a3-unstated") ? (["a3"] as const) : []),
+    ...(counters.some(isPartlyIncluded) ? (["included"] as const) : []),
     ...prices.flatMap((price) => price.doubt ?? (price.verdict === "over" ? ("revision" as const) : [])),
   ]);
   return {
@@ -41,8 +48,9 @@ export function describeCheck(
     prices: prices.map((price) => ({ ...price, sentence: describePrice(price, wording) })),
     doubts: [...doubts],
     notes: [
-      ...counters.flatMap((counter) => describeDifference(counter, wording)),
+      ...counters.flatMap((counter) => describeDifference(counter, invoice, wording)),
       ...prices.flatMap((price) => describeSurcharge(price, wording)),
+      ...describeUnchecked(invoice, check, language),
       ...describeReadings(check, wording),
       ...doubts.map((doubt) => say(language, `lease.doubt.${doubt}`)),
     ],
@@ -64,23 +72,54 @@ function describeCounter(counter: CheckedCounter, language: Language): string {
     : say(language, "lease.counted.range", range);
 }
 
-function describeDifference(counter: CheckedCounter, { language, currency }: Wording): string[] {
+/** Whether some of the contested clicks get no price because the rent may include them. */
+function isPartlyIncluded({ verdict, billed, excess, included, onCounter }: CheckedCounter): boolean {
+  const contested = verdict === "above" && onCounter ? onCounter.excess : excess;
+  return contested > 0 && billed - contested < included;
+}
+
+/** Names a kind of clicks that the device made and that was not entered, so that nobody takes it for checked. */
+function describeUnchecked(
+  invoice: Invoice,
+  { readings }: InvoiceCheck<MeterReading>,
+  language: Language,
+): string[] {
+  const made = countClicks(readings);
+  return clickKinds
+    .filter((kind) => !invoice[kind] && made && readCounter(made, kind))
+    .map((kind) => say(language, "lease.unchecked", { kind: say(language, `lease.kind.${kind}`) }));
+}
+
+function describeDifference(
+  counter: CheckedCounter,
+  invoice: Invoice,
+  { language, currency, terms }: Wording,
+): string[] {
   const { verdict, billed, included, most, onCounter } = counter;
   if (verdict !== "over" && verdict !== "above") return [];
   const { excess, amount } = verdict === "above" && onCounter ? onCounter : counter;
   const kind = say(language, `lease.kind.${counter.kind}`);
   const facts = { kind, n: excess, amount: formatCents(language, amount, currency) };
   const key = verdict === "over" ? "lease.excess" : "lease.above";
+  const aboutIncluded = sharesIncludedPages(terms, invoice)
+    ? say(language, "lease.excess.included.shared", {
+        included,
+        per: say(language, `lease.per.${terms.includedPeriod}`),
+      })
+    : say(language, "lease.excess.included", { included });
   return [
     amount > 0 ? say(language, key, facts) : say(language, `${key}.unpriced`, facts),
-    ...(billed - excess < included ? [say(language, "lease.excess.included", { included })] : []),
+    ...(isPartlyIncluded(counter) ? [aboutIncluded] : []),
     ...(onCounter && most !== undefined && most <= billed
       ? [say(language, "lease.excess.a3", { most })]
       : []),
   ];
 }
 
-function describePrice({ kind, billed, agreed, days, doubt }: CheckedPrice, wording: Wording): string {
+function describePrice(
+  { kind, billed, agreed, days, rentPeriod, doubt }: CheckedPrice,
+  wording: Wording,
+): string {
   const { language, currency, terms } = wording;
   const format = kind === "rent" ? formatCents : formatClickPrice;
   const facts = {
@@ -96,7 +135,7 @@ function describePrice({ kind, billed, agreed, days, doubt }: CheckedPrice, word
         from: formatIsoDay(language, days.from),
         to: formatIsoDay(language, days.to),
       })
-    : say(language, `lease.per.${terms.rentPeriod}`);
+    : say(language, `lease.per.${rentPeriod ?? terms.rentPeriod}`);
   return `${sentence} ${span}`;
 }
 

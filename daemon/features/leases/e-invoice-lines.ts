@@ -104,7 +104,7 @@ function describeLine({
   adjustments,
 }: EInvoiceLine): string {
   const base = readDecimal(baseQuantity) > 1 ? ` / ${readDecimal(baseQuantity)}` : "";
-  // "1.000" looks like a thousand.
+  // XML writes one as "1.000", which a reader could take for a thousand.
   const count = String(readDecimal(quantity) || quantity);
   const product = price === "" ? count : `${count} × ${price}${base}`;
   return [name || `#${id}`, product, ...adjustments, amount, ...details].filter(Boolean).join(" · ");
@@ -113,7 +113,7 @@ function describeLine({
 function readLine(line: EInvoiceLine, words: string): Pick<BilledLine, "counter" | "price" | "rent"> {
   const amount = readDecimal(line.amount);
   const label = line.name || words;
-  // The amount of a rent with a charge on it is not the rent alone.
+  // A line's amount includes its discounts and charges, so with any of them it cannot be compared with the rent.
   if (namesRent(label)) return line.adjustments.length > 0 ? {} : defined({ rent: toRent(amount) });
   const isKindInName = findKinds(label).length > 0;
   const [kind, otherKind] = findKinds(isKindInName ? label : words);

@@ -2,13 +2,8 @@
 import type { Core } from "../../core.ts";
 import { addDays, addMonths, dateAt, intersectPeriods, type Period } from "../../domain/calendar.ts";
 import { readCounter } from "../../domain/invoice-check.ts";
-import {
-  type ClickSpan,
-  computePageCost,
-  measureIncludedUse,
-  splitByIncludedPeriod,
-  toClicks,
-} from "../../domain/lease-cost.ts";
+import { type ClickSpan, computePageCost, measureIncludedUse, toClicks } from "../../domain/lease-cost.ts";
+import { splitByIncludedPeriod } from "../../domain/lease.ts";
 import { copierOfMeter, listMeterSteps } from "../../domain/meter-reading.ts";
 import { costOf, noSums, type PeriodSums, pagesOf, type ReportSums } from "../../domain/report.ts";
 import { beginningOf } from "../../runtime/days.ts";

@@ -4,6 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import type { LeaseOfDevice } from "../../state/queries/leases.ts";
+import { describeReplaced } from "../../words/leases.ts";
 import { readInvoiceFile } from "./invoice-file.ts";
 import { buildCheckView, completeInvoice, listCheckViews, renderReply } from "./invoices.ts";
 import type { routes } from "./routes.ts";
@@ -19,13 +20,13 @@ export const handlers: Handlers<typeof routes, LeasesContext> = {
     withLease(context, params.printer, (found) => buildLeaseView(context, found)),
 
   "PUT /api/v1/leases/{printer}": async (context, { params: { printer: device }, body, by }) => {
-    const { version, ...terms } = body;
+    const { version, pricesFrom, ...terms } = body;
     const saved = await context.accounting.execute({
       name: "set-lease",
       by,
       device,
       terms,
-      ...defined({ version }),
+      ...defined({ version, pricesFrom }),
     });
     return isRefusal(saved) ? saved : withLease(context, device, (found) => buildLeaseView(context, found));
   },
@@ -44,10 +45,14 @@ export const handlers: Handlers<typeof routes, LeasesContext> = {
   ) => {
     const invoice = completeInvoice(body);
     if (isRefusal(invoice)) return invoice;
+    const kept = core.accounting.query({ name: "lease", device })?.lease.invoices ?? [];
     const saved = await core.accounting.execute({ name: "set-lease-invoice", by, device, invoice });
     return isRefusal(saved)
       ? saved
-      : withLease(core, device, (found) => buildCheckView(core, found, invoice, language));
+      : withLease(core, device, async (found) => {
+          const check = await buildCheckView(core, found, invoice, language);
+          return { ...check, advice: [...check.advice, ...describeReplaced(language, kept, invoice)] };
+        });
   },
 
   "POST /api/v1/leases/{printer}/invoices/preview": (core, { params, document, language }) =>

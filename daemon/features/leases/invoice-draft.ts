@@ -14,7 +14,7 @@ interface WantedDevice {
   /** Its serial numbers, and the lessor's number. */
   readonly numbers: readonly string[];
   readonly names: readonly string[];
-  /** That of its lease. */
+  /** The currency of its lease. */
   readonly currency: string;
 }
 
@@ -53,7 +53,8 @@ export function draftInvoice(
   const taken = rent ? [...counters, rent] : counters;
   if (counters.length === 0)
     problems.push(say(language, rent ? "lease.read.rent-only" : "lease.read.nothing"));
-  // The operator will type the clicks that were not understood, and their days are not the rent's.
+  // The invoice's period is that of its clicks, even where their lines were not understood and must be typed.
+  // The rent's days serve only if no line mentions pages.
   const pageLines =
     counters.length > 0
       ? counters
@@ -93,7 +94,7 @@ export function addPrintedIndexes(
   );
   if (kinds.length === 0) return draft;
   const { from, to, ...figures } = draft.invoice;
-  // The period of a draft without clicks may be that of its rent.
+  // If the XML gave no clicks, its period may be the rent's, so the printed period is used.
   const hasPeriod = from !== undefined && clickKinds.some((kind) => figures[kind]);
   const period = hasPeriod ? { from, to } : { from: printed.invoice.from, to: printed.invoice.to };
   const outdated = (["nothing", "rent-only", "no-period"] as const).map((name) =>
@@ -150,7 +151,7 @@ function pickOwnLines(
     return mayBeOurs ? billed : undefined;
   }
   if (ours.size === devices.size) return billed;
-  // Counters before the first device mean that devices may be named below their counters.
+  // If a counter comes before any device's name, names may follow their counters, and no owner is certain.
   if (owners.has("")) {
     problems.push(say(language, "lease.read.mixed-devices", { found }));
     return undefined;

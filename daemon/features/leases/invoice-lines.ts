@@ -263,7 +263,7 @@ function readItems(line: InvoiceLine, fields: readonly Field[]): Partial<BilledL
   const rents = fields
     .filter(({ role, text }) => role === "rent" && /\d/.test(text))
     .map(({ text }) => readRent(text));
-  // The days in a row of counters are those of the counters.
+  // A rent in the same row as counters does not get the row's days: they are those of the readings.
   if (counters.some(Boolean)) return [...items, ...rents.map((rent) => ({ ...rent, days: undefined }))];
   if (rents.length > 0) return [...items, ...rents];
   const amounts = fields.filter(({ role, text }) => role === "amount" && /\d/.test(text));
@@ -274,7 +274,7 @@ function readItems(line: InvoiceLine, fields: readonly Field[]): Partial<BilledL
   );
   const isCharge = isRent
     ? /\d[.,]\d\d\b|\p{Sc}/u.test(line.text)
-    : !isSum && amounts.some(({ text }) => readCellAmount(text));
+    : !isSum && amounts.some(({ text }) => /[1-9]/.test(text) && !/\p{L}{4}/u.test(text));
   return items.length === 0 && isCharge ? [{}] : items;
 }
 

@@ -66,7 +66,7 @@ export type ColumnRole =
   | MoneyRole;
 type MoneyRole = "price" | "thousandPrice" | "amount" | "rent";
 
-/** Columns that include VAT have no role. */
+/** Recognises a column of prices, amounts or rent. One that includes VAT is skipped: leases are before VAT. */
 function findMoneyRole(head: string): MoneyRole | undefined {
   const words = toWords(head).replace(
     /\b(?:ex|excl|excluding|before|hors) (?:vat|tva|tax|taxes?)\b|\bh t\b/,

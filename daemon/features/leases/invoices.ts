@@ -1,7 +1,7 @@
 // Checks a lease's invoices against the meter readings. The result is never
 // stored: a reading that arrives late, or a corrected lease, changes it.
 import type { Core } from "../../core.ts";
-import { addDays, dateAt } from "../../domain/calendar.ts";
+import { addDays, addMonths, dateAt, type Period } from "../../domain/calendar.ts";
 import { checkInvoice, type InvoiceCheck } from "../../domain/invoice-check.ts";
 import {
   type BilledCounter,
@@ -9,6 +9,9 @@ import {
   clickKinds,
   type Invoice,
   invoiceIdOf,
+  includedPeriodOn,
+  sharesIncludedPages,
+  type LeaseTerms,
 } from "../../domain/lease.ts";
 import type { ChainedReading } from "../../domain/meter-reading.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -21,7 +24,7 @@ import type { Language } from "../../words/index.ts";
 import { readMeterReadings } from "../meters/index.ts";
 import { describeCheck } from "./check-sentences.ts";
 import type { ReplyRequest } from "./reply-pdf.ts";
-import type { InvoiceCheckView, TypedInvoice } from "./routes.ts";
+import type { InvoiceCheckView, LeaseFigures, TypedInvoice } from "./routes.ts";
 
 /** How far from a period its first and last reading are looked for: a device may be off for a whole summer. */
 const marginDays = 92;
@@ -42,18 +45,57 @@ export function completeInvoice(typed: TypedInvoice): Invoice | Refusal {
   return { ...head, ...counters };
 }
 
+/** The days whose readings a check needs, with the earlier ones that may have used up the included pages. */
+function findDaysToRead(terms: LeaseTerms, invoice: Invoice): Period {
+  const around = { from: addDays(invoice.from, -marginDays), to: addDays(invoice.to, marginDays) };
+  const { from } = includedPeriodOn(terms, invoice.from);
+  return sharesIncludedPages(terms, invoice) && from < around.from ? { ...around, from } : around;
+}
+
+/** `loaded` are readings that the caller fetched at once for several invoices. */
 async function runCheck(
   core: Core,
   { lease, device }: LeaseOfDevice,
   invoice: Invoice,
+  loaded?: readonly ChainedReading[],
 ): Promise<InvoiceCheck<ChainedReading>> {
-  const around = { from: addDays(invoice.from, -marginDays), to: addDays(invoice.to, marginDays) };
+  const around = findDaysToRead(lease, invoice);
   const { mayPrintColor = true, mayPrintA3 = true } = device ?? {};
   return checkInvoice(
     invoice,
     { terms: lease, mayPrintColor, mayPrintA3, beginningOf: (day) => beginningOf(day, core.zone) },
-    await readMeterReadings(core, lease.printer, around),
+    loaded?.filter(({ day }) => day >= around.from && day <= around.to) ??
+      (await readMeterReadings(core, lease.printer, around)),
   );
+}
+
+/** Lists the invoices that end less than a year before the latest one. */
+export function listRecentInvoices(invoices: readonly Invoice[]): Invoice[] {
+  const since = invoices[0] ? addMonths(invoices[0].to, -12) : "";
+  return invoices.filter(({ to }) => to > since);
+}
+
+/** Returns undefined if none of these invoices bills more than was counted or agreed. */
+export async function sumOverbilled(
+  core: Core,
+  found: LeaseOfDevice,
+  invoices: readonly Invoice[],
+): Promise<LeaseFigures["overbilled"]> {
+  const days = invoices
+    .map((invoice) => findDaysToRead(found.lease, invoice))
+    .flatMap(({ from, to }) => [from, to])
+    .sort();
+  const from = days[0];
+  const to = days.at(-1);
+  if (!from || !to) return undefined;
+  const readings = await readMeterReadings(core, found.lease.printer, { from, to });
+  const checks: InvoiceCheck<ChainedReading>[] = [];
+  for await (const invoice of inTurns(invoices)) checks.push(await runCheck(core, found, invoice, readings));
+  const verdict = checks.some((check) => check.verdict === "over") ? "over" : "above";
+  const count = checks.filter((check) => check.verdict === verdict).length;
+  return count > 0
+    ? { verdict, count, amount: checks.reduce((sum, { amount }) => sum + amount, 0) }
+    : undefined;
 }
 
 export const buildCheckView = async (

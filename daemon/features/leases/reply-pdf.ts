@@ -1,6 +1,7 @@
 // Lays out the reply to a lessor's invoice: one page with the result, then the readings that prove it.
 import type { Content } from "pdfmake";
 import type { Letterhead } from "../../domain/establishment.ts";
+import { splitByRevision } from "../../domain/lease-revisions.ts";
 import { clickKinds, type LeaseTerms } from "../../domain/lease.ts";
 import { type ChainedReading, detailCounters } from "../../domain/meter-reading.ts";
 import { listLetterheadImages, renderLetterhead } from "../../runtime/pdf-letterhead.ts";
@@ -77,6 +78,7 @@ function listFacts({
   const counters = clickKinds.flatMap((kind) => {
     if (!invoice[kind]) return [];
     const { oldIndex, newIndex } = invoice[kind];
+    const prices = new Set(splitByRevision(terms, invoice).map((span) => span.terms[`${kind}PerThousand`]));
     const hasIndexes = oldIndex !== undefined && newIndex !== undefined;
     return [
       [
@@ -85,9 +87,10 @@ function listFacts({
       ],
       [
         say(language, `lease.price.${kind}`),
-        terms[`${kind}PerThousand`] > 0
-          ? formatClickPrice(language, terms[`${kind}PerThousand`], currency)
-          : "",
+        [...prices]
+          .filter((price) => price > 0)
+          .map((price) => formatClickPrice(language, price, currency))
+          .join(" / "),
       ],
     ];
   });
@@ -108,8 +111,10 @@ function listFacts({
 }
 
 function describeRequest({ check, language, currency }: ReplyRequest): string {
-  const { verdict, amount, counters, prices } = check;
+  const { verdict, amount, counters, prices, doubts } = check;
   const isAboutClicks = counters.some((each) => each.verdict === verdict);
+  if (verdict === "unproven" && !isAboutClicks && prices.some(({ doubt }) => doubt === "revised"))
+    return say(language, "lease.reply.revised");
   if (verdict !== "over" && verdict !== "above")
     return say(language, isAboutClicks ? `lease.reply.${verdict}` : `lease.reply.rent.${verdict}`);
   const format = (sum: number) => ({ amount: formatCents(language, sum, currency) });
@@ -121,7 +126,10 @@ function describeRequest({ check, language, currency }: ReplyRequest): string {
     counters.some((each) => each.verdict === "over") && say(language, "lease.reply.other-days"),
     prices.some((each) => each.verdict === "over") && say(language, "lease.reply.revision"),
     above.length > 0 && say(language, "lease.reply.above"),
-    questioned > 0 && say(language, "lease.reply.above.credit", format(questioned)),
+    // A counter that may leave out every copy is no ground for naming a sum.
+    questioned > 0 &&
+      !doubts.includes("prints-only") &&
+      say(language, "lease.reply.above.credit", format(questioned)),
   ]
     .filter(Boolean)
     .join(" ");

@@ -1,7 +1,7 @@
 // Routes for leases and their invoices.
 import { z } from "zod";
 import { invoiceDoubts, invoiceVerdicts } from "../../domain/invoice-check.ts";
-import { a3Rules, clickKinds, leasePeriods, leaseStages, maxRent } from "../../domain/lease.ts";
+import { a3Rules, clickKinds, leasePeriods, leaseStages, maxRent, maxRevisions } from "../../domain/lease.ts";
 import { money } from "../../domain/money.ts";
 import { defineRoutes, note } from "../../http/route.ts";
 import { done, maxTextLength, moneyOut, version } from "../../http/schemas/shapes.ts";
@@ -34,6 +34,14 @@ const perThousand = price(100_000_000).meta(
   ),
 );
 
+const earlierPrices = z.strictObject({
+  until: day,
+  rent: price(maxRent).meta(beforeVat),
+  rentPeriod: z.enum(leasePeriods),
+  blackPerThousand: perThousand,
+  colorPerThousand: perThousand,
+});
+
 const termsChange = z.strictObject({
   lessor: label.exactOptional(),
   reference: label.exactOptional(),
@@ -60,6 +68,16 @@ const termsChange = z.strictObject({
     .max(1000)
     .meta(note("VAT that is not recovered, in permille", "TVA non récupérée, en pour mille"))
     .exactOptional(),
+  pricesFrom: day
+    .meta(
+      note(
+        "the first day of the given rent and click prices; without it, they correct the latest ones",
+        "le premier jour du loyer et des prix indiqués ; sinon, ils corrigent les plus récents",
+      ),
+    )
+    .exactOptional(),
+  /** The prices before each revision, the oldest first. Replaces the whole list. */
+  earlierPrices: z.array(earlierPrices).max(maxRevisions).exactOptional(),
   version: version.exactOptional(),
 });
 
@@ -81,6 +99,9 @@ const terms = z.object({
   a3: z.enum(a3Rules),
   ream: moneyOut,
   vat: z.int(),
+  earlierPrices: z
+    .array(earlierPrices.extend({ rent: moneyOut, blackPerThousand: moneyOut, colorPerThousand: moneyOut }))
+    .exactOptional(),
 });
 
 const period = { from: z.iso.date(), to: z.iso.date() };
@@ -88,6 +109,10 @@ const bothClicks = z.object({ black: z.int(), color: z.int() });
 const bothPrices = z.object({ black: moneyOut, color: moneyOut });
 
 const figures = z.object({
+  /** The invoices of the last twelve billed months that are `over`, or else those that are `above`. */
+  overbilled: z
+    .object({ verdict: z.enum(["over", "above"]), count: z.int(), amount: moneyOut })
+    .exactOptional(),
   /** The known days of the last twelve months. Absent while there is none. */
   cost: z
     .object({
@@ -215,8 +240,9 @@ const check = z
         /** 0 if the lease does not say. */
         agreed: moneyOut,
         days: z.object(period).exactOptional(),
+        rentPeriod: z.enum(leasePeriods).exactOptional(),
         verdict,
-        doubt: z.enum(["no-term", "rent-days", "outside"]).exactOptional(),
+        doubt: z.enum(["no-term", "rent-days", "outside", "revised"]).exactOptional(),
         amount: moneyOut,
         sentence: z.string(),
       }),

@@ -8,6 +8,7 @@ import { hourMs } from "../../domain/time-units.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
 import type { LeaseOfDevice } from "../../state/queries/leases.ts";
 import { computeFigures } from "./figures.ts";
+import { listRecentInvoices, sumOverbilled } from "./invoices.ts";
 import type { LeaseEnd, LeaseView } from "./routes.ts";
 import type { LeasesContext } from "./service.ts";
 
@@ -37,16 +38,20 @@ export async function buildLeaseView(
   found: LeaseOfDevice,
   maxAgeMs = 0,
 ): Promise<LeaseView> {
-  const { printer, version, invoices: _, ...terms } = found.lease;
-  const key = JSON.stringify([printer, terms, context.scope?.reach]);
+  const { printer, version, invoices, earlierPrices, ...terms } = found.lease;
+  const recent = listRecentInvoices(invoices);
+  const key = JSON.stringify([printer, terms, earlierPrices, recent, context.scope?.reach]);
   return {
     ...describeEnd(context, found),
     version,
-    terms,
+    terms: { ...terms, ...defined({ earlierPrices: earlierPrices && [...earlierPrices] }) },
     kinds:
       found.device?.mayPrintColor === false && terms.colorPerThousand === 0 ? ["black"] : [...clickKinds],
     ...defined({ prices: findPagePrices(context, found) }),
-    ...(await context.leaseFigures.get(context.clock, key, maxAgeMs, () => computeFigures(context, found))),
+    ...(await context.leaseFigures.get(context.clock, key, maxAgeMs, async () => ({
+      ...(await computeFigures(context, found)),
+      ...defined({ overbilled: await sumOverbilled(context, found, recent) }),
+    }))),
   };
 }
 

@@ -1,5 +1,5 @@
 // The `meter` commands: the devices' readings, and how long their toner lasts.
-import type { Cli, RunCommand } from "../../cli/context.ts";
+import type { Cli, Context, RunCommand } from "../../cli/context.ts";
 import { formatTable } from "../../cli/text-columns.ts";
 import { defined } from "../../domain/defined.ts";
 import { detailCounters } from "../../domain/meter-reading.ts";
@@ -7,6 +7,9 @@ import { formatCount } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { supplyLevelText, supplyName, tonerDaysText } from "../../words/supplies.ts";
 import type { ReadingView, TonerView } from "./routes.ts";
+
+/** A month, which fits a screen. */
+const readingsOfOneDevice = 31;
 
 const textOption = (describe: string) => ({ type: "string", requiresArg: true, describe }) as const;
 
@@ -26,8 +29,15 @@ export const meterCommands = (cli: Cli, run: RunCommand, language: Language): Cl
         run(async (context, { printer, day, from, to }) => {
           const query = defined({ printer, day, from, to });
           const value = await context.client.call("GET /api/v1/meter-readings", { query });
-          const more = value.more ? [say(context.language, "cli.meter.more")] : [];
-          return { value, lines: [...formatReadings(context.language, value.readings), ...more] };
+          const newest = value.readings.at(-1);
+          if (newest && Object.keys(query).length === 0)
+            return { value, lines: await listLatest(context, newest.day) };
+          const shown = (day ?? from ?? to) ? value.readings : value.readings.slice(-readingsOfOneDevice);
+          const more =
+            value.more || shown.length < value.readings.length
+              ? [say(context.language, "cli.meter.more")]
+              : [];
+          return { value, lines: [...formatReadings(context.language, shown), ...more] };
         }),
       )
       .command(
@@ -41,6 +51,12 @@ export const meterCommands = (cli: Cli, run: RunCommand, language: Language): Cl
       )
       .demandCommand(1, say(language, "cli.usage.verb")),
   );
+
+/** Lists each device's last reading up to `day`, also that of a device that has long been off. */
+async function listLatest({ client, language }: Context, day: string): Promise<string[]> {
+  const { readings, more } = await client.call("GET /api/v1/meter-readings", { query: { day } });
+  return [...formatReadings(language, readings), say(language, more ? "cli.meter.more" : "cli.meter.latest")];
+}
 
 function formatReadings(language: Language, readings: readonly ReadingView[]): string[] {
   if (readings.length === 0) return [say(language, "meter.none"), say(language, "meter.none.hint")];

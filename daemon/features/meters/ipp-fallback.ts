@@ -6,7 +6,7 @@ import { ippMeterSource } from "../../domain/meter-reading.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { ReadMeter } from "./snmp-meter.ts";
 
-/** A change of counters breaks the series, so an agent that is silent for some days is waited for. */
+/** IPP readings cannot be compared with SNMP ones, so IPP takes over only after this many days without SNMP. */
 const snmpPatienceDays = 7;
 
 export function withIppFallback(

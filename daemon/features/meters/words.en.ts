@@ -51,5 +51,6 @@ export const meters = {
   "cli.help.meter.toner": "Show how many days each toner lasts",
   "cli.option.meter-printer": "Only this printer",
   "cli.option.meter-day": "Each device's reading of this day, such as 2026-11-30",
+  "cli.meter.latest": "These are the latest readings. For earlier ones, use --printer, --day or --from.",
   "cli.meter.more": "Older readings are left out. Choose days with --from and --to.",
 } as const;

@@ -56,5 +56,7 @@ export const meters: Translation<typeof english> = {
   "cli.help.meter.toner": "Afficher les jours restant à chaque toner",
   "cli.option.meter-printer": "Seulement cette imprimante",
   "cli.option.meter-day": "Le relevé de chaque appareil ce jour-là, par exemple 2026-11-30",
+  "cli.meter.latest":
+    "Ce sont les derniers relevés. Pour les précédents, utilisez --printer, --day ou --from.",
   "cli.meter.more": "Les relevés plus anciens sont omis. Choisissez des jours avec --from et --to.",
 };

@@ -9,7 +9,9 @@ import {
   type LeaseTerms,
   maxInvoiceDays,
   maxKeptInvoices,
+  maxRevisions,
 } from "../../domain/lease.ts";
+import { pickLeasePrices, revisePrices } from "../../domain/lease-revisions.ts";
 import { zero } from "../../domain/money.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
@@ -22,9 +24,12 @@ import { isStale, nextVersion } from "./optimistic-locking.ts";
 import { notFound, versionConflict } from "./setup-changes.ts";
 
 export interface LeaseCommands {
-  /** Adds or changes a device's lease. Omitted terms keep their value; a new lease needs its two dates. */
+  /**
+   * Adds or changes a device's lease. Omitted terms keep their value; a new lease needs its two dates. The given
+   * prices apply from `pricesFrom`; without it, they correct the latest ones.
+   */
   "set-lease": {
-    input: { device: string; terms: Partial<LeaseTerms> } & SeenVersion;
+    input: { device: string; terms: Partial<LeaseTerms>; pricesFrom?: string } & SeenVersion;
     answer: { done: true };
   };
   "remove-lease": { input: { device: string }; answer: { done: true } };
@@ -69,7 +74,7 @@ const newLease = {
 } as const satisfies Partial<Lease>;
 
 function setLease(command: Command<"set-lease">, view: View): { done: true } | Refusal {
-  const { device, terms } = command;
+  const { device, terms, pricesFrom } = command;
   const before = view.get(keys.lease(device));
   // A lease outlives its device, because the last invoice comes after the device has left.
   if (!before && !findLeasedDevice(view, device)) return notFound("printer", device);
@@ -79,7 +84,12 @@ function setLease(command: Command<"set-lease">, view: View): { done: true } | R
   if (!starts || !ends) return refuse("bad-input", { field: starts ? "ends" : "starts", detail: "missing" });
   if (ends < starts) return refuse("bad-input", { field: "ends", detail: "period" });
   const endSettled = terms.endSettled ?? (before?.ends === ends && before.endSettled);
-  view.put(keys.lease(device), {
+  const lastDays = merged.earlierPrices?.map(({ until }) => until) ?? [];
+  if (lastDays.some((day, at) => day < starts || day <= (lastDays[at - 1] ?? "")))
+    return refuse("bad-input", { field: "revision", detail: "revision-order" });
+  if (pricesFrom !== undefined && (pricesFrom < starts || pricesFrom > ends))
+    return refuse("bad-input", { field: "revision", detail: "revision-outside" });
+  const lease: Lease = {
     ...merged,
     printer: device,
     starts,
@@ -87,7 +97,17 @@ function setLease(command: Command<"set-lease">, view: View): { done: true } | R
     includedPeriod,
     endSettled,
     version: nextVersion(before),
-  });
+  };
+  const revised =
+    pricesFrom === undefined
+      ? lease
+      : {
+          ...lease,
+          ...revisePrices({ ...lease, ...pickLeasePrices(before ?? newLease) }, pricesFrom, terms),
+        };
+  if ((revised.earlierPrices?.length ?? 0) > maxRevisions)
+    return refuse("bad-input", { field: "revision", detail: "revision-count" });
+  view.put(keys.lease(device), revised);
   appendAuditRow(view, command, "lease set", device);
   return done;
 }

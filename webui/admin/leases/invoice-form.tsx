@@ -1,9 +1,10 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Button, Fieldset, Group, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
-import type { InvoiceDraft, TypedCounter } from "../../../daemon/features/leases/routes.ts";
+import type { InvoiceCheckView, InvoiceDraft, TypedCounter } from "../../../daemon/features/leases/routes.ts";
 import { formatClickPrice, readClickPrice, readClicks } from "../../../daemon/words/clicks.ts";
 import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
+import { describeReplaced } from "../../../daemon/words/leases.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
@@ -77,9 +78,11 @@ const toInvoice = ({ number, from, to, rentFrom, rentTo, black, color, ...texts 
 
 export function InvoiceForm({
   printer,
+  kept,
   done,
 }: {
   readonly printer: string;
+  readonly kept: readonly InvoiceCheckView["invoice"][];
   readonly done: (id: string) => void;
 }) {
   const { say, count, language } = useWords();
@@ -107,6 +110,7 @@ export function InvoiceForm({
       callApi("POST /api/v1/leases/{printer}/invoices", { params: { printer }, body: toInvoice(values) }),
     ({ id }) => done(id),
   );
+  const [replaces] = describeReplaced(language, kept, toInvoice(form.values));
   return (
     <form onSubmit={form.onSubmit((values) => check.mutate(values))}>
       <Stack>
@@ -122,6 +126,7 @@ export function InvoiceForm({
           <TextInput type="date" label={say("lease.invoice.from")} required {...form.getInputProps("from")} />
           <TextInput type="date" label={say("lease.invoice.to")} required {...form.getInputProps("to")} />
         </SimpleGrid>
+        {replaces && <Alert color="yellow">{replaces}</Alert>}
         <Text fz={13} c="dimmed">
           {say("lease.invoice.days.hint")} {say("lease.invoice.clicks.hint")}
         </Text>

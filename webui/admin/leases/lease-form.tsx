@@ -1,5 +1,5 @@
 // Form for the terms of a lease.
-import { Button, Checkbox, Group, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
+import { Button, Checkbox, Fieldset, Group, NativeSelect, SimpleGrid, Stack, TextInput } from "@mantine/core";
 import { type UseFormReturnType, useForm } from "@mantine/form";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
@@ -16,7 +16,8 @@ import {
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { LongSelect } from "../../shared/long-select.tsx";
-import { type Language, useWords } from "../../shared/words.tsx";
+import { dayMs } from "../../shared/time-units.ts";
+import { type Language, useWords, type Words } from "../../shared/words.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -24,8 +25,8 @@ import { printersQuery } from "../parts/queries.ts";
 type Terms = LeaseView["terms"];
 
 const count = { read: readClicks, format: formatCount };
-const amount = { read: readAmount, format: formatAmount };
-const clickPrice = { read: readClickPrice, format: formatClickPrice };
+const amount = { read: readAmount, format: formatAmount, isMoney: true };
+const clickPrice = { read: readClickPrice, format: formatClickPrice, isMoney: true };
 /** The terms that are numbers. An empty field is 0. */
 const figures = {
   noticeMonths: { label: "lease.notice", ...count, example: 3 },
@@ -38,7 +39,18 @@ const figures = {
   vat: { label: "lease.vat", read: readPercent, format: formatPercent, example: 200 },
 } as const;
 type Figure = keyof typeof figures;
-type Draft = Omit<Terms, Figure> & Record<Figure, string>;
+type Price = "rent" | "blackPerThousand" | "colorPerThousand";
+
+interface Draft extends Omit<Terms, Figure | "earlierPrices">, Record<Figure, string> {
+  pricesFrom: string;
+  earlierPrices: (Record<Price | "until", string> & Pick<Terms, "rentPeriod">)[];
+}
+
+const mapPrices = <Value,>(convert: (name: Price) => Value): Record<Price, Value> => ({
+  rent: convert("rent"),
+  blackPerThousand: convert("blackPerThousand"),
+  colorPerThousand: convert("colorPerThousand"),
+});
 
 const mapFigures = <Value,>(convert: (name: Figure) => Value) =>
   Object.fromEntries((Object.keys(figures) as Figure[]).map((name) => [name, convert(name)])) as Record<
@@ -60,9 +72,26 @@ const blankTerms: Terms = {
   a3: "unstated",
 };
 
-const toDraft = (language: Language, terms: Terms = blankTerms): Draft => ({
-  ...terms,
-  ...mapFigures((name) => (terms[name] === 0 ? "" : figures[name].format(language, terms[name]))),
+function toDraft(language: Language, terms: Terms = blankTerms): Draft {
+  const format = (name: Figure, value: number) => (value === 0 ? "" : figures[name].format(language, value));
+  return {
+    ...terms,
+    ...mapFigures((name) => format(name, terms[name])),
+    pricesFrom: "",
+    earlierPrices: (terms.earlierPrices ?? []).map((prices) => ({
+      ...prices,
+      ...mapPrices((name) => format(name, prices[name])),
+    })),
+  };
+}
+
+const toTerms = ({ pricesFrom: _, ...draft }: Draft): Terms => ({
+  ...draft,
+  ...mapFigures((name) => figures[name].read(draft[name]) ?? 0),
+  earlierPrices: draft.earlierPrices.map((prices) => ({
+    ...prices,
+    ...mapPrices((name) => figures[name].read(prices[name]) ?? 0),
+  })),
 });
 
 export function NewLeaseForm({
@@ -107,17 +136,23 @@ interface Props {
 export function LeaseForm({ printer, lease, done, reload, children }: Props) {
   const { say, language } = useWords();
   const stored = toDraft(language, lease?.terms);
+  const rules = mapFigures((name) => (text: string) => {
+    const { read, format, example } = figures[name];
+    return text.trim() === "" || read(text) !== undefined
+      ? null
+      : say("lease.wrong", { example: format(language, example) });
+  });
   const form = useForm<Draft>({
     initialValues: stored,
-    validate: mapFigures((name) => (text: string) => {
-      const { read, format, example } = figures[name];
-      return text.trim() === "" || read(text) !== undefined
-        ? null
-        : say("lease.wrong", { example: format(language, example) });
-    }),
+    validate: { ...rules, earlierPrices: mapPrices((name) => rules[name]) },
   });
   const [seenVersion] = useState(lease?.version ?? 0);
   const { values } = form;
+  const changesPrices =
+    lease !== undefined &&
+    (["rent", "rentPeriod", "blackPerThousand", "colorPerThousand"] as const).some(
+      (name) => values[name] !== stored[name],
+    );
   // A new end needs a new reminder.
   const maySettle = lease !== undefined && lease.stage !== "running" && values.ends === lease.ends;
   const { mutate, error, isPending } = useAction(
@@ -125,8 +160,8 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
       callApi("PUT /api/v1/leases/{printer}", {
         params: { printer },
         body: {
-          ...values,
-          ...mapFigures((name) => figures[name].read(values[name]) ?? 0),
+          ...toTerms(values),
+          ...(changesPrices && values.pricesFrom !== "" && { pricesFrom: values.pricesFrom }),
           endSettled: values.endSettled && values.ends === lease?.ends,
           version,
         },
@@ -149,7 +184,8 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
             {...form.getInputProps("endSettled", { type: "checkbox" })}
           />
         )}
-        <TermFields form={form} />
+        <TermFields form={form} changesPrices={changesPrices} />
+        <EarlierPrices form={form} />
         <ProblemOrConflict
           error={error}
           fields={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
@@ -167,22 +203,75 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
   );
 }
 
-function TermFields({ form }: { readonly form: UseFormReturnType<Draft> }) {
+interface FieldsProps {
+  readonly form: UseFormReturnType<Draft>;
+  /** The path in the form of a set of earlier prices, with its final dot. */
+  readonly prefix?: string;
+}
+
+function FigureInput({ form, prefix = "", name }: FieldsProps & { readonly name: Figure }) {
   const { say, currency } = useWords();
-  const figure = (name: Figure, unit?: string) => (
+  const figure = figures[name];
+  return (
     <TextInput
-      label={say(figures[name].label)}
+      label={say(figure.label)}
       inputMode="decimal"
       autoComplete="off"
-      rightSection={unit}
+      rightSection={"isMoney" in figure ? currency : undefined}
       rightSectionWidth={52}
-      {...form.getInputProps(name)}
+      {...form.getInputProps(prefix + name)}
     />
   );
-  const periods = (["month", "quarter", "half-year", "year"] as const).map((value) => ({
+}
+
+const listPeriods = (say: Words["say"]) =>
+  (["month", "quarter", "half-year", "year"] as const).map((value) => ({
     value,
     label: say(`lease.per.${value}`),
   }));
+
+function PriceFields({ form, prefix = "" }: FieldsProps) {
+  const { say } = useWords();
+  const inputs = mapPrices((name) => <FigureInput form={form} prefix={prefix} name={name} />);
+  return (
+    <>
+      {inputs.rent}
+      <NativeSelect
+        label={say("lease.rent-period")}
+        data={listPeriods(say)}
+        {...form.getInputProps(`${prefix}rentPeriod`)}
+      />
+      {inputs.blackPerThousand}
+      {inputs.colorPerThousand}
+    </>
+  );
+}
+
+function EarlierPrices({ form }: FieldsProps) {
+  const { say } = useWords();
+  return [...form.values.earlierPrices.keys()].map((place) => (
+    <Fieldset key={place} legend={<b>{say("lease.earlier")}</b>} variant="unstyled">
+      <SimpleGrid cols={2}>
+        <PriceFields form={form} prefix={`earlierPrices.${place}.`} />
+        <TextInput
+          type="date"
+          label={say("lease.earlier.until")}
+          required
+          {...form.getInputProps(`earlierPrices.${place}.until`)}
+        />
+        <Button variant="subtle" mt="auto" px={0} onClick={() => form.removeListItem("earlierPrices", place)}>
+          {say("lease.earlier.remove")}
+        </Button>
+      </SimpleGrid>
+    </Fieldset>
+  ));
+}
+
+function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPrices: boolean }) {
+  const { say } = useWords();
+  const figure = (name: Figure) => <FigureInput form={form} name={name} />;
+  // These fields hold the latest prices, which cannot begin before the last revision.
+  const lastRevision = Date.parse(form.values.earlierPrices.at(-1)?.until ?? "") + dayMs;
   return (
     <>
       <SimpleGrid cols={2}>
@@ -190,19 +279,26 @@ function TermFields({ form }: { readonly form: UseFormReturnType<Draft> }) {
         <TextInput label={say("lease.reference")} maxLength={200} {...form.getInputProps("reference")} />
         <TextInput type="date" label={say("lease.starts")} required {...form.getInputProps("starts")} />
         <TextInput type="date" label={say("lease.ends")} required {...form.getInputProps("ends")} />
-        {figure("rent", currency)}
-        <NativeSelect label={say("lease.rent-period")} data={periods} {...form.getInputProps("rentPeriod")} />
-        {figure("blackPerThousand", currency)}
-        {figure("colorPerThousand", currency)}
+        <PriceFields form={form} />
+        {changesPrices && (
+          <TextInput
+            type="date"
+            label={say("lease.prices-from")}
+            description={say("lease.prices-from.hint")}
+            min={lastRevision ? new Date(lastRevision).toISOString().slice(0, 10) : undefined}
+            style={{ gridColumn: "1 / -1" }}
+            {...form.getInputProps("pricesFrom")}
+          />
+        )}
         {figure("blackIncluded")}
         {figure("colorIncluded")}
         <NativeSelect
           label={say("lease.included-period")}
-          data={periods}
+          data={listPeriods(say)}
           {...form.getInputProps("includedPeriod")}
         />
         {figure("noticeMonths")}
-        {figure("ream", currency)}
+        {figure("ream")}
         {figure("vat")}
       </SimpleGrid>
       <NativeSelect

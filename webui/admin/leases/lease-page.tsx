@@ -85,7 +85,7 @@ function LeaseRecord({ lease, checks }: Props) {
         </Section>
       </RecordColumns>
       <Aside title={say("lease.invoice.add")} opened={aside.adding} close={aside.close}>
-        <InvoiceForm printer={printer} done={showResult} />
+        <InvoiceForm printer={printer} kept={checks.map(({ invoice }) => invoice)} done={showResult} />
       </Aside>
       <Aside title={say("lease.edit")} opened={aside.open === "terms"} close={aside.close}>
         <ReloadableForm>

@@ -1,11 +1,13 @@
 // The list of leases, which compares the true cost of a page with its price at each device.
-import { Anchor, Button } from "@mantine/core";
+import { Anchor, Button, Stack } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { Link, useLocation } from "wouter";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
+import { describeOverbilled } from "../../../daemon/words/leases.ts";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -51,7 +53,7 @@ export function LeasesPage() {
 const roundToCents = (amount: number | undefined): number | undefined =>
   amount && Math.round(amount / 100) * 100;
 
-function buildColumns({ say, money, language }: Words): Column<LeaseView>[] {
+function buildColumns({ say, money, language, currency }: Words): Column<LeaseView>[] {
   const amount = (
     key: `${"cost" | "charge"}.${"black" | "color" | "total"}`,
     pick: (lease: LeaseView) => number | undefined,
@@ -78,8 +80,18 @@ function buildColumns({ say, money, language }: Words): Column<LeaseView>[] {
     {
       key: "stage",
       head: say("lease.stage"),
-      text: ({ stage }) => say(`lease.stage.${stage}`),
-      show: (lease) => <StageBadge lease={lease} />,
+      text: ({ stage, overbilled }) =>
+        [say(`lease.stage.${stage}`), describeOverbilled(language, currency, overbilled)]
+          .filter(Boolean)
+          .join(" · "),
+      show: (lease) => (
+        <Stack gap={2} align="flex-start">
+          <StageBadge lease={lease} />
+          {lease.overbilled && (
+            <StatusBadge tone="needs">{describeOverbilled(language, currency, lease.overbilled)}</StatusBadge>
+          )}
+        </Stack>
+      ),
     },
     {
       key: "ends",

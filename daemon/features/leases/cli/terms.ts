@@ -8,7 +8,7 @@ import { readClickPrice, readClicks } from "../../../words/clicks.ts";
 import { formatCents } from "../../../words/costs.ts";
 import { readPercent } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/index.ts";
-import { describeCost, describeForecast, listTerms } from "../../../words/leases.ts";
+import { describeCost, describeForecast, describeOverbilled, listTerms } from "../../../words/leases.ts";
 import type { LeaseView } from "../routes.ts";
 import { parseDayOption, parseOption, textOption, withPrinter } from "./options.ts";
 
@@ -58,6 +58,7 @@ const declareTerms = (y: Cli, language: Language) =>
     "included-per": { ...textOption(language, "lease.included-period"), choices: leasePeriods },
     black: textOption(language, "lease.price.black"),
     color: textOption(language, "lease.price.color"),
+    "prices-from": textOption(language, "cli.option.lease-prices-from"),
     a3: textOption(language, "cli.option.lease-a3"),
     ream: textOption(language, "lease.ream"),
     vat: textOption(language, "lease.vat"),
@@ -88,6 +89,7 @@ const addSetCommand = (lease: Cli, run: RunCommand, language: Language): Cli =>
         includedPeriod: args["included-per"],
         blackPerThousand: parseOption(context, args.black, readClickPrice, "0.00385"),
         colorPerThousand: parseOption(context, args.color, readClickPrice, "0.0385"),
+        pricesFrom: parseDayOption(context, args["prices-from"]),
         ream: parseAmount(args.ream),
         vat: parseOption(context, args.vat, readPercent, "20"),
       });
@@ -151,7 +153,7 @@ function formatCosts(context: Context, leases: readonly LeaseView[]): string[] {
       "charge.total",
     ] as const
   ).map((name) => say(language, `lease.${name}`));
-  const rows = leases.map(({ printer, ends, kinds, cost, prices }) => [
+  const rows = leases.map(({ printer, ends, kinds, cost, prices, overbilled }) => [
     printer,
     ends,
     ...clickKinds.flatMap((kind) =>
@@ -160,10 +162,11 @@ function formatCosts(context: Context, leases: readonly LeaseView[]): string[] {
     ...[cost?.total, cost?.charged].map((sum) =>
       sum === undefined ? "" : formatCents(language, sum, currency),
     ),
+    describeOverbilled(language, currency, overbilled),
   ]);
   return formatTable(
-    heads,
+    [...heads, leases.some(({ overbilled }) => overbilled) ? say(language, "lease.invoices") : ""],
     rows,
-    heads.map((_, column) => (column < 2 ? "left" : "right")),
+    [...heads.map((_, column) => (column < 2 ? "left" : "right")), "left"],
   );
 }

@@ -35,10 +35,7 @@ test("340 clicks too many cost 13.09, and only what lies beyond the included pag
     amount: 130_900,
     doubts: [],
   });
-  assert.equal(
-    check(tooMany, dailyReadings, { colorIncluded: 16_000, includedPeriod: "year" }).amount,
-    210 * 385,
-  );
+  assert.equal(check(tooMany, dailyReadings, { colorIncluded: 4_000 }).amount, 210 * 385);
   assert.equal(check(tooMany, dailyReadings, { colorIncluded: 5_000 }).amount, 0);
   assert.deepEqual(check(tooMany, dailyReadings, { colorIncluded: 4_210 }).doubts, ["minimum"]);
   assert.deepEqual(
@@ -211,8 +208,8 @@ test("a lease that says nothing of A3 is compared with the counter, and no exces
   const judge = (clicks: number, readings: readonly MeterReading[] = dailyReadings) =>
     check({ color: { clicks } }, readings, { a3: "unstated" });
   assert.deepEqual(
-    [3_800, 3_870, 4_000, 4_210, 9_000].map((clicks) => judge(clicks).verdict),
-    ["under", "agrees", "above", "above", "over"],
+    [3_800, 3_870, 3_950, 4_000, 4_210, 9_000].map((clicks) => judge(clicks).verdict),
+    ["under", "agrees", "unproven", "above", "above", "over"],
   );
   assert.deepEqual([judge(3_870).doubts, judge(4_210).amount], [[], 0]);
   const withA3 = dailyReadings.map((each, n) => ({ ...each, colorLarge: n }));
@@ -251,6 +248,7 @@ test("the rent is held against its own days, and is not accused while those are 
     const [rent] = checkPrices(
       { ...quarter, ...tooMany, ...invoice, rent: money(euros * 10_000) },
       { ...terms, ...own },
+      { black: 0, color: 0 },
     );
     assert.deepEqual([euros, rent?.verdict, rent?.amount], [euros, verdict, excess * 10_000]);
   }
@@ -264,4 +262,41 @@ test("a counter from IPP may lack the copies, so it confirms an invoice and neve
     amount: 0,
     doubts: ["prints-only"],
   });
+});
+
+test("no money is claimed for clicks that the year's included pages may still cover", () => {
+  // 200 days of the lease's year, with 8,600 colour pages, come before the invoice.
+  const readings = [readingOn(-200), ...dailyReadings];
+  const judge = (colorIncluded: number, billed: Partial<Invoice> = tooMany, starts = readingOn(-200).day) =>
+    check(billed, readings, { starts, colorIncluded, includedPeriod: "year" });
+  assert.partialDeepStrictEqual(judge(14_000), { verdict: "over", excess: 340, amount: 0 });
+  assert.equal(judge(14_000, { ...tooMany, colorPerThousand: money(420_000) }).amount, 0);
+  assert.equal(judge(12_700).amount, 110 * 385);
+  assert.equal(judge(8_000).amount, 340 * 385);
+  assert.equal(judge(8_000, tooMany, "2024-02-01").amount, 0, "a new year begins within the invoice");
+});
+
+test("a price is held against those of its days, and across a revision only against the higher", () => {
+  const judge = (until: string, billed: Partial<Invoice>) => {
+    const revised = {
+      rent: money(4_800_000),
+      colorPerThousand: money(420_000),
+      earlierPrices: [{ ...terms, until }],
+    };
+    const { verdict, amount } = check({ color: { clicks: 3_870 }, ...billed }, dailyReadings, revised);
+    return [verdict, amount];
+  };
+  const newPrice = { colorPerThousand: money(420_000) };
+  assert.deepEqual(judge("2025-03-31", newPrice), ["over", 3_870 * 35]);
+  assert.deepEqual(judge("2025-02-15", newPrice), ["unproven", 0]);
+  assert.deepEqual(judge("2025-01-02", newPrice), ["agrees", 0]);
+  assert.deepEqual(judge("2025-02-15", { colorPerThousand: money(430_000) }), ["over", 3_870 * 10]);
+  const rent = money(4_800_000);
+  assert.deepEqual(judge("2025-03-31", { rent: terms.rent }), ["agrees", 0]);
+  assert.deepEqual(judge("2025-04-04", { rent }), ["unproven", 0]);
+  assert.deepEqual(judge("2025-03-31", { rent, rentFrom: "2025-04-01", rentTo: "2025-06-30" }), [
+    "agrees",
+    0,
+  ]);
+  assert.deepEqual(judge("2025-06-30", { rent }), ["over", 300_000]);
 });

@@ -168,3 +168,12 @@ test("the rent is read from its line or its column, fees are named, and a credit
   );
   assert.deepEqual(fleet.invoice, { color: { clicks: 4_210 }, colorPerThousand: 385_000, rent: 4_500_000 });
 });
+
+test("a discount or a fee is named however its amount is written", async () => {
+  for (const amount of ["-5,00", "5,00-", "(5.00)", "1,250"])
+    assert.match(
+      (await read("Désignation;Montant HT", `Divers;${amount}`)).problems,
+      /not taken: “Divers/,
+      amount,
+    );
+});

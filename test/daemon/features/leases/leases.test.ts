@@ -257,3 +257,45 @@ test("an administrator of one site sees only its leases, without the charges", a
   for (const path of ["", "/invoices", `/invoices/${id}/file`])
     assert.equal((await requestApi(south, "GET", `/api/v1/leases/hall${path}`)).status, 404);
 });
+
+test("a revision leaves earlier invoices and costs as they were, and a correction changes them", async () => {
+  await using it = await startLeasedHall([0, 90].map(readingOn));
+  await quoin(it, `lease check hall ${days} --color 4210 --color-price 0,0385 --rent 450`);
+  const set = async (options: string) => (await quoin(it, `lease set hall ${options} --json`)).json;
+  const before = await must(it.socket, "GET /leases/hall/invoices");
+  const { cost } = await set("--color 0,42 --rent 480 --prices-from 2025-04-01");
+  assert.equal(cost.total, 7_029_450);
+  assert.equal((await set("--color 0,042")).terms.earlierPrices.length, 1);
+  assert.deepEqual(await must(it.socket, "GET /leases/hall/invoices"), before);
+  assert.partialDeepStrictEqual(await set("--rent 440 --prices-from 2024-01-01"), {
+    terms: { rent: 4_800_000, earlierPrices: [{ until: "2025-03-31", rent: 4_400_000 }] },
+  });
+  assert.deepEqual((await set("--color 0,0385 --rent 440 --prices-from 2025-04-01")).terms.earlierPrices, []);
+  assert.equal((await set("--rent 430")).overbilled.amount, 130_900 + 200_000);
+  assert.match(
+    (await quoin(it, "lease set hall --rent 1 --prices-from 2052-01-01")).stderr,
+    /between the start/,
+  );
+  for (let n = 1; n <= 20; n++)
+    await must(it.socket, "PUT /leases/hall", { rent: n, pricesFrom: addDays("2026-01-01", n) });
+  assert.match((await quoin(it, "lease set hall --rent 1 --prices-from 2027-01-01")).stderr, /20 at most/);
+});
+
+test("the list names an overbilled invoice until it is corrected", async () => {
+  await using it = await startLeasedHall([-200, 0, 90].map(readingOn));
+  await quoin(it, "lease set hall --starts 2024-06-01 --color-included 9000 --included-per year");
+  await quoin(it, `lease check hall ${days} --color 4210 --number F-1`);
+  assert.match((await quoin(it, "lease list")).stdout, /hall .* 1 invoice too high: €13\.09 before VAT/);
+  const { stdout } = await quoin(it, `lease check hall ${days} --color 3870 --number F-2`);
+  assert.match(stdout, /Black: clicks not checked.*replaces invoice F-1/s);
+  assert.doesNotMatch((await quoin(it, "lease list")).stdout, /invoice/i);
+});
+
+test("the readings are listed briefly unless days are asked for", async () => {
+  await using it = await startLeasedHall();
+  const listDays = async (options: string) =>
+    (await quoin(it, `meter list${options}`)).stdout.match(/^20\S+/gm);
+  assert.deepEqual(await listDays(""), ["2025-04-06"]);
+  assert.equal((await listDays(" --printer hall"))?.length, 31);
+  assert.equal((await listDays(` ${days}`))?.length, 90);
+});
