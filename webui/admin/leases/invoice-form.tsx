@@ -11,6 +11,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Language, useWords } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { ScrolledIntoView } from "./scrolled-into-view.tsx";
 
 const figureNames = ["oldIndex", "newIndex", "clicks"] as const;
 type FigureName = (typeof figureNames)[number];
@@ -151,7 +152,11 @@ export function InvoiceForm({
           );
         })}
         <PriceFields form={form} />
-        <ProblemNotice error={check.error} />
+        {check.error && (
+          <ScrolledIntoView>
+            <ProblemNotice error={check.error} />
+          </ScrolledIntoView>
+        )}
         <Group>
           <Button type="submit" loading={check.isPending}>
             {say("lease.invoice.check")}

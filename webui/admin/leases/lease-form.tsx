@@ -21,6 +21,7 @@ import { type Language, useWords, type Words } from "../../shared/words.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { printersQuery } from "../parts/queries.ts";
+import { ScrolledIntoView } from "./scrolled-into-view.tsx";
 
 type Terms = LeaseView["terms"];
 
@@ -186,12 +187,20 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
         )}
         <TermFields form={form} changesPrices={changesPrices} />
         <EarlierPrices form={form} />
-        <ProblemOrConflict
-          error={error}
-          fields={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
-          keep={() => lease && mutate(lease.version)}
-          take={() => reload?.()}
-        />
+        {error && (
+          <ScrolledIntoView>
+            <ProblemOrConflict
+              error={error}
+              fields={compared.map(({ name, label }) => ({
+                label,
+                mine: values[name],
+                theirs: stored[name],
+              }))}
+              keep={() => lease && mutate(lease.version)}
+              take={() => reload?.()}
+            />
+          </ScrolledIntoView>
+        )}
         <Group>
           <Button type="submit" loading={isPending} disabled={printer === ""}>
             {say("page.save")}
