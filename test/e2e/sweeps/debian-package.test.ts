@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { generateFixtures } from "../../fixtures/make.ts";
-import { needs, toolPath } from "../../setup/tools.ts";
+import { needsPackages } from "../../setup/debian.ts";
+import { needs } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";
 import { runOnCopy, writePackage } from "../server-copy.ts";
 
@@ -80,8 +81,7 @@ quoin user list > users 2>&1
 
 test("installed on a server with systemd: it prices every kind of document, is upgraded, and leaves its data when it is removed", {
   skip:
-    needs("root", "lp", "ippeveprinter", "bwrap", "soffice", "etcd") ||
-    (toolPath("systemd-nspawn") ? false : "needs systemd-container"),
+    needs("root", "lp", "ippeveprinter", "bwrap", "soffice", "etcd") || needsPackages(["systemd-container"]),
   timeout: 20 * 60_000,
 }, async (t) => {
   const folder = await newDirectory();

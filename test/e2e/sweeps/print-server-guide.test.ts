@@ -6,7 +6,8 @@ import { cp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { noCupsd } from "../../fakes/cupsd.ts";
-import { needs, toolPath } from "../../setup/tools.ts";
+import { needsPackages } from "../../setup/debian.ts";
+import { needs } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";
 import { screenshotFolder } from "../browser.ts";
 import { runOnCopy, writePackage } from "../server-copy.ts";
@@ -26,7 +27,7 @@ test("from a CUPS server with twenty queues to the first charged page, and back"
   skip:
     needs("root", "lp", "bwrap", "etcd", "chromium-headless-shell") ||
     noCupsd() ||
-    (toolPath("systemd-nspawn") ? false : "needs systemd-container"),
+    needsPackages(["systemd-container"]),
   timeout: 20 * 60_000,
 }, async (t) => {
   const folder = await newDirectory();
