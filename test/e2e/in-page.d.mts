@@ -3,6 +3,7 @@ export function isSettled(): boolean;
 export function goTo(path: string): Promise<void>;
 export function isStillIn(scheme: "light" | "dark"): boolean;
 export function isAtRest(): boolean;
+export function isInSight(selector: string): boolean;
 export function widerThanWindow(): number;
 export function linkedPaths(): string[];
 export function linkedPages(): string[];

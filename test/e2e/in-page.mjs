@@ -11,6 +11,13 @@ export const isStillIn = (scheme) => {
   getComputedStyle(document.body).color;
   return document.getAnimations().length === 0;
 };
+/** Tells whether the middle of an element is in the window, with nothing in front of it. */
+export const isInSight = (selector) => {
+  const element = document.querySelector(selector);
+  if (!element) return false;
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+};
 /** Tells whether all finite animations have ended. Colour contrast cannot be judged during one. */
 export const isAtRest = () =>
   document

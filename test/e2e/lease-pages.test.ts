@@ -7,6 +7,8 @@ import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
 import { startHall } from "./hall.ts";
+// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
+import { isInSight } from "./in-page.mjs";
 
 const words = (key: Key, values = {}): string => fill("fr", key, values);
 
@@ -15,7 +17,12 @@ test("a lease is entered, and a dropped invoice is confirmed, checked and answer
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);
-  const { page, assertAccessible } = await openConsole(t, box, {}, "/admin/printers/hall");
+  const { page, assertAccessible, picture } = await openConsole(
+    t,
+    box,
+    { size: "kiosk" },
+    "/admin/printers/hall",
+  );
   const press = (key: Key) => page.getByRole("button", { name: words(key), exact: true }).click();
   const field = (key: Key) => page.getByRole("dialog").getByLabel(words(key));
   await page.getByRole("link", { name: words("lease.add") }).click();
@@ -23,7 +30,9 @@ test("a lease is entered, and a dropped invoice is confirmed, checked and answer
   await field("lease.ends").fill("2028-12-31");
   await field("lease.machine").fill("W512K700123");
   await field("lease.price.black").fill("0,0O385");
+  await field("lease.lessor").scrollIntoViewIfNeeded();
   await press("page.save");
+  await page.waitForFunction(isInSight, "form [aria-invalid=true]");
   await page.getByText(words("lease.wrong", { example: "0,00385" })).waitFor();
   await field("lease.price.black").fill("0,00385");
   await press("page.save");
@@ -45,6 +54,11 @@ test("a lease is entered, and a dropped invoice is confirmed, checked and answer
 
   await press("lease.edit");
   await field("lease.price.black").fill("0,0042");
+  await field("lease.prices-from").fill("2036-01-01");
+  await field("lease.lessor").scrollIntoViewIfNeeded();
+  await press("page.save");
+  await page.waitForFunction(isInSight, "form [role=alert]");
+  await picture("lease-refused");
   await field("lease.prices-from").fill("2026-01-01");
   await press("page.save");
   await page.getByText(/noir 0,00385\s€/).waitFor();

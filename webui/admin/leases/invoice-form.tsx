@@ -11,7 +11,6 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Language, useWords } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
-import { ScrolledIntoView } from "./scrolled-into-view.tsx";
 
 const figureNames = ["oldIndex", "newIndex", "clicks"] as const;
 type FigureName = (typeof figureNames)[number];
@@ -152,11 +151,7 @@ export function InvoiceForm({
           );
         })}
         <PriceFields form={form} />
-        {check.error && (
-          <ScrolledIntoView>
-            <ProblemNotice error={check.error} />
-          </ScrolledIntoView>
-        )}
+        <ProblemNotice error={check.error} />
         <Group>
           <Button type="submit" loading={check.isPending}>
             {say("lease.invoice.check")}

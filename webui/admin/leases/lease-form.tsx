@@ -21,7 +21,6 @@ import { type Language, useWords, type Words } from "../../shared/words.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { ProblemOrConflict } from "../parts/conflict.tsx";
 import { printersQuery } from "../parts/queries.ts";
-import { ScrolledIntoView } from "./scrolled-into-view.tsx";
 
 type Terms = LeaseView["terms"];
 
@@ -187,20 +186,12 @@ export function LeaseForm({ printer, lease, done, reload, children }: Props) {
         )}
         <TermFields form={form} changesPrices={changesPrices} />
         <EarlierPrices form={form} />
-        {error && (
-          <ScrolledIntoView>
-            <ProblemOrConflict
-              error={error}
-              fields={compared.map(({ name, label }) => ({
-                label,
-                mine: values[name],
-                theirs: stored[name],
-              }))}
-              keep={() => lease && mutate(lease.version)}
-              take={() => reload?.()}
-            />
-          </ScrolledIntoView>
-        )}
+        <ProblemOrConflict
+          error={error}
+          fields={compared.map(({ name, label }) => ({ label, mine: values[name], theirs: stored[name] }))}
+          keep={() => lease && mutate(lease.version)}
+          take={() => reload?.()}
+        />
         <Group>
           <Button type="submit" loading={isPending} disabled={printer === ""}>
             {say("page.save")}

@@ -4,6 +4,7 @@ import { Drawer, Group } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import { useWords } from "../../shared/words.tsx";
+import { revealRefusal } from "./reveal-refusal.ts";
 
 export interface AsideControls {
   /** The item that is open in the drawer, as the URL names it. */
@@ -72,7 +73,7 @@ export function Aside({ title, opened, close, children, side = "right", size = 5
           </Drawer.Title>
           <Drawer.CloseButton aria-label={say("page.close")} />
         </Group>
-        <Drawer.Body>{children}</Drawer.Body>
+        <Drawer.Body onSubmit={revealRefusal}>{children}</Drawer.Body>
       </Drawer.Content>
     </Drawer.Root>
   );
