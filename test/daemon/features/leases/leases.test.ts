@@ -120,6 +120,17 @@ test("a lease with only its dates says billed 4,210, counted 3,870, and invents 
   );
 });
 
+test("the reply asks for no credit note where the counter comes from IPP, which may leave out copies", {
+  skip: needs("pdftotext"),
+}, async () => {
+  await using it = await startLeasedHall([0, 90].map((n) => ({ ...readingOn(n), source: "ipp" })));
+  const reply = `${it.data}/reply.pdf`;
+  await quoin(it, `lease check hall ${days} --color 4210 --out ${reply}`);
+  const letter = execFileSync("pdftotext", [reply, "-"]).toString();
+  assert.match(letter, /billed 4,210, counted 3,870.*may leave out copies.*Please justify/s);
+  assert.doesNotMatch(letter, /credit\snote/);
+});
+
 test("a Factur-X invoice's clicks, price and rent are claimed in one letter", {
   skip: needs("pdftotext"),
 }, async () => {
