@@ -5,6 +5,7 @@ import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { checkListOf } from "../image/cyclonedx-schema.ts";
+import { needsPackages } from "../setup/debian.ts";
 
 const run = promisify(execFile);
 const root = join(import.meta.dirname, "../..");
@@ -59,11 +60,19 @@ export async function writePackage(folder: string, ...options: readonly string[]
   await copyFile(made.stdout.trim(), join(given, "quoin.deb"));
 }
 
+/** Installs on this machine what the package depends on, because its copy has no network. */
+async function installDependencies(file: string): Promise<void> {
+  const { stdout } = await run("dpkg-deb", ["--field", file, "Depends"]);
+  const missing = needsPackages(stdout.split(",").map((each) => each.trim().replace(/ .*/, "")));
+  if (missing) throw new Error(`the package ${missing}`);
+}
+
 /**
  * Runs the script in a disposable copy of this machine, in a directory that holds the files of
  * `folder/given`. The files that the script writes there end up in `folder/told`.
  */
 export async function runOnCopy(folder: string, script: string): Promise<void> {
+  await installDependencies(join(folder, "given", "quoin.deb"));
   await writeFile(join(folder, "given", "script"), script);
   await writeFile(join(folder, "asked.service"), unit);
   await run("unshare", ["--mount", "sh", "-c", boot, "sh", folder, root]);
