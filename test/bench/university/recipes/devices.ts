@@ -15,12 +15,14 @@ async function signInAt(
   { box, owner }: Campus,
   params: { terminal: string },
   login = busiest,
+  whileIdle?: (kiosk: Caller) => Promise<unknown>,
 ): Promise<Caller> {
   const kiosk = new Caller(box, "browser");
   const { token } = await owner.call("POST /terminals/{terminal}/screens", { params });
   await kiosk.call("POST /kiosk", { body: { token } });
   const press = (keys: string) => owner.call("POST /terminals/{terminal}/keys", { params, body: { keys } });
   await until("the idle screen", async () => (await press("*")).state === "idle" || undefined, 8_000);
+  await whileIdle?.(kiosk);
   await kiosk.call("POST /kiosk/sign-in", { body: { login, secret: password } });
   return kiosk;
 }
@@ -32,10 +34,17 @@ export const sendUntilTaken = (caller: Caller, name: ShortName, body: object): P
 const reopenMs = 300;
 const coin = { amount: 10_000 };
 
+/** A coin that falls before the slot has closed still belongs to the person who left. */
+const waitForClosedSlot = (kiosk: Caller): Promise<true> =>
+  until("the closed slot", async () => {
+    await systemClock.sleep(reopenMs);
+    return (await kiosk.send("POST /kiosk/coins", { body: coin })).status >= 400 || undefined;
+  });
+
 /** Signs a new person in at the coin acceptor, and drops a first coin as soon as its slot is open. */
 async function atCoinAcceptor(campus: Campus): Promise<RecipeInput> {
   const { login } = await signInNewPerson(campus);
-  const caller = await signInAt(campus, coinTerminal, login);
+  const caller = await signInAt(campus, coinTerminal, login, waitForClosedSlot);
   await sendUntilTaken(caller, "POST /kiosk/coins", coin);
   const isCredited = async (): Promise<true | undefined> =>
     (await campus.owner.call("GET /users/{login}", { params: { login } })).balance > 0 || undefined;
