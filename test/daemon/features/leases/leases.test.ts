@@ -128,7 +128,7 @@ test("the reply asks for no credit note where the counter comes from IPP, which 
   await quoin(it, `lease check hall ${days} --color 4210 --out ${reply}`);
   const letter = execFileSync("pdftotext", [reply, "-"]).toString();
   assert.match(letter, /billed 4,210, counted 3,870.*may leave out copies.*Please justify/s);
-  assert.doesNotMatch(letter, /credit\snote/);
+  assert.doesNotMatch(letter, /credit/);
 });
 
 test("a Factur-X invoice's clicks, price and rent are claimed in one letter", {
