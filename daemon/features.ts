@@ -149,6 +149,7 @@ async function startBaseFeatures(core: StartupCore, platform: Platform, listenin
     copiers: copiers.start(core, {
       isBoxSilent: (box) => clustered?.neighbours.of(box)?.silent === true,
       notePresence: (user) => platform.offline?.notePresence(user),
+      deductUnbooked: (costOf) => platform.offline?.deductUnbooked(costOf),
       monitor: printing.monitor,
       nextNumber: () => printing.spool.nextNumber(),
     }),

@@ -235,6 +235,11 @@ export class Offline {
     this.#allowances.here(user);
   }
 
+  /** Keeps a cut-off box's prints from spending the credit that its unbooked copies need. */
+  deductUnbooked(costOf: LocalCredit["unbookedCost"]): void {
+    this.#reserving.localCredit.unbookedCost = costOf;
+  }
+
   /**
    * Resumes offline operation, at an administrator's request, after this box's journal was quarantined
    * because it is damaged or does not match the cluster. The box starts a new journal with a new generation

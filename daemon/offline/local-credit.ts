@@ -33,6 +33,8 @@ export const accountIdOfKey = (key: string): AccountId | undefined =>
 export class LocalCredit {
   readonly #context: OfflineContext;
   readonly #policy: OfflinePolicy;
+  /** What an account owes for copies at this box. They are not in the journal, and wait for the cluster. */
+  unbookedCost: (account: AccountId) => number = () => 0;
 
   constructor(context: OfflineContext, policy: OfflinePolicy) {
     this.#context = context;
@@ -94,11 +96,16 @@ export class LocalCredit {
     return beyond.unlimited(account, this.#policy);
   }
 
+  /** Returns what is left of `credit` once the account's unbooked copies are paid. */
+  lessUnbooked(account: AccountId, credit: number): Money {
+    return money(Math.max(0, credit - this.unbookedCost(account)));
+  }
+
   #limitToLocalCredit(account: Account, own: LocalHoldings): string {
     const held = own.holdings.held(account.id);
     const adjusted = { ...account, limited: true, reserved: money(account.reserved + held) };
     const spendable = account.limited
-      ? this.available(account.id, own) + this.#overdraft(account.id, own)
+      ? this.lessUnbooked(account.id, this.available(account.id, own) + this.#overdraft(account.id, own))
       : this.unlimitedLeft(account.id, own);
     return JSON.stringify(withSpendable(adjusted, spendable));
   }

@@ -217,7 +217,8 @@ function toOfflineRefusal(refusal: Refusal, { read, localCredit, own }: Decision
   if (!lacksMoney(refusal)) return refusal;
   const id = refusal.with?.account as Hold["account"];
   if (!readRecord<Account>(read, keys.account(id))?.limited) return refuse("box-cut-off");
-  return refuse(refusal.refused, { ...refusal.with, here: localCredit.available(id, own) });
+  const here = localCredit.lessUnbooked(id, localCredit.available(id, own));
+  return refuse(refusal.refused, { ...refusal.with, here });
 }
 
 function decideSettle(command: Command<"settle">, context: DecisionContext): LocalDecision {

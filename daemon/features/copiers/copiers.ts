@@ -1,13 +1,21 @@
 // Runs a controller (`CopierPoint`) for each copier whose counters this box reads. A controller is restarted
 // when its copier's configuration changes.
 import { defined } from "../../domain/defined.ts";
-import type { Purse } from "../../domain/purse.ts";
+import { isBudgetAccount, type Purse, payingAccount } from "../../domain/purse.ts";
 import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { Copier, CopierTerms } from "../../domain/copier.ts";
 import { panelPlaceOf } from "../../domain/copier-panel.ts";
-import type { BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "../../domain/ids.ts";
+import type {
+  AccountId,
+  BoxId,
+  CopierName,
+  JobId,
+  PrinterName,
+  TerminalName,
+  UserId,
+} from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { deviceOf } from "../../domain/printing.ts";
 import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
@@ -17,7 +25,7 @@ import type { Guard } from "../../runtime/outgoing/address-guard.ts";
 import type { Random } from "../../runtime/random.ts";
 import { copyRecallsFrom } from "../../state/feature-levels.ts";
 import type { Query } from "../../state/queries.ts";
-import { deductPagesElsewhere } from "./allowed-functions.ts";
+import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts, type CopierSessionHandle } from "./copier-controller.ts";
 import { CopierFile } from "./copier-state-file.ts";
 import type { CopierMaker } from "./makers/maker-interface.ts";
@@ -181,6 +189,25 @@ export class Copiers {
       }
     }
     return terms;
+  }
+
+  /** Returns what a person's credit or a budget will be charged for this box's unbooked pages. */
+  sumUnbookedCost(account: AccountId): number {
+    let sum = 0;
+    for (const [copier, { record }] of this.#files) {
+      const candidates = record.unbooked.filter(
+        ({ user }) => user && (isBudgetAccount(account) || payingAccount(user) === account),
+      );
+      const byTerms = Map.groupBy(candidates, ({ user, activity, purse }) => [user, activity, purse].join());
+      for (const pages of byTerms.values()) {
+        const { user, activity, purse } = pages[0] ?? {};
+        const query = { name: "copier-terms", copier, ...defined({ activity, purse }) } as const;
+        const terms = user && this.#parts.accounting.query({ ...query, user });
+        if (terms && payingAccount(user, terms.purse) === account)
+          sum += priceUnbookedPages(pages, terms).cost;
+      }
+    }
+    return sum;
   }
 
   #listSilentBoxes(): readonly BoxId[] {

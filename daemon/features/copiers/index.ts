@@ -24,9 +24,14 @@ interface CopiersNeeds extends Pick<CopiersParts, "isBoxSilent" | "notePresence"
    */
   readonly nextNumber: Spool["nextNumber"];
   readonly monitor: Pick<PrinterMonitor, "condition">;
+  /** Tells the box how to price unbooked copies, which it needs to judge prints while it is cut off. */
+  readonly deductUnbooked?: (costOf: Copiers["sumUnbookedCost"]) => void;
 }
 
-export function start(core: StartupCore, { monitor, ...needs }: CopiersNeeds): { readonly copiers: Copiers } {
+export function start(
+  core: StartupCore,
+  { monitor, deductUnbooked, ...needs }: CopiersNeeds,
+): { readonly copiers: Copiers } {
   const { config, clock, random, guard } = core;
   const session =
     config.snmp.user === ""
@@ -40,6 +45,7 @@ export function start(core: StartupCore, { monitor, ...needs }: CopiersNeeds): {
     isPrinterStopped: (printer) => monitor.condition(printer).state === "stopped",
     snmp: { clock, random, access: config.snmp, guard, ...session },
   });
+  deductUnbooked?.((account) => copiers.sumUnbookedCost(account));
   core.shutdown.add("copiers", () => copiers.close());
   return { copiers };
 }

@@ -21,6 +21,20 @@ test("linked, everything is decided by the others, and the journal stays empty",
   assert.equal(cluster.account.balance, 48_500);
 });
 
+test("cut off, a print cannot spend the credit that unbooked copies need", async (t) => {
+  const place = await OfflineBox.open(t, await new Cluster().found());
+  await place.accept("j1", 12);
+  await place.accept("j2", 6);
+  await place.showPresence();
+  await place.cut();
+  place.offline.deductUnbooked((account) => (account === creditAccount ? 7_000 : 0));
+  assert.deepEqual(await place.release("j1"), {
+    refused: "account-limit-reached",
+    with: { missing: 3_000, account: creditAccount, here: 3_000 },
+  });
+  assert.equal((await place.settle(await place.reserve("j2"), 6)).charged, 3_000);
+});
+
 test("cut off, what was set aside is what can be spent; after the heal it is booked to the cent", async (t) => {
   const cluster = await new Cluster().found();
   const place = await OfflineBox.open(t, cluster);

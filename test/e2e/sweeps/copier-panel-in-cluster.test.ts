@@ -137,6 +137,16 @@ async function copyWhileCutOff(school: School): Promise<void> {
   await site.restart(1);
   school.panel = (await connectPanel(site.running(1), secret)).panel;
   assert.equal((await school.panel.showCard(cards.emma)).code, 49);
+  const observer = site.running(1);
+  await printJob(observer.ready.ipp, onePagePdf(), "emma", "essay");
+  const { number } = await until(
+    async () => (await fetchHeldJobs(observer)).find(({ title, price }) => title === "essay" && price),
+    "her job is priced",
+  );
+  await assert.rejects(
+    observer.quoin("job", "release", String(number), "--printer", "hall"),
+    /account-limit-reached/,
+  );
 }
 
 test("a copier's panel at an observer", options, async (t) => {

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { type Copier, controlOf } from "../../../../daemon/domain/copier.ts";
 import { type PanelTrialPart, panelPlaceOf } from "../../../../daemon/domain/copier-panel.ts";
-import type { CopierName, TerminalName } from "../../../../daemon/domain/ids.ts";
+import { type CopierName, type TerminalName, userAccount } from "../../../../daemon/domain/ids.ts";
+import { budgetAccount } from "../../../../daemon/domain/purse.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import type { User } from "../../../../daemon/domain/user.ts";
 import { PanelSessions, restMs } from "../../../../daemon/features/copiers/panel/panel-sessions.ts";
@@ -140,6 +141,8 @@ test("pages that one copier cannot book yet count at the box's other copiers", {
   await pass(lateMs);
   assert.partialDeepStrictEqual(copiers.point(library)?.record.unbooked, [{ user: ann, mono: 3 }]);
   assert.deepEqual([termsAt(library)?.credit, termsAt(copier)?.credit], [credit, credit - 3 * prices.copy]);
+  assert.equal(copiers.sumUnbookedCost(userAccount(ann)), 3 * prices.copy);
+  assert.equal(copiers.sumUnbookedCost(budgetAccount({ kind: "department", name: "Physics" })), 0);
 });
 
 test("a scan from a terminal is not charged to the person at the panel", { skip }, async (t) => {
