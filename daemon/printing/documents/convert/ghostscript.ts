@@ -66,6 +66,8 @@ const commonArguments = [
   "-sstdout=%stderr",
   "-sOutputFile=-",
   "-dUseCropBox",
+  // By default, pdfwrite turns each page to the direction of most of its text.
+  "-dAutoRotatePages=/None",
   `-dMaxBitmap=${maxBitmapBytes}`,
 ];
 
@@ -117,7 +119,6 @@ export function planGhostscriptRuns(conversion: ConversionSpec, document: string
  */
 const faithfulPdfArguments = [
   "-dPreserveAnnots=false",
-  "-dAutoRotatePages=/None",
   "-dAutoFilterColorImages=false",
   "-dAutoFilterGrayImages=false",
   "-dColorImageFilter=/FlateEncode",

@@ -15,6 +15,12 @@ const grids: Readonly<Record<number, readonly [columns: number, rows: number]>> 
   16: [4, 4],
 };
 
+/** Whether a side is read with the sheet turned to the right. */
+function isSideLandscape(numberUp: number, arePagesLandscape = false): boolean {
+  const [columns, rows] = grids[numberUp] ?? [1, 1];
+  return (columns !== rows) !== arePagesLandscape;
+}
+
 type Matrix = readonly [number, number, number, number, number, number];
 
 /**
@@ -28,7 +34,7 @@ export function computePagePlacements(
 ): readonly Matrix[] {
   const [longCount, shortCount] = grids[numberUp] ?? [1, 1];
   const [columns, rows] = isLandscape ? [shortCount, longCount] : [longCount, shortCount];
-  const isHeldTurned = (columns !== rows) !== isLandscape;
+  const isHeldTurned = isSideLandscape(numberUp, isLandscape);
   const [sideWidth, sideHeight] = isHeldTurned ? [height, width] : [width, height];
   const [pageWidth, pageHeight] = isLandscape ? [height, width] : [width, height];
   const scale = Math.min(sideWidth / columns / pageWidth, sideHeight / rows / pageHeight);
@@ -54,12 +60,14 @@ export function buildLayoutProgram({ layout, sheet }: ConversionSpec, doneMarker
   const places = computePagePlacements(numberUp, sheet, across).map(
     (matrix) => `[${matrix.map((number) => number.toFixed(4)).join(" ")}]`,
   );
+  // A watermark needs to know how the side is read. The last run turns the side back onto its sheet.
+  const rotation = `[ /Rotate ${isSideLandscape(numberUp, across) ? 90 : 0} /PAGE pdfmark`;
   return [
     "currentglobal true setglobal /Drawn 2 dict dup /n 0 put dup /fresh true put def setglobal",
     `/Places [${places.join(" ")}] def`,
     `/save { systemdict /save get exec Drawn /fresh get { Drawn /fresh false put Places Drawn /n get ${numberUp} mod get concat } if } def`,
     "<< /EndPage { exch pop 2 eq { false } {",
     "Drawn /fresh true put Drawn /n get 1 add dup Drawn /n 3 -1 roll put",
-    `dup ${numberUp} mod 0 eq exch ${pages} eq or dup { (${doneMarker}\\n) print flush } if } ifelse } >> setpagedevice`,
+    `dup ${numberUp} mod 0 eq exch ${pages} eq or dup { ${rotation} (${doneMarker}\\n) print flush } if } ifelse } >> setpagedevice`,
   ].join(" ");
 }

@@ -6,6 +6,7 @@ import { readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { test } from "node:test";
+import { degrees, grayscale, PDFDocument } from "@cantoo/pdf-lib";
 import type { ConversionSpec } from "../../../../../daemon/domain/conversion-plan.ts";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/document.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
@@ -110,6 +111,32 @@ test("slides are read from left to right and down, however the sheet is held for
     [await firstOf(2), await firstOf(4)],
     [0, 5],
     "above the second; and at the left of it, with the sheet turned",
+  );
+});
+
+test("the direction of a page's text does not turn the page", { skip }, async (t) => {
+  const conversion = await createTestConversion(t);
+  const convert = async (pdf: Uint8Array, spec: Partial<ConversionSpec>): Promise<Buffer> =>
+    readConverted(
+      await conversion.make(
+        { ...plainConversion, dpi: 75, impressions: 1, ...spec },
+        { document: () => Readable.from([pdf]) },
+        t.signal,
+      ),
+    );
+  const pdf = await PDFDocument.create();
+  const page = pdf.addPage();
+  page.drawRectangle({ x: 20, y: 780, width: 200, height: 40, color: grayscale(0) });
+  page.drawText("The answers, upside down", { x: 450, y: 400, rotate: degrees(180) });
+  const original = await pdf.save();
+  const rasters = [
+    await convert(original, { layout: { numberUp: 4, pages: 1 } }),
+    await convert(await convert(original, { target: "application/pdf", gray: true }), {}),
+  ];
+  assert.deepEqual(
+    rasters.map((raster) => whiteLinesAtTop(raster, 0) < 40),
+    [true, true],
+    "the bar stays at the top",
   );
 });
 

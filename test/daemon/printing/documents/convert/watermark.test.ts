@@ -225,6 +225,15 @@ test("each side is stamped once with several pages on it, in a booklet, in a ran
     assertStamped(await print(t, five, options), sides);
 });
 
+test("two pages on a side are stamped below both, along the sheet's long edge", { skip }, async (t) => {
+  const pdf = await print(t, buildPdf(["", "60 60 475 722 re f"], [""]), { ticket: { numberUp: 2 } });
+  const words = execFileSync("pdftotext", ["-bbox", "-", "-"], { input: pdf }).toString();
+  assert.ok(Number(/xMin="([\d.]+)".*>Roux</.exec(words)?.[1]) > 550, words);
+  const [{ width, height, rgb } = assert.fail("no page")] = await renderPages(pdf, "gs");
+  const inLowerHalf = Math.floor(height * 0.75) * width + Math.floor(width / 2);
+  assert.equal(rgb[inLowerHalf * 3], 0, "the first page lies where it does without a watermark");
+});
+
 test("the blank back that a driver adds, which is free, stays blank", { skip }, async (t) => {
   const page = ["", "99 99 9 9 re f"] as const;
   const pdf = await print(t, buildPdf(page, [""], page, [""]), {
