@@ -108,10 +108,10 @@ function useLists(search: string) {
     placeholderData: keepPreviousData,
   });
   const seesPrinters = search !== "" && may("printers.see");
-  const changesPrinters = search !== "" && may("printers.change");
+  const changesQueues = search !== "" && may("queues.change");
   const { data: printers = [] } = useQuery({ ...printersQuery, enabled: seesPrinters });
-  const { data: queues = [] } = useQuery({ ...queuesQuery, enabled: changesPrinters });
-  const { data: terminals = [] } = useQuery({ ...terminalsQuery, enabled: changesPrinters });
+  const { data: queues = [] } = useQuery({ ...queuesQuery, enabled: changesQueues });
+  const { data: terminals = [] } = useQuery({ ...terminalsQuery, enabled: changesQueues });
   const { data: settings } = useQuery({
     ...settingsQuery(language),
     enabled: isLong && may("settings.change"),
@@ -120,8 +120,9 @@ function useLists(search: string) {
   return {
     users: data?.users ?? [],
     printers,
-    queues,
-    terminals,
+    // Another page may have fetched these lists for a user who cannot open their records.
+    queues: changesQueues ? queues : [],
+    terminals: changesQueues ? terminals : [],
     settings: settings?.settings ?? [],
     headings,
   };

@@ -39,12 +39,13 @@ const maxUsers = 8;
 /** Debounce delay between a keystroke and the request to the box. */
 const debounceMs = 120;
 
-const permissionFor = {
-  why: "people.see",
-  "top-up": "money.add",
-  grant: "money.correct",
-  release: "jobs.release",
-  delete: "jobs.change",
+/** A command needs the permission to act, and the one to look up the person or job that it names. */
+const permissionsFor = {
+  why: ["people.see"],
+  "top-up": ["money.add", "people.see"],
+  grant: ["money.correct", "people.see"],
+  release: ["jobs.release", "jobs.see"],
+  delete: ["jobs.change", "jobs.see"],
 } as const;
 
 /** Returns the verbs of the commands that the user is permitted to run. */
@@ -52,7 +53,7 @@ export function useVerbs(): Verbs {
   const { say } = useWords();
   const may = usePermissions();
   const verbsOf = (act: CommandKind): readonly string[] =>
-    may(permissionFor[act]) ? say(`admin.find.${act}`).split(", ") : [];
+    permissionsFor[act].every(may) ? say(`admin.find.${act}`).split(", ") : [];
   return {
     why: verbsOf("why"),
     "top-up": verbsOf("top-up"),

@@ -6,6 +6,7 @@ import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
 
 type State = TimelineEntry["state"];
@@ -72,7 +73,8 @@ export function Filters<S extends State>({
   readonly isOnePrinter?: boolean;
 }) {
   const { say, printerName } = useWords();
-  const { data: printers = [] } = useQuery({ ...printersQuery, enabled: !isOnePrinter });
+  const listsPrinters = usePermissions()("printers.see") && !isOnePrinter;
+  const { data: printers = [] } = useQuery({ ...printersQuery, enabled: listsPrinters });
   const { states, state, printer, day, set } = filters;
   const isKnown = printer === undefined || printers.some(({ name }) => name === printer);
   return (
@@ -94,7 +96,7 @@ export function Filters<S extends State>({
         value={day ?? ""}
         onChange={(event) => set("day", event.currentTarget.value || undefined)}
       />
-      {!isOnePrinter && (
+      {(listsPrinters || (!isOnePrinter && printer !== undefined)) && (
         <Select
           w={200}
           aria-label={say("timeline.printer")}

@@ -4,6 +4,7 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
+import { usePermissions } from "./permissions.tsx";
 import { fetchUnits, type UnitKind, unitTitle } from "./unit-kinds.ts";
 
 /**
@@ -12,11 +13,16 @@ import { fetchUnits, type UnitKind, unitTitle } from "./unit-kinds.ts";
 const firstPageSize = 100;
 const namesPerRequest = 40;
 
-/** Returns the units that the page knows, and a function that asks the box for one more. */
+/**
+ * Returns the units that the page knows, and a function that asks the box for one more. It knows none if the
+ * user may not see people.
+ */
 function useKnownUnits(kind: UnitKind, typed: string) {
+  const may = usePermissions();
   const first = useQuery({
     queryKey: ["units", kind, "first"],
     queryFn: () => fetchUnits(kind, { limit: firstPageSize }),
+    enabled: may("people.see"),
   }).data;
   const hasMore = first?.next !== undefined;
   const [search] = useDebouncedValue(typed.trim().slice(0, 64), 150);

@@ -9,14 +9,17 @@ import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useToast } from "../../shared/toast.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { Section } from "../parts/section.tsx";
 import { UnitInput } from "../parts/unit-input.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { printerUrl } from "../parts/urls.ts";
 
-const useSites = () => useQuery(unitsQuery("site")).data?.units ?? [];
+function useSites(): readonly UnitView[] {
+  const may = usePermissions();
+  return useQuery({ ...unitsQuery("site"), enabled: may("people.see") }).data?.units ?? [];
+}
 
 /** If there is just one site, a new printer belongs to it, because a site's operators see only its printers. */
 export function useDefaultSite(): string {

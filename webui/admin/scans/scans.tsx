@@ -16,7 +16,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { LoadError } from "../parts/load-error.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";
 import { RecognitionSwitch } from "./recognition-switch.tsx";
 import { ScanTargets } from "./scan-targets.tsx";
@@ -114,7 +114,8 @@ function LatestScans() {
     refetchInterval: refreshMs,
   });
   const [scanToAssign, setScanToAssign] = useState<Scan>();
-  const columns = useMemo(() => buildScanColumns(words, setScanToAssign), [words]);
+  const assign = usePermissions()("jobs.change") ? setScanToAssign : undefined;
+  const columns = useMemo(() => buildScanColumns(words, assign), [words, assign]);
   return (
     <Stack gap="sm" mt="lg">
       <Title order={2} size="h4">
@@ -150,7 +151,7 @@ function stateOf({
   return login === undefined ? "unclaimed" : "waiting";
 }
 
-const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => void): Column<Scan>[] => [
+const buildScanColumns = ({ say, when, language }: Words, assign?: (scan: Scan) => void): Column<Scan>[] => [
   { key: "at", head: say("payments.at"), text: ({ at }) => when(at), sort: ({ at }) => at },
   { key: "scanner", head: say("admin.scans.scanner"), text: ({ scanner }) => scanner },
   {
@@ -160,11 +161,14 @@ const buildScanColumns = ({ say, when, language }: Words, assign: (scan: Scan) =
     cell: ({ login }) => login ?? say("admin.scans.unclaimed"),
     show: (scan) =>
       scan.userName ??
-      scan.login ?? (
+      scan.login ??
+      (assign ? (
         <Anchor component="button" type="button" onClick={() => assign(scan)}>
           {say("admin.scans.assign")}
         </Anchor>
-      ),
+      ) : (
+        say("admin.scans.unclaimed")
+      )),
   },
   {
     key: "size",
