@@ -160,6 +160,14 @@ test("after a jam at a printer that does not count, the screen and the phone ask
   await waitForEndedJobs(box, 3);
   assert.deepEqual([...pagesOn(hall), ...pagesOn(library)], [...range(1, 6), ...range(1, 6)]);
 
+  await page.getByRole("link", { name: "Historique" }).click();
+  const story = page.getByRole("article").filter({ hasText: "en 3 parties" });
+  await story.waitFor();
+  assert.equal(await page.getByRole("article").count(), 1);
+  const parts = await story.getByRole("listitem").allTextContents();
+  assert.match(parts.join("\n"), /^.*hall.*\n.*hall.*\n.*library · 3.pages0,06.*$/);
+  await picture("rest-phone-history");
+
   const desk = await openConsole(t, box, { size: wide }, "/admin/accounts/amelie");
   await desk.page.getByRole("link", { name: /3 pages · library · 0,06/ }).waitFor();
   assert.equal(await desk.page.getByText("en 3 parties").count(), 1);

@@ -19,6 +19,7 @@ import { keepPreviousData, useInfiniteQuery, useMutation } from "@tanstack/react
 import { type ReactNode, useState } from "react";
 import { Link, useSearchParams } from "wouter";
 import type { MyEndedJobView, MyStatementRow } from "../../daemon/features/jobs/routes/my-history.ts";
+import { firstPartOf } from "../../daemon/words/index.ts";
 import { reviewSentence } from "../../daemon/words/reasons.ts";
 import { movementLabelOf } from "../../daemon/words/movement-label.ts";
 import { callApi } from "../shared/api.ts";
@@ -26,7 +27,7 @@ import { downloadCsv } from "../shared/download.ts";
 import { EmptyState } from "../shared/empty.tsx";
 import { PriceLines } from "../shared/price-lines.tsx";
 import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
-import { useWords } from "../shared/words.tsx";
+import { useWords, type Words } from "../shared/words.tsx";
 import { RefundRequest } from "./ask-refund.tsx";
 import classes from "./history.module.css";
 import {
@@ -123,17 +124,69 @@ function JobHistory() {
           file={async (loaded) => toHistoryCsv(words, await fetchWholeHistory(filter, loaded))}
         />
       )}
-      {jobs?.map((job) => (
-        <EndedJobCard key={job.id} job={job} />
+      {[...groupParts(jobs ?? [])].map(([id, parts]) => (
+        <DocumentCard key={id} parts={parts} />
       ))}
       {hasNextPage && <LoadMoreButton more={fetchNextPage} isPending={isFetchingNextPage} />}
     </>
   );
 }
 
-function EndedJobCard({ job }: { readonly job: MyEndedJobView }) {
-  const { say, money, when, language, printerName } = useWords();
-  const { title, endedAt, impressions = 0, expected, charged = 0, printer, review, receipt, offered } = job;
+type Parts = readonly [MyEndedJobView, ...MyEndedJobView[]];
+
+/** Groups a stopped print with its rests, oldest part first. A document takes the place of its newest part. */
+function groupParts(newestFirst: readonly MyEndedJobView[]): Map<string, Parts> {
+  const documents = new Map<string, Parts>();
+  for (const job of newestFirst) {
+    const id = firstPartOf(job.id as Parameters<typeof firstPartOf>[0]);
+    documents.set(id, [job, ...(documents.get(id) ?? [])]);
+  }
+  return documents;
+}
+
+/** One document. If it was printed in parts, each part has its own printer, price, receipt and refund. */
+function DocumentCard({ parts }: { readonly parts: Parts }) {
+  const words = useWords();
+  const { say } = words;
+  const [first] = parts;
+  const pages = parts.reduce((sum, { impressions = 0 }) => sum + impressions, 0);
+  const head = first.title || say(pages > 0 ? "portal.untitled" : unprintedTextKeyOf(first));
+  const amount = formatCharge(words, parts);
+  if (parts.length === 1)
+    return (
+      <HistoryCard head={head} facts={formatJobFacts(words, first)} amount={amount}>
+        <JobDetails job={first} />
+      </HistoryCard>
+    );
+  const facts = `${say("portal.pages", { n: pages })} · ${say("rest.story", { n: parts.length })}`;
+  return (
+    <HistoryCard head={head} facts={facts} amount={amount}>
+      <ol className={classes.parts}>
+        {parts.map((job) => (
+          <li key={job.id}>
+            <Group justify="space-between" wrap="nowrap" align="baseline">
+              <Text size="sm" fw={550}>
+                {formatJobFacts(words, job)}
+              </Text>
+              <Text size="sm" className="figures" flex="none">
+                {formatCharge(words, [job])}
+              </Text>
+            </Group>
+            <JobDetails job={job} />
+          </li>
+        ))}
+      </ol>
+    </HistoryCard>
+  );
+}
+
+function formatCharge({ say, money }: Words, parts: Parts): string {
+  const total = parts.reduce((sum, { charged = 0 }) => sum + charged, 0);
+  return total === 0 && parts.some(({ offered }) => offered) ? say("offer.price") : money(total);
+}
+
+function formatJobFacts({ say, when, printerName }: Words, job: MyEndedJobView): string {
+  const { endedAt, impressions = 0, expected, printer } = job;
   const facts = [
     endedAt === undefined ? undefined : when(endedAt),
     printer && printerName(printer),
@@ -145,13 +198,15 @@ function EndedJobCard({ job }: { readonly job: MyEndedJobView }) {
     // Values of the custom job fields.
     ...Object.values(job.fields ?? {}),
   ];
+  return facts.filter((fact) => fact !== undefined).join(" · ");
+}
+
+function JobDetails({ job }: { readonly job: MyEndedJobView }) {
+  const { say, money, language } = useWords();
+  const { impressions = 0, review, receipt, offered } = job;
   const stopReasons = describeStopReason(language, job);
   return (
-    <HistoryCard
-      head={title || say(impressions > 0 ? "portal.untitled" : unprintedTextKeyOf(job))}
-      facts={facts.filter((fact) => fact !== undefined).join(" · ")}
-      amount={offered && charged === 0 ? say("offer.price") : money(charged)}
-    >
+    <>
       {offered && job.lines.length === 0 && (
         <Text size="sm" className="figures">
           {say("offer.ended", { n: offered.pages || impressions, amount: money(offered.amount) })}
@@ -167,7 +222,7 @@ function EndedJobCard({ job }: { readonly job: MyEndedJobView }) {
           <RefundRequest job={job.id} printed={job.refundablePages ?? impressions} />
         </Group>
       )}
-    </HistoryCard>
+    </>
   );
 }
 
