@@ -25,6 +25,7 @@ export function createFakePrinters(
   clock: Clock,
 ): BoxParts["printers"] {
   return {
+    pollNow: async () => undefined,
     readMeter: async () => undefined,
     openPorts: async () => [],
     follow: (changed) => {

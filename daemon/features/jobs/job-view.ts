@@ -28,7 +28,7 @@ import type { JobsContext } from "./service.ts";
  * Returns the job with `spoolBox` set to the box that is printing it, instead of the box that stores its
  * document. Only the printing box knows the job's progress.
  */
-function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
+export function locateAtSettler({ accounting }: Core, { copy: _, ...job }: Job): Job {
   const settler = job.reservation && accounting.query({ name: "reservation", id: job.reservation })?.settler;
   return settler ? { ...job, spoolBox: settler } : job;
 }

@@ -20,7 +20,8 @@ import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts"
 import type { Printing } from "../../printing/start.ts";
 import { checkFolderAddress } from "../../runtime/outgoing/address-guard.ts";
 
-export interface Printers extends Pick<PrinterMonitor, "condition" | "conditions" | "refuses" | "readMeter"> {
+export interface Printers
+  extends Pick<PrinterMonitor, "condition" | "conditions" | "refuses" | "readMeter" | "pollNow"> {
   /** Finds other ports on which the printer accepts documents from anyone, bypassing the box. */
   openPorts(printer: Pick<Printer, "uri">): Promise<readonly OpenPort[]>;
   /** Returns a device's page counter readings of the last days, or undefined if it reports no counter. */
@@ -90,6 +91,7 @@ export function createPrinterAccess({ data, clock, random, log }: Core, printing
     refuses: (uri) => monitor.refuses(uri) ?? checkFolderAddress(uri, data),
     condition: (name) => monitor.condition(name),
     conditions: () => monitor.conditions(),
+    pollNow: (name) => monitor.pollNow(name),
     readMeter: (name, signal) => monitor.readMeter(name, signal),
     openPorts: (printer) => findOtherOpenPorts(printer, printing.guard, clock),
     counted: (device) => pages.of(device),

@@ -10,6 +10,7 @@ import { firstPartOf } from "../../domain/job-parts.ts";
 import type { Job } from "../../domain/job.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { isJournalled, type Reservation } from "../../domain/reservation.ts";
+import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault, isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -84,6 +85,8 @@ const maxAttempts = 5;
 const retryDelayMs = 500;
 /** Limit on documents served at once, because this box has its own printing to do. */
 const maxConcurrentTransfers = 8;
+/** Limit on documents fetched from one box at once. Further ones wait, because that box would refuse them. */
+const maxConcurrentDownloads = maxConcurrentTransfers / 2;
 
 /** Serves this box's documents to other boxes, and fetches theirs. */
 export class RemoteDocuments {
@@ -93,6 +96,7 @@ export class RemoteDocuments {
   readonly offered = new Map<JobId, BoxId>();
   /** Transfers to this box that are in progress. */
   readonly #transfers = new Map<JobId, Promise<void>>();
+  readonly #downloadQueues = new Map<BoxId, BoundedQueue>();
 
   constructor(deps: DocumentsDeps) {
     this.#deps = deps;
@@ -196,9 +200,25 @@ export class RemoteDocuments {
    * Fault document-elsewhere.
    */
   async take(job: Job, from: BoxId, purpose: Purpose, signal: AbortSignal): Promise<void> {
-    const transfer = this.#download(job, from, purpose, signal);
+    const transfer = this.#downloadQueueOf(from).run(() => this.#download(job, from, purpose, signal), {
+      signal,
+    });
     this.#transfers.set(firstPartOf(job.id), transfer);
     await transfer.finally(() => this.#transfers.delete(firstPartOf(job.id)));
+  }
+
+  #downloadQueueOf(box: BoxId): BoundedQueue {
+    const queue =
+      this.#downloadQueues.get(box) ??
+      createBoundedQueue({
+        name: "downloads",
+        clock: this.#deps.clock,
+        mostRunning: maxConcurrentDownloads,
+        mostWaiting: Number.POSITIVE_INFINITY,
+        patienceMs: 0,
+      });
+    this.#downloadQueues.set(box, queue);
+    return queue;
   }
 
   async #download(job: Job, from: BoxId, purpose: Purpose, signal: AbortSignal): Promise<void> {

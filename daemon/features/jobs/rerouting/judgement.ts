@@ -5,39 +5,44 @@ import { previousPartOf } from "../../../domain/job-parts.ts";
 import { findChangedTerms, findJobObstacle, type ReroutingObstacle } from "../../../domain/job-rerouting.ts";
 import { listPriceOf } from "../../../domain/offered-pages.ts";
 import type { Quote } from "../../../domain/price.ts";
-import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { listOmittedOptions } from "../../../domain/ticket-adaptation.ts";
 import { mayAutoPrint } from "../../../printing/jobs/auto-print-policy.ts";
+import { inTurns } from "../../../runtime/event-loop.ts";
+import { listCurrentAlerts } from "../../printers/index.ts";
 import { chooseQueue } from "../job-changes.ts";
 import { isToBeDeleted } from "../job-stop.ts";
+import { locateAtSettler } from "../job-view.ts";
 import type { JobsContext } from "../service.ts";
 
 export interface Route {
   readonly from: PrinterName;
   readonly to: PrinterName;
-  /** The answer of {@link readBoxStops}. */
+  /** The ledger rows of the attempts at `from` that a box gave up ({@link readBoxStops}). */
   readonly boxStops: ReadonlySet<RowId>;
 }
 
-/** A job whose stop lies further back in its owner's history at this printer stays with its owner. */
-const maxRowsOfOwner = 100;
+/**
+ * How many of an owner's latest stopped attempts at the printer are read. A job whose attempt is not among them
+ * is treated as stopped by a person, and is not sent.
+ */
+const maxStopsPerOwner = 100;
 
 /**
- * Finds the rows of the attempts that a box began and gave up at this printer. A held job's record does not tell
- * these from attempts that a person stopped.
+ * Returns the ids of the ledger rows that show that a box, and no person, ended an attempt to print one of these
+ * jobs. A job that a person stopped must not be sent, and only the ledger records who stopped it.
  */
 export async function readBoxStops(
-  { accounting, books }: JobsContext,
+  { books }: JobsContext,
   printer: PrinterName,
+  jobs: readonly Job[],
 ): Promise<Set<RowId>> {
-  const owners = accounting
-    .query({ name: "jobs", held: true, waitsFor: printer })
-    .flatMap(({ attempt, unsent, rest, sender }) =>
-      attempt > 0 && !unsent && !rest ? (sender.user ?? []) : [],
-    );
+  const owners = jobs
+    .filter((job) => isHeld(job) && job.attempt > 0 && !job.unsent && !job.rest)
+    .flatMap(({ sender }) => sender.user ?? []);
   const stops = new Set<RowId>();
-  for (const user of new Set(owners))
-    for (const { row } of await books.timeline({ user, printer, state: "stopped", limit: maxRowsOfOwner }))
+  for await (const user of inTurns(new Set(owners)))
+    for (const { row } of await books.timeline({ user, printer, state: "stopped", limit: maxStopsPerOwner }))
       if (row.by.kind === "box") stops.add(row.id);
   return stops;
 }
@@ -60,7 +65,10 @@ export type Judgement = Allowed | ReroutingObstacle | Refusal;
 export const isAllowed = (judgement: Judgement): judgement is Allowed =>
   typeof judgement !== "string" && !isRefusal(judgement);
 
-/** `known` is the consent of a job that has just been taken back from its printer. */
+/**
+ * Says whether the job may print at the other printer, and on what terms. For a job that was just canceled at the
+ * stopped printer, `known` has the terms of its reservation, which no longer exists.
+ */
 export function judgeJob(context: JobsContext, job: Job, route: Route, known?: Consent): Judgement {
   const { accounting } = context;
   if (isToBeDeleted(context, job)) return "gone";
@@ -72,11 +80,14 @@ export function judgeJob(context: JobsContext, job: Job, route: Route, known?: C
   if (!own || (!isInQueue && own.mode === "tracked")) return "no-queue";
   const queue = isInQueue ? job.queue : chooseQueue(context, job, route.to);
   if (isRefusal(queue)) return "no-queue";
+  const unreachable = checkBoxes(context, job, queue);
+  if (unreachable) return unreachable;
   const quote = accounting.query({ name: "quote", job: job.id, printer: route.to, queue });
   if (isRefusal(quote)) return quote;
   const changed = findChangedTerms(consent.quote, quote);
   if (changed || losesOptions(context, job, route)) return changed ?? "different";
-  // A job that is still at its printer holds its offered pages, so only list prices can be compared.
+  // While a job is at its printer, the free pages of its quota are reserved and missing from a second quote.
+  // Compare the prices before free pages in that case.
   if (isHeld(job) ? quote.total > consent.maxPrice : listPriceOf(quote) > listPriceOf(consent.quote))
     return "dearer";
   const { asks, approvers } = quote.ruled ?? {};
@@ -84,13 +95,29 @@ export function judgeJob(context: JobsContext, job: Job, route: Route, known?: C
   return isAnswered && (!approvers || job.approvals) ? { consent, queue, quote } : "needs-answer";
 }
 
+/** Refuses a job whose release would fail for lack of another box, so that it is not canceled in vain. */
+function checkBoxes(context: JobsContext, job: Job, queue: QueueName): Refusal | undefined {
+  if (context.unreachableBox(job)) return refuse("job-not-here");
+  if (!isHeld(job) && context.unreachableBox(locateAtSettler(context, job)))
+    return refuse("job-prints-elsewhere");
+  if (context.cutOff.since() === undefined) return undefined;
+  // A box that is cut off can neither fetch a document, nor move a job, nor learn how another box's print ended.
+  const { accounting, box } = context;
+  const settler = job.reservation && accounting.query({ name: "reservation", id: job.reservation })?.settler;
+  const isLocal = (job.spoolBox === box || job.copy === box) && (settler ?? box) === box;
+  return isLocal && queue === job.queue ? undefined : refuse("box-cut-off");
+}
+
+/** Finds what the owner agreed to when the job was released, or sent to a direct queue. */
 function findConsent(context: JobsContext, job: Job, route: Route): Consent | ReroutingObstacle | Refusal {
   const printer = route.from;
-  const { accounting, books, printers } = context;
+  const { accounting, books } = context;
   const reservation = job.reservation && accounting.query({ name: "reservation", id: job.reservation });
   if (reservation) {
     if (reservation.ticket.confidential) return "confidential";
-    if (printers.condition(printer).state === "unreachable") return "may-print-twice";
+    // An offline printer cannot confirm a cancellation.
+    if (listCurrentAlerts(context, printer).some(({ cause }) => cause === "offline"))
+      return "may-print-twice";
     // Stopping a print that leaves no rest would lose its missing pages.
     if (!reservation.resumable) return "still-printing";
     return { quote: reservation.quote, maxPrice: reservation.quote.total };
@@ -102,7 +129,8 @@ function findConsent(context: JobsContext, job: Job, route: Route): Consent | Re
   const stopped = books.endedJob(previousPartOf(job.id));
   if (!stopped || stopped.user !== job.sender.user) return "not-asked";
   if (stopped.purse !== quote.purse) return "different";
-  // A row has a `price` if no account was charged, and so nothing was refunded.
+  // The rest may cost what was refunded when the print stopped. If no account paid, the row has a `price` and no
+  // refund, and today's price at the stopped printer is the limit.
   return { quote, maxPrice: stopped.price === undefined ? (stopped.refunded ?? 0) : quote.total };
 }
 

@@ -15,8 +15,10 @@ import { maxReroutedJobs, type ReroutedJobView, type ReroutingPlanView } from ".
 import type { JobsContext } from "../service.ts";
 import { isAllowed, type Judgement, judgeJob, type Route, readBoxStops } from "./judgement.ts";
 
-/** Every job is priced at each printer that is compared. */
+/** Limits the work of a proposal, which prices the jobs at each of the printers that it compares. */
 const maxComparedPrinters = 8;
+/** How long to wait for a printer's state. A sleeping printer takes longer, and its last known state is used. */
+const pollWaitMs = 3_000;
 
 const isStopped = (context: JobsContext, name: PrinterName): boolean =>
   listCurrentAlerts(context, name).some(({ cause }) => cause !== "supply");
@@ -28,6 +30,18 @@ const isTarget = (context: JobsContext, printer: Printer, source: Printer): bool
   mayChangePrinter(context.scope?.reach ?? "everywhere", printer) &&
   !isPrinterStalled(context.printers.condition(printer.name)) &&
   !isStopped(context, printer.name);
+
+/**
+ * Asks those of the printers that seem to work for their state. A box that is not printing there polls them only
+ * once a minute, and may not know of a jam yet.
+ */
+export async function refreshPrinters(context: JobsContext, names: readonly PrinterName[]): Promise<void> {
+  const { accounting, printers, clock } = context;
+  const polls = names
+    .filter((printer) => accounting.query({ name: "printer", printer }) && !isStopped(context, printer))
+    .map((printer) => printers.pollNow(printer));
+  if (polls.length > 0) await Promise.race([Promise.all(polls), clock.sleep(pollWaitMs)]);
+}
 
 /** Returns the stopped printer. Refuses if it works, or if `to` cannot take its jobs. */
 export function checkRoute(context: JobsContext, from: PrinterName, to?: PrinterName): Printer | Refusal {
@@ -49,10 +63,11 @@ export async function planRerouting(
   language: Language,
 ): Promise<ReroutingPlanView | Refusal> {
   const { accounting } = context;
+  await refreshPrinters(context, [from]);
   const source = checkRoute(context, from, chosen);
   if (isRefusal(source)) return source;
-  const origin = { from, boxStops: await readBoxStops(context, from) };
   const waiting = accounting.query({ name: "jobs", waitsFor: from });
+  const origin = { from, boxStops: await readBoxStops(context, from, waiting) };
   const targets = accounting
     .query({ name: "printers" })
     .filter((printer) => isTarget(context, printer, source))
@@ -62,7 +77,7 @@ export async function planRerouting(
   const judged = to
     ? await mapInTurns(waiting, (job) => ({ job, judgement: judgeJob(context, job, { ...origin, to }) }))
     : [];
-  // Jobs that stay must not keep the others off the page.
+  // The list is cut at `maxReroutedJobs`, so the jobs that can be sent come first.
   judged.sort((a, b) => Number(isAllowed(b.judgement)) - Number(isAllowed(a.judgement)));
   return {
     ...defined({ to }),
@@ -97,14 +112,18 @@ async function pickBestTarget(
   return scores.sort((a, b) => b.taken - a.taken || a.alerts - b.alerts)[0]?.to;
 }
 
+export function describeJob(context: JobsContext, job: Job): ReroutedJobView {
+  const { id, number, title, userName, named } = buildCommonJobFields(context, job);
+  return { id, number, title, userName: userName ?? named, createdAt: job.createdAt };
+}
+
 export function toReroutedJobView(
   context: JobsContext,
   job: Job,
   judgement: Judgement,
   language: Language,
 ): ReroutedJobView {
-  const { id, number, title, userName, named } = buildCommonJobFields(context, job);
-  const view = { id, number, title, userName: userName ?? named, createdAt: job.createdAt };
+  const view = describeJob(context, job);
   if (isAllowed(judgement))
     return { ...view, price: Math.min(judgement.quote.total, judgement.consent.maxPrice) };
   const kept =

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { defineRoutes } from "../../../http/route.ts";
 import { jobId, moneyOut, printerName, time } from "../../../http/schemas/shapes.ts";
 
-/** Jobs are released one by one to keep their order, while the caller waits. */
+/** Limits one request, because its caller waits while the jobs are released one by one. */
 export const maxReroutedJobs = 50;
 
 const params = z.object({ printer: printerName });
@@ -33,7 +33,7 @@ export type ReroutingPlanView = z.output<typeof plan>;
 
 const result = z.object({
   jobs: z.array(reroutedJob),
-  /** The ids of the request that name no job which waits for this printer. */
+  /** The ids of the request whose jobs neither wait for this printer nor have reached the other one. */
   gone: z.array(z.string()),
 });
 export type ReroutingResultView = z.output<typeof result>;
