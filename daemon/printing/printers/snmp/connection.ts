@@ -64,6 +64,8 @@ export interface SnmpDeps {
  * the second request.
  */
 const attemptTimeoutsMs = [400, 800];
+/** The same once the agent has answered. It is then busy rather than absent, and a quick repeat adds to its work. */
+const busyTimeoutsMs = [1_000, 2_000];
 /** Timeout for the v3 probe, short because the agent has already had time to wake up. */
 const v3ProbeTimeoutMs = 200;
 /**
@@ -174,8 +176,9 @@ export class SnmpConnection {
   async #request(oids: readonly string[]): Promise<SnmpResponse> {
     if (this.#deps.session) return this.#requestV3(this.#deps.session, oids);
     for (const version of this.#hasResponded ? [this.#version] : [snmpVersions.v2c, snmpVersions.v1]) {
-      for (const wait of attemptTimeoutsMs) {
-        const id = this.#newId();
+      // Both attempts have one id, so that a late answer to the first still counts.
+      const id = this.#newId();
+      for (const wait of this.#hasResponded ? busyTimeoutsMs : attemptTimeoutsMs) {
         const request = encodeGetNext(version, this.#deps.access.community, id, oids);
         const isOurs = (response?: SnmpResponse): SnmpResponse | undefined =>
           response?.requestId === id ? response : undefined;
