@@ -83,6 +83,8 @@ const unreachableTimeoutMs = 1_000;
 /** Attempts per transfer. A broken connection resumes at the byte where it stopped. */
 const maxAttempts = 5;
 const retryDelayMs = 500;
+/** How often a box that is busy serving other boxes is asked again: for a minute. */
+const maxBusyRetries = 120;
 /** Limit on documents served at once, because this box has its own printing to do. */
 const maxConcurrentTransfers = 8;
 /** Limit on documents fetched from one box at once. Further ones wait, because that box would refuse them. */
@@ -264,7 +266,7 @@ export class RemoteDocuments {
     const bytes = job.document?.bytes ?? 0;
     const timeoutMs = seen(box)?.silent ? unreachableTimeoutMs : responseTimeoutMs;
     let from = startOffset;
-    for (let tries = 1; ; tries++) {
+    for (let breaks = 0, busyRetries = 0; ; ) {
       try {
         const query = { job: job.id, ...purpose, from: String(from) };
         const { body } = await peers.call(box, documentPath, { query, timeoutMs, signal });
@@ -275,9 +277,13 @@ export class RemoteDocuments {
         }
         return;
       } catch (error) {
-        // Fail at once if nothing arrived. If the connection broke mid-document, request the rest.
-        if (signal.aborted || from === startOffset || tries >= maxAttempts) throw error;
-        log.warn("a document is picked up where its line broke", { job: job.id, from, error });
+        // Wait for a busy box, and request the rest if the connection broke mid-document. Otherwise fail at once.
+        const isBusy = (error as { readonly code?: unknown }).code === "busy";
+        const mayRetry = isBusy
+          ? busyRetries++ < maxBusyRetries
+          : from > startOffset && ++breaks < maxAttempts;
+        if (signal.aborted || !mayRetry) throw error;
+        if (!isBusy) log.warn("a document is picked up where its line broke", { job: job.id, from, error });
         await clock.sleep(retryDelayMs);
       }
     }

@@ -81,6 +81,18 @@ test("it comes whole, and is picked up where its line broke", async (t) => {
   assert.deepEqual(offsets, [0, 100_000, 200_000]);
 });
 
+test("a box that is busy with other boxes is asked again, but not for ever", async (t) => {
+  let busyAnswers = 20;
+  const { job, spool, take } = await setUp(t, (from) => {
+    if (busyAnswers-- > 0) throw Object.assign(new Error("too many documents"), { code: "busy" });
+    return pieces(document, from);
+  });
+  await take();
+  assert.equal(sha256(await readAll(spool.read(job.id))), sha256(document));
+  busyAnswers = Number.POSITIVE_INFINITY;
+  await assert.rejects(take(), (error) => isFault(error, "document-elsewhere"));
+});
+
 const other = Buffer.from(document);
 other[123_456] = (other[123_456] ?? 0) ^ 1;
 const wrongDocuments: Readonly<Record<string, Uint8Array>> = {
