@@ -164,6 +164,8 @@ test("a test page comes out or the reason is told, nobody pays, the log knows wh
   await picture("admin-printer-moved", true);
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Enregistrer et tester" }).click();
+  // The open form shows the address too, among the printers that were found.
+  await page.getByRole("button", { name: "Enregistrer et tester" }).waitFor({ state: "detached" });
   await page.getByRole("definition").getByText(moved.uri).waitFor();
   const { printers } = await box.client.call("GET /api/v1/printers", {});
   assert.deepEqual(
