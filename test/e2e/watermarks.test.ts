@@ -88,7 +88,10 @@ test("a rule stamps name, date and a number that leads back to the job, within r
 
   await box.quoin("adjust", "amelie", "-4.70", "--reason", "left");
   await box.quoin("privacy", "erase", "amelie", "--yes");
-  const erased = await box.quoin("job", "show", number);
+  const erased = await until("the ledger's row to lose its login", async () => {
+    const job = await box.quoin("job", "show", number);
+    return job["login"] === "amelie" ? undefined : job;
+  });
   assert.equal(erased["id"], row?.job);
   assert.doesNotMatch(JSON.stringify(erased), /am[eé]lie|Exam/i);
 });
