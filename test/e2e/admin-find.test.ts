@@ -142,8 +142,7 @@ test("jobs are released and deleted by their number, and everything else is foun
     ["journal", /^Journal Page$/, /\/admin\/log$/],
   ] as const) {
     await type(page, typed);
-    // Not by the mouse: results that arrive late can move the option between press and release.
-    await page.getByRole("option", { name: option }).first().dispatchEvent("click");
+    await page.getByRole("option", { name: option }).first().click();
     await page.waitForURL(at);
     if (!page.url().includes("open=")) continue;
     await page.getByRole("dialog").waitFor();
