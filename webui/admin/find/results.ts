@@ -121,8 +121,8 @@ function useLists(search: string) {
     users: data?.users ?? [],
     printers,
     // Another page may have fetched these lists for a user who cannot open their records.
-    queues: changesQueues ? queues : [],
-    terminals: changesQueues ? terminals : [],
+    queues: may("queues.change") ? queues : [],
+    terminals: may("queues.change") ? terminals : [],
     settings: settings?.settings ?? [],
     headings,
   };
