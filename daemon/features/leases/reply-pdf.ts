@@ -126,7 +126,7 @@ function describeRequest({ check, language, currency }: ReplyRequest): string {
     counters.some((each) => each.verdict === "over") && say(language, "lease.reply.other-days"),
     prices.some((each) => each.verdict === "over") && say(language, "lease.reply.revision"),
     above.length > 0 && say(language, "lease.reply.above"),
-    // A counter that may leave out every copy is no ground for asking for a credit note.
+    // An IPP counter may omit photocopies, so the extra clicks could be real. Ask for no credit note then.
     questioned > 0 &&
       !doubts.includes("prints-only") &&
       say(language, "lease.reply.above.credit", format(questioned)),

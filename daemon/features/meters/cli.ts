@@ -8,7 +8,7 @@ import { type Language, say } from "../../words/index.ts";
 import { supplyLevelText, supplyName, tonerDaysText } from "../../words/supplies.ts";
 import type { ReadingView, TonerView } from "./routes.ts";
 
-/** A month, which fits a screen. */
+/** How many daily readings are listed when no days are given. */
 const readingsOfOneDevice = 31;
 
 const textOption = (describe: string) => ({ type: "string", requiresArg: true, describe }) as const;
