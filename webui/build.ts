@@ -4,7 +4,6 @@ import { glob, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, gzipSync } from "node:zlib";
-import { buildHelp } from "./help/build-help.ts";
 
 const root = join(import.meta.dirname, "..");
 const stampFile = join(import.meta.dirname, "dist", ".stamp");
@@ -14,14 +13,18 @@ const sources = [
   "daemon/words/**/*.ts",
   "daemon/features/**/*.{en,fr}.ts",
   "daemon/domain/**/*.ts",
+  // The manual lists the commands and the settings.
+  "daemon/**/{cli.ts,cli/**/*.ts}",
+  "config/**/*.ts",
 ];
 
 const sourceHash = await hashSources();
 if ((await readFile(stampFile, "utf8").catch(() => "")) !== sourceHash) {
   process.stderr.write("quoin: building the pages (only this once)\n");
-  const [{ build }, { buildConfigOf, pages }] = await Promise.all([
+  const [{ build }, { buildConfigOf, pages }, { buildHelp }] = await Promise.all([
     import("vite"),
     import("./vite.config.ts"),
+    import("./help/build-help.ts"),
   ]);
   for (const page of pages) await build(buildConfigOf(page));
   await buildHelp(join(import.meta.dirname, "dist"));

@@ -1,12 +1,12 @@
-// `npm run manual`: regenerates the references of commands and settings, and retakes the screenshots of pages
+// `npm run manual`: regenerates the manual's two contents pages, and retakes the screenshots of pages
 // whose text has changed. With `-- --all`, retakes all of them.
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { languages } from "../../daemon/words/index.ts";
-import { picturesFolderOf } from "../../webui/help/book.ts";
+import { picturesFolderOf, readManual } from "../../webui/help/book.ts";
 import { needs } from "../setup/tools.ts";
-import { referenceGenerators, withReference } from "./references.ts";
+import { contentsFileOf, formatContents } from "./contents.ts";
 import { shots } from "./shots.ts";
 import { visitShots } from "./walk.ts";
 
@@ -22,10 +22,7 @@ for (const language of languages) {
       await rm(join(picturesFolderOf(language), file));
 }
 for (const language of languages)
-  for (const [chapter, make] of Object.entries(referenceGenerators)) {
-    const file = join(picturesFolderOf(language), "../..", language, `${chapter}.md`);
-    await writeFile(file, await withReference(await readFile(file, "utf8"), language, make));
-  }
+  await writeFile(contentsFileOf(language), formatContents(await readManual(language)));
 try {
   const wrong = await visitShots(
     { after: (end) => void cleanups.push(end as () => unknown) },

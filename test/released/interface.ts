@@ -7,7 +7,7 @@ import { configSchema } from "../../config/schema.ts";
 import { contract } from "../../daemon/contract.ts";
 import { buildOpenApiDocument } from "../../daemon/http/openapi.ts";
 import type { ApiDocument, Schema } from "../../daemon/http/openapi-document.ts";
-import { helpPage, wordsOf } from "../manual/commands.ts";
+import { helpPage, wordsOf } from "../../webui/help/reference/commands.ts";
 
 export interface Interface {
   readonly api: Pick<ApiDocument, "paths" | "components">;

@@ -4,21 +4,25 @@ import assert from "node:assert/strict";
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { settings } from "../../config/index.ts";
 import { languages } from "../../daemon/words/index.ts";
 import { helpByStep } from "../../webui/admin/system/first-run/help.ts";
 import { picturesFolderOf, readManual } from "../../webui/help/book.ts";
 import { chapters } from "../../webui/help/chapters.ts";
 import { findBestHeadings, toSearchWords } from "../../webui/help/find.ts";
+import { generateReferences } from "../../webui/help/reference/index.ts";
 import { renderChapter } from "../../webui/help/render.ts";
 import { typeset } from "../../webui/help/typography.ts";
 import { kioskHelp } from "../../webui/kiosk/screen-help.ts";
 import { helpByTab, trustHelp } from "../../webui/portal/help.ts";
-import { referenceGenerators, withReference } from "../manual/references.ts";
+import { contentsFileOf, formatContents } from "../manual/contents.ts";
+import { findUnknownLabels } from "../manual/labels.ts";
 import { shots } from "../manual/shots.ts";
 import { loadConsolePages } from "./console-pages.ts";
 
 const help = join(import.meta.dirname, "../../webui/help");
-const [fr, en] = await Promise.all([readManual("fr"), readManual("en")]);
+const fr = await readManual("fr", await generateReferences("fr"));
+const en = await readManual("en", await generateReferences("en"));
 const { pages, records, findHelp } = await loadConsolePages();
 /** Size limit for the pictures, which every clone and appliance image has to carry. */
 const maxPictureBytes = 4_000_000;
@@ -36,7 +40,7 @@ test("both languages have the same chapters, headings, pictures and links, and n
   for (const language of languages)
     assert.deepEqual(
       (await readdir(join(help, language))).toSorted(),
-      chapters.map((id) => `${id}.md`).toSorted(),
+      ["README.md", ...chapters.map((id) => `${id}.md`)].toSorted(),
     );
 });
 
@@ -101,30 +105,48 @@ test("each picture that a chapter shows is taken in both languages with what its
     }
 });
 
-test("the references of commands and settings are what the product says of itself", async () => {
-  for (const language of languages)
-    for (const [chapter, make] of Object.entries(referenceGenerators)) {
-      const text = await readFile(join(help, language, `${chapter}.md`), "utf8");
-      assert.match(text, /\{#reference\}/);
-      assert.equal(
-        text,
-        await withReference(text, language, make),
-        `${chapter}: npm run manual writes it anew`,
-      );
-    }
+test("the built manual lists the commands with their options, and every setting", () => {
+  for (const book of [fr, en]) {
+    assert.match(book.chapters.get("commands")!.html, /<code>quoin user add .*\n<ul>\n<li><code>--/);
+    const { html } = book.chapters.get("settings")!;
+    for (const { name } of settings) assert.ok(html.includes(`<code>${name}</code>`), name);
+  }
 });
 
-test("no HTML of a chapter passes, no link runs a script, an unknown word of a page or a heading without an id stops the build", () => {
+test("every label that the manual quotes is a text of the product", () => {
+  for (const book of [fr, en]) {
+    const labels = [...book.chapters.values()].flatMap((chapter) => chapter.labels);
+    assert.deepEqual(findUnknownLabels(book.language, labels), []);
+  }
+  const planted = "# A\n**Add a printer**, **Add a plotter**, __mere emphasis__";
+  const { labels } = renderChapter("print", "en", planted, () => undefined);
+  assert.deepEqual(findUnknownLabels("en", labels), ["Add a plotter"]);
+});
+
+test("the contents pages for git hosts list every chapter", async () => {
+  for (const book of [fr, en])
+    assert.equal(
+      await readFile(contentsFileOf(book.language), "utf8"),
+      formatContents(book),
+      "npm run manual",
+    );
+});
+
+test("a chapter cannot carry HTML or scripts, and a bad link, picture or heading stops the build", () => {
   const render = (text: string) =>
     renderChapter("print", "en", text, () => ({ url: "/x.webp", width: 1, height: 1 })).html;
   assert.doesNotMatch(render("# A\n<script>alert(1)</script>\n\n<img src=x onerror=y>"), /<script|<img/);
   assert.doesNotMatch(render("# A\n[x](javascript:alert(1)) [y](data:text/html,z)"), /href/);
-  assert.match(render('# A\n![a "quoted" <b>](x)'), /alt="a &quot;quoted&quot; &lt;b&gt;"/);
-  assert.match(render("# A\n[[admin.printers.add]]"), /<strong>Add a printer<\/strong>/);
-  assert.throws(() => render("# A\n[[no.such.words]]"), /no page says no\.such\.words/);
-  assert.throws(() => render("# A\n## B"), /has no \{#id\}/);
-  assert.throws(() => render("# A\n## B {#b}\n## C {#b}"), /two headings are called b/);
-  assert.throws(() => render("# A\n![](x)"), /no words for whoever cannot see it/);
+  assert.match(
+    render('# A\n![a "quoted" <b>](../pictures/en/x.webp)'),
+    /alt="a &quot;quoted&quot; &lt;b&gt;"/,
+  );
+  assert.match(render("# A\n[B](printers.md#add)"), /href="printers#add"/);
+  assert.throws(() => render("# A\n[B](printers#add)"), /names no chapter's file/);
+  assert.throws(() => render("# A\n![B](../pictures/fr/x.webp)"), /not one of this language's pictures/);
+  assert.throws(() => render("# A\n## B"), /has no anchor/);
+  assert.throws(() => render('# A\n## B <a id="b"></a>\n## C <a id="b"></a>'), /two headings are called b/);
+  assert.throws(() => render("# A\n![](../pictures/en/x.webp)"), /no words for whoever cannot see it/);
   assert.throws(() => render("A"), /begin with its title/);
 });
 

@@ -19,15 +19,18 @@ export interface Manual {
   readonly pictures: readonly PictureFile[];
 }
 
+/** Generated Markdown that is appended to a chapter. */
+export type References = Readonly<Partial<Record<ChapterId, string>>>;
+
 export const picturesFolderOf = (language: Language): string =>
   join(import.meta.dirname, "pictures", language);
 
-export async function readManual(language: Language): Promise<Manual> {
+export async function readManual(language: Language, references: References = {}): Promise<Manual> {
   const texts = await Promise.all(
     chapters.map((id) => readFile(join(import.meta.dirname, language, `${id}.md`), "utf8")),
   );
   const names = new Set(
-    texts.flatMap((text) => [...text.matchAll(/!\[[^\]]*\]\(([\w-]+)\)/g)].map(([, name = ""]) => name)),
+    texts.flatMap((text) => [...text.matchAll(/([\w-]+)\.webp\)/g)].map(([, name = ""]) => name)),
   );
   const pictures = new Map<string, PictureFile>();
   for (const name of names) {
@@ -35,7 +38,7 @@ export async function readManual(language: Language): Promise<Manual> {
     if (bytes) pictures.set(name, describePicture(language, name, bytes));
   }
   const rendered = chapters.map((id, index) =>
-    renderChapter(id, language, texts[index] as string, (name) => pictures.get(name)),
+    renderChapter(id, language, `${texts[index]}\n${references[id] ?? ""}`, (name) => pictures.get(name)),
   );
   return {
     language,

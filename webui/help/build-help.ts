@@ -5,13 +5,18 @@ import { basename, join } from "node:path";
 import { languages } from "../../daemon/words/index.ts";
 import { type Manual, readManual } from "./book.ts";
 import { renderChapterPage, renderContentsPage, renderNotFoundPage } from "./page.ts";
+import { generateReferences } from "./reference/index.ts";
 
 export async function buildHelp(dist: string): Promise<void> {
   const shellFile = join(dist, "help", "shell.html");
   const html = await readFile(shellFile, "utf8");
   await rm(shellFile);
   for (const language of languages)
-    await writeManual(join(dist, "help"), { html }, await readManual(language));
+    await writeManual(
+      join(dist, "help"),
+      { html },
+      await readManual(language, await generateReferences(language)),
+    );
 }
 
 async function writeManual(

@@ -1,7 +1,8 @@
-// Renders a chapter from Markdown to HTML. Raw HTML is not allowed, and UI labels are inserted from the
-// translation catalogues so that the manual matches the pages.
+// Renders a chapter from Markdown to HTML. The source is plain Markdown that a git host can show too. Raw
+// HTML is not allowed, apart from a heading's anchor.
+import { basename } from "node:path";
 import MarkdownIt, { type Token } from "markdown-it";
-import { fill, isKey, type Language } from "../../daemon/words/index.ts";
+import type { Language } from "../../daemon/words/index.ts";
 import type { ChapterId } from "./chapters.ts";
 import { typeset } from "./typography.ts";
 
@@ -28,9 +29,11 @@ export interface Chapter {
   readonly pictures: readonly string[];
   /** Targets of the chapter's links within the manual. */
   readonly links: readonly string[];
+  /** Texts of the product that the chapter quotes as `**label**`. Other bold text is written `__so__`. */
+  readonly labels: readonly string[];
 }
 
-/** A mistake in the manual's source, such as an unknown translation key. It fails the build and the tests. */
+/** A mistake in the manual's source, such as a heading without an anchor. It fails the build and the tests. */
 export class ManualError extends Error {
   override readonly name = "ManualError";
 }
@@ -47,14 +50,17 @@ export function renderChapter(
   const md = new MarkdownIt({ html: false, linkify: false, typographer: false });
   const pictures: string[] = [];
   const links: string[] = [];
-  const tokens = md.parse(insertUiTexts(markdown, language, fail), {});
+  const tokens = md.parse(markdown, {});
   const headings = readHeadings(tokens, language, fail);
   for (const token of tokens)
     for (const child of token.children ?? [])
       if (child.type === "text") child.content = typeset(language, child.content);
   md.renderer.rules.image = (allTokens, index) => {
     const token = allTokens[index] as Token;
-    const name = String(token.attrGet("src"));
+    const source = String(token.attrGet("src"));
+    const name = basename(source, ".webp");
+    if (source !== `../pictures/${language}/${name}.webp`)
+      return fail(`${source} is not one of this language's pictures`);
     pictures.push(name);
     const found = picture(name);
     if (token.content === "") return fail(`the picture ${name} has no words for whoever cannot see it`);
@@ -69,7 +75,13 @@ export function renderChapter(
   md.renderer.rules.link_open = (allTokens, index, options, _env, self) => {
     const token = allTokens[index] as Token;
     const href = String(token.attrGet("href"));
-    if (!/^https?:|^\//.test(href)) links.push(href.startsWith("#") ? `${id}${href}` : href);
+    if (href.startsWith("#")) links.push(`${id}${href}`);
+    else if (!/^https?:|^\//.test(href)) {
+      if (!/^[a-z-]+\.md(#|$)/.test(href)) return fail(`the link ${href} names no chapter's file`);
+      const address = href.replace(".md", "");
+      links.push(address);
+      token.attrSet("href", address);
+    }
     return self.renderToken([...allTokens], index, options);
   };
   // Make scrollable code blocks and tables focusable by keyboard.
@@ -80,23 +92,23 @@ export function renderChapter(
   const html = md.renderer.render(tokens, md.options, {});
   const [first] = headings;
   if (first?.level !== 1) return fail("it does not begin with its title");
-  return { id, title: first.text, html, headings, pictures, links };
+  return { id, title: first.text, html, headings, pictures, links, labels: readLabels(tokens) };
 }
 
 type Fail = (message: string) => never;
 
-/** Replaces each `[[key]]` with that UI text in bold. Placeholders in the text become an ellipsis. */
-function insertUiTexts(markdown: string, language: Language, fail: Fail): string {
-  return markdown.replaceAll(/\[\[([\w.-]+)\]\]/g, (_whole, key: string) => {
-    if (!isKey(key)) return fail(`no page says ${key}`);
-    const text = fill(language, key, { n: "…" }).replaceAll(/\{\w+\}/g, "…");
-    return `**${text.replaceAll(/[\\*_`[\]<|]/g, "\\$&")}**`;
-  });
+function readLabels(tokens: readonly Token[]): readonly string[] {
+  const inline = tokens.flatMap((token) => token.children ?? []);
+  return inline.flatMap(({ type, markup }, index) =>
+    type === "strong_open" && markup === "**" ? [inline[index + 1]?.content ?? ""] : [],
+  );
 }
 
+const anchor = /\s*<a id="([a-z0-9-]+)"><\/a>$/;
+
 /**
- * Reads headings of the form `## Words {#id}`. The id is the same in every language, so one help link works
- * for all.
+ * Reads headings of the form `## Words <a id="name"></a>`. The id is the same in every language, so one help
+ * link works for all.
  */
 function readHeadings(tokens: readonly Token[], language: Language, fail: Fail): readonly Heading[] {
   const headings: (Heading & { words: string })[] = [];
@@ -106,11 +118,11 @@ function readHeadings(tokens: readonly Token[], language: Language, fail: Fail):
     if (token.type === "heading_open" && inline?.children) {
       const level = Number(token.tag.slice(1));
       const last = inline.children.at(-1);
-      const id = level === 1 ? "top" : /\s*\{#([a-z0-9-]+)\}$/.exec(last?.content ?? "")?.[1];
-      if (id === undefined || last === undefined) return fail(`"${inline.content}" has no {#id}`);
+      const id = level === 1 ? "top" : anchor.exec(last?.content ?? "")?.[1];
+      if (id === undefined || last === undefined) return fail(`"${inline.content}" has no anchor`);
       if (usedIds.has(id)) return fail(`two headings are called ${id}`);
       usedIds.add(id);
-      last.content = last.content.replace(/\s*\{#[a-z0-9-]+\}$/, "");
+      last.content = last.content.replace(anchor, "");
       token.attrSet("id", id);
       headings.push({ id, level, text: typeset(language, plainTextOf(inline)), words: "" });
     } else if (token.type === "inline" && tokens[position - 1]?.type !== "heading_open") {

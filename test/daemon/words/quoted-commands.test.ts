@@ -6,7 +6,7 @@ import { catalogues } from "../../../daemon/words/catalogues.ts";
 import type { Key } from "../../../daemon/words/en.ts";
 import { languages, say } from "../../../daemon/words/index.ts";
 import { fill } from "../../../daemon/words/say.ts";
-import { helpPage } from "../../manual/commands.ts";
+import { helpPage } from "../../../webui/help/reference/commands.ts";
 
 /** A command runs to the end of its line, or to the punctuation after it. */
 const findCommands = (text: string): readonly string[] =>

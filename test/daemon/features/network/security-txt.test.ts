@@ -30,7 +30,7 @@ test("anybody reads whom to tell: the manual's section, until the site names a c
   for (const language of ["en", "fr"])
     assert.match(
       await readFile(new URL(`../../../../webui/help/${language}/network.md`, import.meta.url), "utf8"),
-      /\{#flaws\}/,
+      /<a id="flaws">/,
     );
   const inDays = (days: number): string => dateOf(clock.now() + days * dayMs).toISOString();
   assert.ok(Expires > inDays(29) && Expires < inDays(31), Expires);

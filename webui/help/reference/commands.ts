@@ -1,11 +1,11 @@
 // Generates the manual's command reference from the output of `quoin … --help`, so that the two cannot
 // differ.
 import { Readable, Writable } from "node:stream";
-import type { Io } from "../../daemon/cli/context.ts";
-import { runCli } from "../../daemon/cli/index.ts";
-import { systemClock } from "../../daemon/runtime/clock.ts";
-import { systemRandom } from "../../daemon/runtime/random.ts";
-import type { Language } from "../../daemon/words/index.ts";
+import type { Io } from "../../../daemon/cli/context.ts";
+import { runCli } from "../../../daemon/cli/index.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemRandom } from "../../../daemon/runtime/random.ts";
+import type { Language } from "../../../daemon/words/index.ts";
 
 interface Entry {
   readonly name: string;
@@ -25,7 +25,11 @@ export async function commandReference(language: Language): Promise<string> {
   for (const { name, text } of root.commands.filter(({ name }) => name !== "quoin run")) {
     const [noun = ""] = wordsOf(name);
     const { commands } = await helpPage(language, [noun]);
-    const lines = [`### ${noun} {#command-${noun}}`, "", ...(commands.length > 0 ? [`${text}.`, ""] : [])];
+    const lines = [
+      `### ${noun} <a id="command-${noun}"></a>`,
+      "",
+      ...(commands.length > 0 ? [`${text}.`, ""] : []),
+    ];
     const alone = name === `quoin ${noun}` ? [] : [{ name, text }];
     for (const verb of [...alone, ...commands]) {
       lines.push(`- \`${verb.name}\`${colon} ${verb.text}`);
@@ -75,6 +79,7 @@ function addHelpLine(entries: Entry[], line: string): void {
 /** Runs the command line and captures the help that yargs prints to the console. */
 async function captureHelp(argv: readonly string[]): Promise<string> {
   const lines: string[] = [];
+  // biome-ignore lint/suspicious/noConsole: yargs prints its help there.
   const before = console.log;
   console.log = (text: string) => void lines.push(text);
   try {

@@ -1,29 +1,7 @@
-// Generates the reference sections of the manual (commands and settings), which follow a chapter's
-// {#reference} heading.
-import { formatSettingValue, type Setting, settings } from "../../config/index.ts";
-import type { Language } from "../../daemon/words/index.ts";
-import { settingText, settingValueText } from "../../daemon/words/settings.ts";
-import type { ChapterId } from "../../webui/help/chapters.ts";
-import { commandReference } from "./commands.ts";
-
-export const referenceGenerators: Readonly<
-  Partial<Record<ChapterId, (language: Language) => Promise<string>>>
-> = {
-  commands: commandReference,
-  settings: async (language) => settingsReference(language),
-};
-
-const referenceHeading = /^## .*\{#reference\}$/m;
-
-/** Returns the chapter with its reference section regenerated, or unchanged if it has none. */
-export async function withReference(
-  text: string,
-  language: Language,
-  make: (language: Language) => Promise<string>,
-): Promise<string> {
-  const found = referenceHeading.exec(text);
-  return found ? `${text.slice(0, found.index)}${found[0]}\n\n${await make(language)}` : text;
-}
+// Generates the manual's reference of settings from their schema and the console's words.
+import { formatSettingValue, type Setting, settings } from "../../../config/index.ts";
+import type { Language } from "../../../daemon/words/index.ts";
+import { settingText, settingValueText } from "../../../daemon/words/settings.ts";
 
 const heads = {
   fr: "| Réglage | Par défaut | Ce qu'il fait |\n|---|---|---|",
@@ -31,12 +9,12 @@ const heads = {
 } as const;
 
 /** Lists every setting with the explanation that the console's form shows. */
-function settingsReference(language: Language): string {
+export function settingsReference(language: Language): string {
   const sections = [...Map.groupBy(settings, (setting) => textOf(setting, language).section)];
   const tables = sections.map(([title, all]) => {
     const id = all.find(({ section }) => section !== "" && section !== "box")?.section ?? "general";
     return [
-      `### ${title} {#settings-${id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`).replaceAll(".", "-")}}`,
+      `### ${title} <a id="settings-${id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`).replaceAll(".", "-")}"></a>`,
       "",
       heads[language],
       ...all.map((one) => row(one, language)),

@@ -1,0 +1,9 @@
+// The references that the build appends to two chapters. They follow from the code, so they are not committed.
+import type { Language } from "../../../daemon/words/index.ts";
+import type { References } from "../book.ts";
+import { commandReference } from "./commands.ts";
+import { settingsReference } from "./settings.ts";
+
+export async function generateReferences(language: Language): Promise<References> {
+  return { commands: await commandReference(language), settings: settingsReference(language) };
+}
